@@ -46,7 +46,10 @@ public final class CreditedSession<T> {
     // What follows belongs to the drain.
     private final Map<Long, Subscription<T>> subscriptions = new HashMap<>();
     private final ArrayDeque<Subscription<T>> ready = new ArrayDeque<>();
+
+    /** Below 0 after a batch that was larger than what was left. */
     private long credit;
+
     private boolean lastInput;
     private boolean closed;
     private boolean released;
@@ -158,7 +161,11 @@ public final class CreditedSession<T> {
      */
     public void grant(long bytes) {
         inputs.add(
-                () -> credit = bytes < 0 || credit + bytes < 0 ? Long.MAX_VALUE : credit + bytes);
+                () ->
+                        credit =
+                                bytes < 0 || credit + bytes < credit
+                                        ? Long.MAX_VALUE
+                                        : credit + bytes);
     }
 
     /**

@@ -163,7 +163,7 @@ class FetchIT {
         client.awaitValues(1, 1);
         produce(0, "z");
         assertThat(client.values(1)).hasSize(1);
-        client.grant(1);
+        client.grant(client.dataBytes());
         client.awaitValues(1, 2);
     }
 
