@@ -169,4 +169,27 @@ class RecentBytesTest {
         }
         isAsInTheFile(150);
     }
+
+    @Test
+    void aBusyLogUsesItsOwnMemoryAgainAndLeavesOthersTheirs() {
+        TailMemory memory = new TailMemory(3 << 20);
+        BatchBytes batch = Batches.of("x".repeat(600_000));
+        BatchRange first = new BatchRange(0, batch.sizeBytes(), 0, 1);
+        LogTail begin = LogTail.empty(0).rolled();
+        RecentBytes quiet = new RecentBytes(memory);
+        RecentBytes busy = new RecentBytes(memory);
+        assertThat(quiet.find(begin, 0, first)).isNull();
+        assertThat(busy.find(begin, 0, first)).isNull();
+        quiet.add(begin, StampedBatch.asSent(batch));
+
+        LogTail tail = begin;
+        for (int i = 0; i < 10; i++) {
+            BatchRange newest = new BatchRange(tail.positionBytes(), batch.sizeBytes(), i, i + 1);
+            busy.add(tail, StampedBatch.asSent(batch));
+            tail = tail.plus(batch.header());
+            Objects.requireNonNull(busy.find(tail, 0, newest)).release();
+        }
+
+        assertThat(quiet.find(begin.plus(batch.header()), 0, first)).isNotNull();
+    }
 }

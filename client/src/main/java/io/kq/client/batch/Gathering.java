@@ -37,7 +37,8 @@ final class Gathering {
     /** Looks within one linger. */
     private static final int TICKS_PER_LINGER = 4;
 
-    private static final long TICK_MAX_NANOS = GROW_MAX_NANOS;
+    /** Longest time between two looks while anything waits. */
+    static final Duration TICK_MAX = Duration.ofNanos(GROW_MAX_NANOS);
 
     /** Looking at a partition takes some 50 ns: so it stays at a few per cent of the thread. */
     private static final long TICK_PER_PARTITION_NANOS = 1500;
@@ -118,6 +119,6 @@ final class Gathering {
     Duration tick(int partitions) {
         long cheap =
                 Math.max(lingerNanos / TICKS_PER_LINGER, partitions * TICK_PER_PARTITION_NANOS);
-        return Duration.ofNanos(dense ? Math.min(cheap, TICK_MAX_NANOS) : TICK_MAX_NANOS);
+        return dense && cheap < TICK_MAX.toNanos() ? Duration.ofNanos(cheap) : TICK_MAX;
     }
 }

@@ -16,8 +16,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeSender implements ProduceLink.Listener {
 
-    /** A message is sent when it has reached this; below it, at the end of the loop's turn. */
-    private static final int MESSAGE_BYTES = 256 * 1024;
+    /**
+     * A message is sent when it has reached this; below it, at the end of the loop's turn. Four
+     * full batches: a node's work on a message is much the same for one.
+     */
+    private static final int MESSAGE_BYTES = 896 * 1024;
 
     /** Told of what changes for the sender as a whole. */
     interface Owner {

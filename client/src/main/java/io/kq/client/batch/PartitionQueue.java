@@ -18,7 +18,10 @@ final class PartitionQueue {
     enum Appended {
         /** Nothing: it will look here anyway. */
         QUIETLY,
-        /** A batch is full: it could be sent although others are in flight. */
+        /**
+         * A batch is full, and none waits before it: it could be sent although others are in
+         * flight.
+         */
         FILLED,
         /** The queue was at rest: the loop does not know of it. */
         WOKEN,
@@ -78,11 +81,10 @@ final class PartitionQueue {
         if (closed) {
             return Appended.REFUSED;
         }
-        boolean filled = false;
+        boolean wasBehind = isBehind();
         ProducerBatch batch = open;
         if (batch != null && batch.sizeBytes() + sizeBytesMax > batchBytesMax) {
             fill(batch);
-            filled = true;
             batch = null;
         }
         if (batch == null) {
@@ -93,13 +95,12 @@ final class PartitionQueue {
         if (batch.sizeBytes() + sizeBytesMax > batchBytesMax) {
             // Another one like this does not fit: no need to wait for it to know.
             fill(batch);
-            filled = true;
         }
         if (!active) {
             active = true;
             return Appended.WOKEN;
         }
-        return filled ? Appended.FILLED : Appended.QUIETLY;
+        return isBehind() && !wasBehind ? Appended.FILLED : Appended.QUIETLY;
     }
 
     private void fill(ProducerBatch batch) {

@@ -326,7 +326,18 @@ final class Sender implements ClusterListener {
             return;
         }
         ticking = true;
-        loop.schedule(gathering.tick(active.size()), this::tick);
+        loop.schedule(
+                allAreBehind() ? Gathering.TICK_MAX : gathering.tick(active.size()), this::tick);
+    }
+
+    /** Then it is answers that let batches go, not time. */
+    private boolean allAreBehind() {
+        for (PartitionSender partition : active) {
+            if (!partition.queue().isBehind()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private void tick() {

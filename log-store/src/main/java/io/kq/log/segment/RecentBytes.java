@@ -36,6 +36,7 @@ public final class RecentBytes {
             clear();
             return;
         }
+        memory.end(before);
         boolean fits = batch.header().sizeBytes() <= TailMemory.PIECE_BYTES;
         KeptBytes next = fits ? memory.begin(tail) : null;
         if (next != null && !next.add(tail, batch)) {
@@ -67,6 +68,8 @@ public final class RecentBytes {
 
     /** The log was cut: other batches will lie where these did. */
     void clear() {
+        memory.end(before);
+        memory.end(newest);
         newest = null;
         before = null;
     }

@@ -50,7 +50,15 @@ public final class TailMemory {
         }
     }
 
+    /** Its log has no use for it any more; those who read it go on. */
+    synchronized void end(@Nullable KeptBytes piece) {
+        if (piece != null && begun.remove(piece)) {
+            piece.release();
+        }
+    }
+
+    /** It is the next to be taken: the processor's caches may still have it. */
     synchronized void give(ByteBuffer bytes) {
-        free.add(bytes);
+        free.addFirst(bytes);
     }
 }

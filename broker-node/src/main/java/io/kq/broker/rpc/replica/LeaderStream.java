@@ -39,6 +39,12 @@ final class LeaderStream {
     /** May be under way at once, but for one larger batch. */
     private static final long WINDOW_BYTES = 4 << 20;
 
+    /**
+     * Less credit than this waits for something else to be said. With {@code flush=fsync} that
+     * comes a moment later, and the leader has the rest of the window meanwhile.
+     */
+    private static final long LONE_CREDIT_BYTES_MIN = WINDOW_BYTES / 8;
+
     /** One replica's subscription here. */
     private record Subscription(long id, Follower follower, long generation) {}
 
@@ -182,12 +188,20 @@ final class LeaderStream {
         }
         outgoing.addAllProgress(progress.values());
         progress.clear();
-        ReplicateRequest request = outgoing.build();
-        if (request.equals(ReplicateRequest.getDefaultInstance())) {
-            return; // Watermarks came on their own.
+        if (!isWorthSending(outgoing)) {
+            return;
         }
+        ReplicateRequest request = outgoing.build();
         outgoing = ReplicateRequest.newBuilder();
         call.sendMessage(request);
+    }
+
+    private static boolean isWorthSending(ReplicateRequest.Builder request) {
+        return request.getProgressCount() > 0
+                || request.getSubscribeCount() > 0
+                || request.getUnsubscribeIdsCount() > 0
+                || request.getBrokerEpoch() != 0
+                || request.getCreditBytes() >= LONE_CREDIT_BYTES_MIN;
     }
 
     /** Nothing more is sent: a call that was cancelled takes nothing. */

@@ -37,8 +37,11 @@ final class ReplicaStream extends ServerCall.Listener<ReplicateRequest> implemen
 
     private static final Logger LOGGER = LoggerFactory.getLogger(ReplicaStream.class);
 
-    /** A message is sent when it holds so much: small ones share it, large ones do not wait. */
-    private static final int MESSAGE_BYTES = 128 << 10;
+    /**
+     * A message is sent when it holds so much, or when there is no more: what a producer sent in
+     * one goes on in one, and is acknowledged by one.
+     */
+    private static final int MESSAGE_BYTES = 896 << 10;
 
     private final ServerCall<ReplicateRequest, OutgoingFrame<ReplicaData>> call;
     private final ReplicaSession session;

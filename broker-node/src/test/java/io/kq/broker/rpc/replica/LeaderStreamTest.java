@@ -2,6 +2,7 @@ package io.kq.broker.rpc.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -123,6 +124,21 @@ class LeaderStreamTest {
                                         .setHighWatermark(10))
                         .build());
         assertThat(channel.sent).isEqualTo(1);
+    }
+
+    @Test
+    void creditAloneIsSentOnlyWhenItHasAddedUp() {
+        stream.subscribe(follower, new Subscribe(0, 1, 3, 10, 2));
+        ReplicaData.Builder unwanted =
+                ReplicaData.newBuilder()
+                        .setSubscriptionId(99)
+                        .setPacked(ByteString.copyFrom(new byte[300_000]));
+        ReplicateResponse push = ReplicateResponse.newBuilder().addData(unwanted).build();
+
+        channel.leader.accept(push);
+        assertThat(channel.sent).isEqualTo(1);
+        channel.leader.accept(push);
+        assertThat(channel.sent).isEqualTo(2);
     }
 
     /** A stop cancels the streams first and closes the replicas then, which unsubscribe. */

@@ -13,8 +13,8 @@ import io.netty.handler.codec.ByteToMessageDecoder.Cumulator;
  */
 final class LargeReads implements Cumulator {
 
-    /** No less than a frame: then no more than two reads are ever joined for long. */
-    private static final int JOINED_BYTES_MIN = 64 * 1024;
+    /** An eighth of a frame: no more reads than that are ever joined for long. */
+    private static final int JOINED_BYTES_MIN = 32 * 1024;
 
     @Override
     public ByteBuf cumulate(ByteBufAllocator alloc, ByteBuf left, ByteBuf read) {

@@ -9,7 +9,7 @@ import java.time.Duration;
  *     times the largest message, or frames become tiny and messages are copied to the heap
  * @param inboundMessageBytesMax larger messages are refused by the receiver
  * @param frameBytesMax size of HTTP/2 DATA frames that this end is ready to receive
- * @param receiveBufferBytes memory given to each read of a socket
+ * @param receiveBufferBytes most memory given to one read of a socket
  * @param connectTimeout after it an address that does not answer counts as unreachable
  * @param keepAliveTime silence after which the other end is pinged
  * @param keepAliveTimeout time that the ping's answer may take
@@ -38,13 +38,13 @@ public record TransportSettings(
         }
     }
 
-    /** 4 MiB window and messages, 64 KiB frames, 256 KiB reads, 2 s to connect, pings at 30 s. */
+    /** 4 MiB window and messages, 256 KiB frames, 512 KiB reads, 2 s to connect, pings at 30 s. */
     public static TransportSettings defaults() {
         return new TransportSettings(
                 4 * MIB,
                 4 * MIB,
-                64 * 1024,
                 256 * 1024,
+                512 * 1024,
                 Duration.ofSeconds(2),
                 Duration.ofSeconds(30),
                 Duration.ofSeconds(10));

@@ -2,12 +2,13 @@ package io.kq.protocol.rpc.netty;
 
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.Epoll;
@@ -30,8 +31,8 @@ import java.util.function.Supplier;
 
 /**
  * Sets up both ends of kq's gRPC connections for batches of 64 to 256 KiB: callbacks run on the
- * event loop that read the bytes (no hand-off), DATA frames of 64 KiB, reads of 256 KiB, event
- * loops of one's own (never gRPC's shared ones), epoll where there is one. Any thread.
+ * event loop that read the bytes (no hand-off), DATA frames of 256 KiB, reads as large as what
+ * comes, event loops of one's own (never gRPC's shared ones), epoll where there is one. Any thread.
  */
 public final class TunedTransport {
 
@@ -39,12 +40,14 @@ public final class TunedTransport {
     private static final Duration PERMITTED_KEEP_ALIVE = Duration.ofSeconds(20);
 
     /**
-     * Bytes that may wait for the socket: four whole DATA frames. Netty's own 64 KiB admit one byte
-     * more than a frame, so that every second frame had one byte, and tiny fragments cost the
-     * receiver its zero-copy path.
+     * Bytes that may wait for the socket: four whole DATA frames. Netty admits one byte more than
+     * its mark, which would be a frame of its own, and tiny fragments cost the receiver its
+     * zero-copy path.
      */
     private static final WriteBufferWaterMark WAITING_BYTES =
-            new WriteBufferWaterMark(64 * 1024, 256 * 1024 - 1);
+            new WriteBufferWaterMark(256 * 1024, 1024 * 1024 - 1);
+
+    private static final int READ_BYTES_MIN = 32 * 1024;
 
     private static final int PORT_MAX = 65_535;
 
@@ -147,9 +150,7 @@ public final class TunedTransport {
                 .withOption(ChannelOption.SO_REUSEADDR, true)
                 .withChildOption(ChannelOption.TCP_NODELAY, true)
                 .withChildOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WAITING_BYTES)
-                .withChildOption(
-                        ChannelOption.RECVBUF_ALLOCATOR,
-                        new FixedRecvByteBufAllocator(settings.receiveBufferBytes()));
+                .withChildOption(ChannelOption.RECVBUF_ALLOCATOR, readMemory(settings));
     }
 
     /** A channel to one node, by its name: looked up again at each connect. */
@@ -179,9 +180,7 @@ public final class TunedTransport {
                                 Math.toIntExact(settings.connectTimeout().toMillis()))
                         .withOption(ChannelOption.TCP_NODELAY, true)
                         .withOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WAITING_BYTES)
-                        .withOption(
-                                ChannelOption.RECVBUF_ALLOCATOR,
-                                new FixedRecvByteBufAllocator(settings.receiveBufferBytes()));
+                        .withOption(ChannelOption.RECVBUF_ALLOCATOR, readMemory(settings));
         LargeFrames.client(builder, settings.frameBytesMax());
         return builder;
     }
@@ -201,6 +200,16 @@ public final class TunedTransport {
         boolean bareIpv6 = host.indexOf(':') >= 0 && !host.startsWith("[");
         return NettyChannelBuilder.forTarget(
                 "dns:///" + (bareIpv6 ? "[" + host + "]" : host) + ":" + port);
+    }
+
+    /**
+     * As much as the last reads brought. The least is what Netty keeps at hand for each thread, so
+     * that a small message takes no lock for it, and holds little while it waits.
+     */
+    private static RecvByteBufAllocator readMemory(TransportSettings settings) {
+        int most = settings.receiveBufferBytes();
+        int least = Math.min(READ_BYTES_MIN, most);
+        return new AdaptiveRecvByteBufAllocator(least, least, most);
     }
 
     private static boolean isEpoll(EventLoopGroup loops) {
