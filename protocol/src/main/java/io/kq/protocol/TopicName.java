@@ -1,5 +1,6 @@
 package io.kq.protocol;
 
+import java.util.NavigableSet;
 import java.util.Optional;
 
 /** The rules for names of topics, the same for every client and node. */
@@ -39,9 +40,35 @@ public final class TopicName {
         return Optional.empty();
     }
 
-    /** Whether the two names become one where '.' and '_' mean the same (metric names). */
-    public static boolean collide(String one, String other) {
-        return !one.equals(other) && one.replace('.', '_').equals(other.replace('.', '_'));
+    /**
+     * Another of {@code names} that becomes one with {@code name} where '.' and '_' mean the same
+     * (metric names). Looks only at those that begin alike, however many there are.
+     *
+     * @param names in their natural order
+     */
+    public static Optional<String> collision(String name, NavigableSet<String> names) {
+        return collision(name, "", names);
+    }
+
+    /** Among those that have {@code beginning} in place of as many first characters of the name. */
+    private static Optional<String> collision(
+            String name, String beginning, NavigableSet<String> names) {
+        int end = beginning.length();
+        while (end < name.length() && name.charAt(end) != '.' && name.charAt(end) != '_') {
+            end++;
+        }
+        String spelled = beginning + name.substring(beginning.length(), end);
+        String next = names.ceiling(spelled);
+        if (next == null || !next.startsWith(spelled)) {
+            return Optional.empty();
+        }
+        if (end == name.length()) {
+            return next.equals(spelled) && !next.equals(name)
+                    ? Optional.of(next)
+                    : Optional.empty();
+        }
+        return collision(name, spelled + '.', names)
+                .or(() -> collision(name, spelled + '_', names));
     }
 
     /** Whether a collision is possible at all: the name has a '.' or a '_'. */

@@ -2,6 +2,9 @@ package io.kq.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,9 +37,8 @@ class TopicNameTest {
 
     @Test
     void namesThatDifferInDotsAndUnderscoresCollide() {
-        assertThat(TopicName.collide("a.b", "a_b")).isTrue();
-        assertThat(TopicName.collide("a.b", "a.b")).isFalse();
-        assertThat(TopicName.collide("a.b", "a-b")).isFalse();
+        assertThat(collision("a.b", "a_b")).contains("a_b");
+        assertThat(collision("a.b", "a.b", "a-b", "a_bc", "a_", "a")).isEmpty();
     }
 
     @Test
@@ -44,5 +46,20 @@ class TopicNameTest {
         assertThat(TopicName.canCollide("a.b")).isTrue();
         assertThat(TopicName.canCollide("a_b")).isTrue();
         assertThat(TopicName.canCollide("a-b")).isFalse();
+    }
+
+    @Test
+    void aCollisionIsFoundBehindNamesThatOnlyBeginAlike() {
+        assertThat(collision("a.b.c", "a.b.d", "a.b_cc", "a_b.b", "a_b_c")).contains("a_b_c");
+        assertThat(collision("_a__", "._", ".a._", ".a..x")).contains(".a._");
+    }
+
+    @Test
+    void notEverySpellingOfALongNameIsTried() {
+        assertThat(collision(".".repeat(249), "_".repeat(248) + "x")).isEmpty();
+    }
+
+    private static Optional<String> collision(String name, String... others) {
+        return TopicName.collision(name, new TreeSet<>(List.of(others)));
     }
 }

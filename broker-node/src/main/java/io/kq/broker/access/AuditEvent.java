@@ -27,9 +27,6 @@ record AuditEvent(
 
     private static final int TEXT_MAX = 500;
 
-    /** Three ACLs, with all that they say. */
-    private static final int DETAIL_MAX = 4_000;
-
     AuditEvent {
         caller =
                 new Caller(
@@ -38,7 +35,7 @@ record AuditEvent(
                         cut(caller.clientId(), TEXT_MAX),
                         cut(caller.requestId(), TEXT_MAX),
                         cut(caller.traceParent(), TEXT_MAX));
-        detail = cut(detail, DETAIL_MAX);
+        detail = cut(detail, AuditLog.DETAIL_CHARS_MAX);
     }
 
     private static String cut(String text, int lengthMax) {

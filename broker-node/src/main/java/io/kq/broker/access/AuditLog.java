@@ -16,6 +16,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class AuditLog {
 
+    /** A longer detail is cut. Three ACLs, with all that they say. */
+    public static final int DETAIL_CHARS_MAX = 4_000;
+
     /** The logger's name, by which it has a file of its own. */
     public static final String LOGGER = "io.kq.audit";
 

@@ -11,8 +11,9 @@ import io.kq.v1.ListOffsetsResponse;
 import io.kq.v1.LogServiceGrpc;
 import io.kq.v1.OffsetAnswer;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -73,7 +74,7 @@ public final class OffsetCalls implements OffsetLookup {
         }
 
         private void answered(List<OffsetQuery> queries, ListOffsetsResponse response) {
-            List<OffsetQuery> again = new ArrayList<>(queries);
+            Set<TopicPartition> found = new HashSet<>();
             RejectedException refusal =
                     new RejectedException(ErrorCode.NOT_READY, "an answer is missing");
             for (OffsetAnswer answer : response.getAnswersList()) {
@@ -89,9 +90,11 @@ public final class OffsetCalls implements OffsetLookup {
                     }
                 } else {
                     answers.onOffset(partition, answer.getOffset());
-                    again.removeIf(query -> query.partition().equals(partition));
+                    found.add(partition);
                 }
             }
+            List<OffsetQuery> again =
+                    queries.stream().filter(query -> !found.contains(query.partition())).toList();
             long pauseNanos =
                     Math.min(PAUSE_MAX.toNanos(), PAUSE_MIN.toNanos() << Math.min(rounds++, 5));
             if (again.isEmpty()) {

@@ -177,17 +177,16 @@ public final class TopicDecisions {
         if (!TopicName.canCollide(name)) {
             return;
         }
-        for (String other : image.topics().keySet()) {
-            if (TopicName.canCollide(other) && TopicName.collide(name, other)) {
-                throw new RejectedException(
-                                ErrorCode.TOPIC_NAME_COLLISION,
-                                "Topic '"
-                                        + name
-                                        + "' collides with topic '"
-                                        + other
-                                        + "': '.' and '_' are one in names of metrics.")
-                        .with("topic", other);
-            }
+        String other = TopicName.collision(name, image.topics().navigableKeySet()).orElse(null);
+        if (other != null) {
+            throw new RejectedException(
+                            ErrorCode.TOPIC_NAME_COLLISION,
+                            "Topic '"
+                                    + name
+                                    + "' collides with topic '"
+                                    + other
+                                    + "': '.' and '_' are one in names of metrics.")
+                    .with("topic", other);
         }
     }
 

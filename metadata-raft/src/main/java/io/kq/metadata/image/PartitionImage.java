@@ -1,6 +1,7 @@
 package io.kq.metadata.image;
 
 import io.kq.metadata.record.PartitionState;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -122,7 +123,9 @@ public record PartitionImage(
 
     /** The replicas without those of a reassignment under way. */
     public List<Integer> originalReplicas() {
-        return replicas.stream().filter(id -> !adding.contains(id)).toList();
+        return adding.isEmpty()
+                ? replicas
+                : replicas.stream().filter(id -> !adding.contains(id)).toList();
     }
 
     /** The replicas when the reassignment under way is done. */
@@ -140,7 +143,7 @@ public record PartitionImage(
                 return Optional.of("members repeated or not of " + replicas + ": " + this);
             }
         }
-        if (elr.stream().anyMatch(isr::contains)) {
+        if (!Collections.disjoint(elr, isr)) {
             return Optional.of("not disjoint: isr=" + isr + " elr=" + elr);
         }
         if (isr.isEmpty()) {
@@ -149,18 +152,18 @@ public record PartitionImage(
         if (hasLeader() && !isr.contains(leader)) {
             return Optional.of("leader " + leader + " is not in isr=" + isr);
         }
-        if (adding.stream().anyMatch(removing::contains)) {
+        if (!Collections.disjoint(adding, removing)) {
             return Optional.of("not disjoint: adding=" + adding + " removing=" + removing);
         }
         return uncleanProblem();
     }
 
     private Optional<String> uncleanProblem() {
-        if (elr.stream().anyMatch(unclean::contains)) {
+        if (!Collections.disjoint(elr, unclean)) {
             return Optional.of("eligible although unclean: elr=" + elr + " unclean=" + unclean);
         }
         boolean last = isr.size() == 1 && !hasLeader();
-        if (!last && isr.stream().anyMatch(unclean::contains)) {
+        if (!last && !Collections.disjoint(isr, unclean)) {
             return Optional.of("in sync although unclean: isr=" + isr + " unclean=" + unclean);
         }
         if (uncleanElectionEpoch > leaderEpoch) {

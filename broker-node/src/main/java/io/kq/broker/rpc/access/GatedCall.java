@@ -2,7 +2,6 @@ package io.kq.broker.rpc.access;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import com.google.protobuf.TextFormat;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -165,7 +164,7 @@ final class GatedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
                     method,
                     rule.needs().get(0).operation(),
                     resources,
-                    TextFormat.printer().emittingSingleLine(true).printToString((Message) made),
+                    RequestText.of((Message) made, AuditLog.DETAIL_CHARS_MAX),
                     result);
         }
     }
