@@ -100,7 +100,7 @@ settings() {
   cat << END
 # benchmarks/compare.sh, last run $(date -u +%FT%TZ) at kq $run, beside $("${other}_name")
 # $(nproc) processors, $(awk '/^MemTotal/ { printf "%.0f", $2 / 1048576 }' /proc/meminfo) GiB, Linux $(uname -r), Java $("$JAVA" -version 2>&1 | sed -n '1s/.*"\(.*\)".*/\1/p'), load $load when it began
-# $ROUNDS rounds (writes: twice as many) of $SECONDS_EACH s after $WARM_UP s of warm-up (writes to three nodes: twice that; once for each client), nodes warm after $NODES_WARM_UP s of writes; nodes $HEAP of heap, clients 512m; 6 partitions, 1 GiB segments, written to the
+# $ROUNDS rounds (writes without fsync: twice as many) of $SECONDS_EACH s after $WARM_UP s of warm-up (writes to three nodes: twice that; once for each client), nodes warm after $NODES_WARM_UP s of writes; nodes $HEAP of heap, clients 512m; 6 partitions, 1 GiB segments, written to the
 # page cache and not forced to disk (but kq with fsync where a row says so), acks=all, idempotent, 2 of 3 in sync; tuned: 256 KiB batches, 5 ms linger
 END
 }
@@ -134,16 +134,17 @@ chosen() { # of the rows on stdin
 }
 
 run_case() { # run_case CASE: in turn, as often as there are rounds
-  local words product synced='' rounds=$ROUNDS
+  local words product synced='' short=1 rounds
   case=$1
   IFS=- read -r -a words <<< "$case"
   if [[ " ${rows[*]} " == *" $case-fsync "* ]]; then synced=1; fi
   [[ $case =~ ^(start|idle|fresh)- ]] || clusters "${words[1]}" # those have nodes of their own
-  if [[ $case == write-* ]]; then rounds=$((2 * ROUNDS)); fi # short ones, and the fairer for it where a machine's speed varies
+  if [[ $case == write-* ]]; then short=2; fi # more and shorter rounds are fairer where a machine's speed varies
+  rounds=$((short * ROUNDS))
   for ((round = 1; round <= rounds; round++)); do
     flush=''
     for product in "$other" kq; do "case_${words[0]}" "$product" "${words[@]:1}"; done
-    if [[ $synced ]]; then flush=fsync && "case_${words[0]}" kq "${words[@]:1}"; fi
+    if [[ $synced ]] && (((round - 1) % short == 0)); then flush=fsync && "case_${words[0]}" kq "${words[@]:1}"; fi
   done
   keep
 }

@@ -5,7 +5,7 @@ case_write() { # case_write PRODUCT NODES RECORD_BYTES BATCHING [PER_SECOND]
   local topic=write$flush-$round nodes records warm_up=$WARM_UP
   # Beside three busy nodes a client's compilers take twice as long: else a third of its CPU is theirs.
   if (($2 > 1)); then warm_up=$((WARM_UP * 2)); fi
-  if ((round > 1)); then warm_up=2; fi # it is the same process
+  if ((round > 1)) || [[ $flush ]]; then warm_up=2; fi # it is the same process
   mapfile -t nodes < <(pids "$1")
   turn "$1" create "$topic" 6 "$2" ${flush:+"flush=$flush"}
   full_memory
@@ -42,10 +42,11 @@ case_many() { # case_many PRODUCT NODES REPLICAS TOPICS PARTITIONS PRODUCERS PER
 
 case_latency() { # case_latency PRODUCT NODES
   local topic=latency$flush-$round
-  measure "$1" create "$topic" 1 "$2" ${flush:+"flush=$flush"} > /dev/null
+  turn "$1" create "$topic" 1 "$2" ${flush:+"flush=$flush"}
   full_memory
-  found "$1" "$(measure "$1" end-to-end "$topic" 1024 500 "$WARM_UP" "$SECONDS_EACH")"
-  measure "$1" delete "$topic" > /dev/null
+  turn "$1" end-to-end "$topic" 1024 500 "$WARM_UP" "$SECONDS_EACH"
+  found "$1" "$told"
+  turn "$1" delete "$topic"
 }
 
 case_read() { # case_read PRODUCT NODES RECORD_BYTES cache|disk

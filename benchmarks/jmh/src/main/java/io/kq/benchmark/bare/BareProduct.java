@@ -109,6 +109,11 @@ public final class BareProduct implements Product {
         }
 
         @Override
+        public void askLeaders(List<String> topics) {
+            throw absent();
+        }
+
+        @Override
         public int metadataLeader() {
             throw absent();
         }

@@ -17,6 +17,9 @@ public interface Administration extends AutoCloseable {
     /** How many partitions of these topics have a leader and all replicas in sync. */
     int whole(List<String> topics);
 
+    /** Waits until the leader of partition 0 of each topic has told where its log ends. */
+    void askLeaders(List<String> topics);
+
     /** The node that leads the metadata. */
     int metadataLeader();
 

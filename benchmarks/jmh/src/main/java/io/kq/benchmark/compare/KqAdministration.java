@@ -2,10 +2,12 @@ package io.kq.benchmark.compare;
 
 import io.kq.client.ClientConfig;
 import io.kq.client.KqAdmin;
+import io.kq.client.KqConsumer.Position;
 import io.kq.client.admin.CreationOutcome;
 import io.kq.client.admin.GroupDescription;
 import io.kq.client.admin.NewTopic;
 import io.kq.client.admin.TopicDescription;
+import io.kq.protocol.TopicPartition;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -69,6 +71,13 @@ final class KqAdministration implements Administration {
                         .flatMap(List::stream)
                         .filter(p -> p.leader() >= 0 && p.isr().size() == p.replicas().size())
                         .count();
+    }
+
+    @Override
+    public void askLeaders(List<String> topics) {
+        Map<TopicPartition, Position> ends = new HashMap<>();
+        topics.forEach(topic -> ends.put(new TopicPartition(topic, 0), Position.LATEST));
+        admin.listOffsets(ends).join();
     }
 
     @Override

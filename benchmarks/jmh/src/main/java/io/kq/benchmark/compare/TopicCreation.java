@@ -31,10 +31,17 @@ final class TopicCreation {
         for (int i = 0; i < apart; i++) {
             sum += millis(List.of(prefix + "apart-" + i));
         }
-        millis(names("warm-up-together-", together));
+        atOnce(names("warm-up-together-", together));
         Thread.sleep(REST_MILLIS);
-        double all = millis(names("together-", together));
-        return new Figures().with("each", sum / apart).with("all", all / 1e3);
+        return atOnce(names("together-", together)).with("each", sum / apart);
+    }
+
+    /** Seconds until all have a leader, and until these have their logs and answer. */
+    private Figures atOnce(List<String> topics) throws InterruptedException {
+        long start = System.nanoTime();
+        double named = millis(topics) / 1e3;
+        administration.askLeaders(topics);
+        return new Figures().with("all", named).with("served", (System.nanoTime() - start) / 1e9);
     }
 
     private List<String> names(String kind, int count) {

@@ -10,6 +10,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.KafkaFuture;
@@ -66,6 +67,13 @@ final class KafkaAdministration implements Administration {
                         .filter(p -> p.leader() != null && !p.leader().isEmpty())
                         .filter(p -> p.isr().size() == p.replicas().size())
                         .count();
+    }
+
+    @Override
+    public void askLeaders(List<String> topics) {
+        Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
+        topics.forEach(topic -> ends.put(new TopicPartition(topic, 0), OffsetSpec.latest()));
+        await(admin.listOffsets(ends).all());
     }
 
     @Override
