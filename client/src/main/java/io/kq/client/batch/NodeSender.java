@@ -22,6 +22,9 @@ final class NodeSender implements ProduceLink.Listener {
      */
     private static final int MESSAGE_BYTES = 896 * 1024;
 
+    /** What a message says about a batch, but for its topic's name. */
+    private static final int HEAD_BYTES_MAX = 64;
+
     /** Told of what changes for the sender as a whole. */
     interface Owner {
         /** There may be something to send again. */
@@ -123,7 +126,7 @@ final class NodeSender implements ProduceLink.Listener {
                         partition.topicId(),
                         partition.queue().partition(),
                         batch.bytes(settings.codec()));
-        int bytes = outgoing.bytes().remaining();
+        int bytes = outgoing.bytes().remaining() + outgoing.topic().length() + HEAD_BYTES_MAX;
         if (!gathered.isEmpty() && gatheredBytes + bytes > ProducerSettings.TRANSPORT_BYTES_MAX) {
             transmit();
         }

@@ -64,6 +64,7 @@ final class Sender implements ClusterListener {
     private final BufferBudget budget;
     private final BuilderPool pool;
     private final Gathering gathering;
+    private final Alarm ticks;
     private final Environment environment = new Environment();
 
     private final Map<String, List<PartitionSender>> topics = new HashMap<>();
@@ -83,7 +84,6 @@ final class Sender implements ClusterListener {
 
     private @Nullable ProducerIdentity shared;
     private boolean sharedAsked;
-    private boolean ticking;
     private boolean closed;
     private long correlationIds;
 
@@ -103,6 +103,7 @@ final class Sender implements ClusterListener {
         this.ids = ids;
         this.budget = memory.budget();
         this.pool = memory.pool();
+        this.ticks = new Alarm(loop, this::tick);
         this.gathering = new Gathering(settings.lingerMax(), clock.nanoTime());
         this.throttledNanos = clock.nanoTime() - THROTTLED.toNanos();
     }
@@ -194,7 +195,7 @@ final class Sender implements ClusterListener {
                 active.remove(partition);
             }
         }
-        keepTicking();
+        keepTicking(nowNanos);
     }
 
     private void sendWhatMayGo(PartitionSender partition, long nowNanos) {
@@ -320,28 +321,15 @@ final class Sender implements ClusterListener {
 
     // ---- time
 
-    /** While anything waits, its age is looked at. */
-    private void keepTicking() {
-        if (ticking || active.isEmpty()) {
-            return;
+    /** While anything waits, its age is looked at. Full batches wait for answers, not for time. */
+    private void keepTicking(long nowNanos) {
+        if (!active.isEmpty()) {
+            boolean behind = active.stream().allMatch(partition -> partition.queue().isBehind());
+            ticks.within(behind ? Gathering.TICK_MAX : gathering.tick(active.size()), nowNanos);
         }
-        ticking = true;
-        loop.schedule(
-                allAreBehind() ? Gathering.TICK_MAX : gathering.tick(active.size()), this::tick);
-    }
-
-    /** Then it is answers that let batches go, not time. */
-    private boolean allAreBehind() {
-        for (PartitionSender partition : active) {
-            if (!partition.queue().isBehind()) {
-                return false;
-            }
-        }
-        return true;
     }
 
     private void tick() {
-        ticking = false;
         if (closed) {
             return;
         }

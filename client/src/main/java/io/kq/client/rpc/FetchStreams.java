@@ -141,7 +141,7 @@ public final class FetchStreams implements FetchLinks {
             implements FetchedBatches {
 
         /**
-         * Each message keeps up to a whole read of the socket, 256 KiB, from being used again: with
+         * Each message keeps up to a whole read of the socket, 512 KiB, from being used again: with
          * smaller ones a consumer that does not poll would hold many times its credit.
          */
         private static final int SIZE_BYTES_MIN = 128 << 10;

@@ -144,6 +144,10 @@ final class FetchForward {
                 source.fail(RejectionCodec.fromProto(part.head().getError()));
             } else {
                 source.add(piece);
+                if (!sources.containsKey(part.head().getSubscriptionId())) {
+                    // Closed meanwhile: the piece would keep its part of the window for ever.
+                    stream.submit(source::drop);
+                }
             }
         }
 

@@ -111,6 +111,11 @@ final class RemoteFetchSource implements CreditedSource {
     @Override
     public void close() {
         forward.unsubscribe(id);
+        drop();
+    }
+
+    /** Gives the window back what nobody will take. Drain. */
+    void drop() {
         for (Piece p = pieces.poll(); p != null; p = pieces.poll()) {
             forward.consumed(p.sizeBytes());
         }

@@ -166,8 +166,12 @@ final class ReplicaStream extends ServerCall.Listener<ReplicateRequest> implemen
     }
 
     private void add(ReplicaData head, @Nullable LogSlice slice) {
+        int bytes = head.getSerializedSize() + (slice == null ? 0 : slice.sizeBytes());
+        if (bytes >= MESSAGE_BYTES) {
+            flush(); // With others before it, it could be more than a message may have.
+        }
         parts.add(new OutgoingFrame.Part<>(head, slice == null ? null : new SliceBody(slice)));
-        partsBytes += head.getSerializedSize() + (slice == null ? 0 : slice.sizeBytes());
+        partsBytes += bytes;
         if (partsBytes >= MESSAGE_BYTES) {
             flush();
         }

@@ -108,9 +108,13 @@ class LyingFollowerIT {
     }
 
     private void append() {
+        append(10);
+    }
+
+    private void append(int bytes) {
         Turn turn = new Turn(Clock.system());
         turn.begin();
-        leader().append(Batches.opaque(4, 10), Acks.NONE, 0, null, turn);
+        leader().append(Batches.opaque(4, bytes), Acks.NONE, 0, null, turn);
         turn.end();
     }
 
@@ -282,5 +286,14 @@ class LyingFollowerIT {
             assertThat(bad.awaitEnd().isOk()).isFalse();
         }
         commits(good, 3);
+    }
+
+    @Test
+    void theLargestBatchReachesAFollowerThatLacksOthersBeforeIt() {
+        append(600_000);
+        append(4_000_000);
+        ScriptedFollower follower = open();
+        follower.send(known().addSubscribe(subscription(3)).setCreditBytes(4 * PLENTY));
+        follower.awaitPushedTo(3, 12);
     }
 }

@@ -8,8 +8,9 @@ import io.netty.handler.codec.ByteToMessageDecoder.Cumulator;
 /**
  * Puts what a socket gave behind the part of a frame that was left of the read before. Most reads
  * of a busy connection end within a frame, and Netty would copy all of the next one to have both in
- * one piece: large ones are only joined. Small ones are copied, as each would keep memory for a
- * large one, and a frame may come byte by byte. Stateless; on the connection's event loop.
+ * one piece: large ones are only joined. Small ones, and those that leave most of their memory
+ * empty, are copied, as each would keep memory for a large one, and a frame may come byte by byte.
+ * Stateless; on the connection's event loop.
  */
 final class LargeReads implements Cumulator {
 
@@ -19,7 +20,7 @@ final class LargeReads implements Cumulator {
     @Override
     public ByteBuf cumulate(ByteBufAllocator alloc, ByteBuf left, ByteBuf read) {
         Cumulator way =
-                read.readableBytes() >= JOINED_BYTES_MIN
+                read.readableBytes() >= Math.max(JOINED_BYTES_MIN, read.capacity() / 2)
                         ? ByteToMessageDecoder.COMPOSITE_CUMULATOR
                         : ByteToMessageDecoder.MERGE_CUMULATOR;
         return way.cumulate(alloc, left, read);

@@ -54,4 +54,14 @@ class LargeReadsTest {
         all.release();
         assertThat(usedBytes()).isZero();
     }
+
+    @Test
+    void keepsNoMemoryOfReadsThatAreMostlyEmpty() {
+        ByteBuf all = read(1, 0);
+        for (int i = 0; i < 7; i++) {
+            all = reads.cumulate(memory, all, read(SOCKET_READ_BYTES / 8, 0));
+        }
+        assertThat(usedBytes()).isEqualTo(SOCKET_READ_BYTES);
+        all.release();
+    }
 }

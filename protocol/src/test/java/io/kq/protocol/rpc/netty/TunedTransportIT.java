@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 class TunedTransportIT {
 
     private static final int SETTINGS_MAX_FRAME_SIZE = 5;
-    private static final int FRAME_BYTES = 64 * 1024;
+    private static final int FRAME_BYTES = 256 * 1024;
     private static final Logger GRPC_LOG = Logger.getLogger("io.grpc.internal");
 
     private EventLoopGroup loops = TunedTransport.eventLoops("tuned", 1);
