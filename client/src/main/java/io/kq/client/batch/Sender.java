@@ -10,6 +10,7 @@ import io.kq.client.metadata.TopicView;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
+import io.kq.runtime.Alarm;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import java.time.Duration;

@@ -81,7 +81,9 @@ class LyingFollowerIT {
         metadata.broker(1, 9092, 40);
         metadata.broker(2, 9093, 50);
         registry.registered(40);
-        partition = new TopicIdPartition(metadata.topic("t", Map.of(), 1), 0);
+        partition =
+                new TopicIdPartition(
+                        metadata.topic("t", Map.of("max.message.bytes", "4100000"), 1), 0);
         metadata.lead("t", 0, 1, List.of(1, 2), List.of(1, 2));
         eventually("leads", () -> leader().leaderEpoch() == 1);
         append();

@@ -237,10 +237,10 @@ class TunedTransportIT {
     /** Sends 300 KB and has as many sent back. */
     private static void echo(ManagedChannel channel) {
         Collector<FetchResponse> fetched = new Collector<>();
-        LogServiceGrpc.newStub(channel).fetch(fetched).onNext(fetchRequest(300_000));
-        assertThat(fetched.await(1).get(0).getData(0).getPacked().size()).isEqualTo(300_000);
+        LogServiceGrpc.newStub(channel).fetch(fetched).onNext(fetchRequest(1_200_000));
+        assertThat(fetched.await(1).get(0).getData(0).getPacked().size()).isEqualTo(1_200_000);
         Collector<ProduceResponse> answers = new Collector<>();
-        ByteString bytes = ByteString.copyFrom(new byte[300_000]);
+        ByteString bytes = ByteString.copyFrom(new byte[1_200_000]);
         LogServiceGrpc.newStub(channel)
                 .produce(answers)
                 .onNext(

@@ -1,11 +1,10 @@
-package io.kq.client.batch;
+package io.kq.runtime;
 
-import io.kq.runtime.EventLoop;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one task at the earliest of the times that it was set to since it ran last. On the loop. */
-final class Alarm {
+public final class Alarm {
 
     private final EventLoop loop;
     private final Runnable task;
@@ -13,12 +12,14 @@ final class Alarm {
     private EventLoop.@Nullable Cancellable timer;
     private long dueNanos;
 
-    Alarm(EventLoop loop, Runnable task) {
+    /** Not set yet. */
+    public Alarm(EventLoop loop, Runnable task) {
         this.loop = loop;
         this.task = task;
     }
 
-    void within(Duration delay, long nowNanos) {
+    /** Has the task run no later than {@code delay} after {@code nowNanos}, which is monotonic. */
+    public void within(Duration delay, long nowNanos) {
         long wantedNanos = nowNanos + delay.toNanos();
         if (timer != null) {
             if (dueNanos - wantedNanos <= 0) {
