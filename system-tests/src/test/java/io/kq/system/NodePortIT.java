@@ -39,9 +39,10 @@ import io.kq.protocol.rpc.netty.TunedTransport;
 import io.kq.system.harness.Cluster;
 import io.kq.system.harness.Shell;
 import io.netty.channel.EventLoopGroup;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
@@ -105,13 +106,17 @@ class NodePortIT {
 
     /** Says {@code bytes}; what the node answers until it hangs up. */
     private static byte[] answerTo(byte[] bytes) throws IOException {
-        try (Socket socket = new Socket(host, port)) {
+        ByteArrayOutputStream answer = new ByteArrayOutputStream();
+        Socket socket = new Socket(host, port);
+        try (socket) {
             socket.setSoTimeout(60_000);
             socket.getOutputStream().write(bytes);
             socket.shutdownOutput();
-            InputStream in = socket.getInputStream();
-            return in.readAllBytes();
+            socket.getInputStream().transferTo(answer);
+        } catch (SocketException reset) {
+            // How TCP hangs up on who has said more than was read. A timeout is not one of these.
         }
+        return answer.toByteArray();
     }
 
     private static byte[] ascii(String text) {
