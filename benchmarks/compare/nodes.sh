@@ -75,7 +75,7 @@ warm() { # warm PRODUCT: writes until its nodes' optimizing compilers have come 
   local nodes
   mapfile -t nodes < <(pids "$1")
   measure "$1" create warm 6 "${count[$1]}" > /dev/null
-  measure "$1" write warm 1024 tuned 1 100000 "$NODES_WARM_UP" 1 "${nodes[@]}" > /dev/null
+  measure "$1" write warm 1024 tuned 1 100000 0 "$NODES_WARM_UP" "${nodes[@]}" > /dev/null
   measure "$1" delete warm > /dev/null
 }
 
