@@ -1,38 +1,48 @@
 package io.kq.runtime;
 
+import io.kq.runtime.EventLoop.Cancellable;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one task at the earliest of the times that it was set to since it ran last. On the loop. */
+/**
+ * One timer for many deadlines: set for the nearest, so that a later one costs nothing. Any thread;
+ * the task runs on the loop. Times are monotonic.
+ */
 public final class Alarm {
 
     private final EventLoop loop;
     private final Runnable task;
 
-    private EventLoop.@Nullable Cancellable timer;
-    private long dueNanos;
+    private @Nullable Cancellable armed;
+    private long armedFor;
 
-    /** Not set yet. */
     public Alarm(EventLoop loop, Runnable task) {
         this.loop = loop;
         this.task = task;
     }
 
-    /** Has the task run no later than {@code delay} after {@code nowNanos}, which is monotonic. */
-    public void within(Duration delay, long nowNanos) {
-        long wantedNanos = nowNanos + delay.toNanos();
-        if (timer != null) {
-            if (dueNanos - wantedNanos <= 0) {
-                return;
-            }
-            timer.cancel();
+    /** Makes sure that {@code task} runs at {@code deadlineNanos} or earlier. */
+    public synchronized void arm(long deadlineNanos, long nowNanos) {
+        if (armed != null && armedFor - deadlineNanos <= 0) {
+            return;
         }
-        dueNanos = wantedNanos;
-        timer = loop.schedule(delay, this::ring);
+        cancel();
+        armedFor = deadlineNanos;
+        long delay = Math.max(0, deadlineNanos - nowNanos);
+        armed = loop.schedule(Duration.ofNanos(delay), this::fire);
     }
 
-    private void ring() {
-        timer = null;
+    public synchronized void cancel() {
+        if (armed != null) {
+            armed.cancel();
+            armed = null;
+        }
+    }
+
+    private void fire() {
+        synchronized (this) {
+            armed = null;
+        }
         task.run();
     }
 }

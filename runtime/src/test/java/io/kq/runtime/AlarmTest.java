@@ -13,7 +13,7 @@ class AlarmTest {
     private final Alarm alarm = new Alarm(loop, () -> rings++);
 
     private void within(int millis) {
-        alarm.within(Duration.ofMillis(millis), clock.nanoTime());
+        alarm.arm(clock.nanoTime() + Duration.ofMillis(millis).toNanos(), clock.nanoTime());
     }
 
     private int ringsAfter(int millis) {

@@ -2,7 +2,6 @@ package io.kq.broker.partition;
 
 import io.kq.broker.partition.ack.AckListener;
 import io.kq.broker.partition.ack.AckQueue;
-import io.kq.broker.partition.ack.AckTimer;
 import io.kq.broker.partition.ack.Acks;
 import io.kq.broker.partition.ack.DurabilityWatch;
 import io.kq.broker.partition.ack.WaitingAck;
@@ -28,6 +27,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.record.BatchBytes;
+import io.kq.runtime.Alarm;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import java.util.List;
@@ -52,7 +52,7 @@ public final class PartitionLeader implements PartitionRoute {
     private final PartitionLog log;
     private final LeaderCore core;
     private final Clock clock;
-    private final AckTimer timer;
+    private final Alarm timer;
 
     /** Whether a record counts only when it is on the disk; the state follows. */
     private volatile boolean fsync;
@@ -104,7 +104,7 @@ public final class PartitionLeader implements PartitionRoute {
                             followers.onWatermarksMoved();
                         });
         this.leaderEpoch = elected.term().leaderEpoch();
-        this.timer = new AckTimer(timers, this::expire);
+        this.timer = new Alarm(timers, this::expire);
         this.fsync = elected.term().fsync();
         this.durability = new DurabilityWatch(log, () -> fsync, new Durability());
     }

@@ -326,7 +326,8 @@ final class Sender implements ClusterListener {
     private void keepTicking(long nowNanos) {
         if (!active.isEmpty()) {
             boolean behind = active.stream().allMatch(partition -> partition.queue().isBehind());
-            ticks.within(behind ? Gathering.TICK_MAX : gathering.tick(active.size()), nowNanos);
+            Duration delay = behind ? Gathering.TICK_MAX : gathering.tick(active.size());
+            ticks.arm(nowNanos + delay.toNanos(), nowNanos);
         }
     }
 
