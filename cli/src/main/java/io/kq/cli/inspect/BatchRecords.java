@@ -12,6 +12,8 @@ import io.kq.protocol.record.RecordReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +26,10 @@ final class BatchRecords {
     private static final int PLAIN_BYTES_MAX = 256 << 20;
 
     private static final int TEXT_BYTES_MAX = 60;
+
+    /** With milliseconds also where they are 0: times stand in a column. */
+    private static final DateTimeFormatter TIME =
+            new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 
     private BatchRecords() {}
 
@@ -46,7 +52,7 @@ final class BatchRecords {
     }
 
     static String time(long millis) {
-        return millis < 0 ? "-" : Instant.ofEpochMilli(millis).toString();
+        return millis < 0 ? "-" : TIME.format(Instant.ofEpochMilli(millis));
     }
 
     /** {@code producer/epoch+sequence}, as in {@code 7/0+12}; {@code -} if not idempotent. */
