@@ -31,7 +31,7 @@
             <goals><goal>build-classpath</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <excludeArtifactIds>kq-log-store,rocksdbjni</excludeArtifactIds>
+              <excludeArtifactIds>kq-log-store,rocksdbjni,jna</excludeArtifactIds>
               <prefix>@lib@</prefix>
               <fileSeparator>/</fileSeparator>
               <pathSeparator>:</pathSeparator>

@@ -8,30 +8,23 @@ import io.kq.log.disk.DiskProbe;
 import io.kq.log.disk.DiskReserve;
 import io.kq.log.disk.DiskSpace;
 import io.kq.log.disk.DiskState;
-import io.kq.log.disk.SpaceGuard;
 import io.kq.log.disk.SpareSpace;
 import io.kq.log.index.IndexStore;
-import io.kq.log.io.DirectReads;
 import io.kq.log.io.LogFiles;
-import io.kq.log.io.OpenFiles;
 import io.kq.log.io.StorageFaultException;
 import io.kq.log.layout.DeletedDirectories;
 import io.kq.log.layout.PartitionCheckpoint;
 import io.kq.log.layout.PartitionProperties;
 import io.kq.log.layout.StoreLayout;
-import io.kq.log.producer.ProducerRoom;
 import io.kq.log.recovery.Damage;
 import io.kq.log.recovery.DamagedLogException;
 import io.kq.log.recovery.LogRecovery;
-import io.kq.log.recovery.Quarantine;
 import io.kq.log.recovery.RecoveredLog;
 import io.kq.log.recovery.RecoveryReport;
-import io.kq.log.slice.SliceMemory;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.runtime.Clock;
-import io.kq.runtime.Durations;
 import io.kq.runtime.FaultHandler;
 import io.kq.runtime.io.DirectoryLock;
 import io.kq.runtime.io.DiskFull;
@@ -45,7 +38,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,9 +46,6 @@ import org.slf4j.LoggerFactory;
 final class DirectoryLogStore implements LogStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryLogStore.class);
-
-    /** Of the heap, what is read from the disk may have this part. */
-    private static final int SLICES_PART = 32;
 
     private final StoreLayout layout;
     private final DirectoryLock lock;
@@ -98,30 +87,18 @@ final class DirectoryLogStore implements LogStore {
         this.book = CheckpointBook.open(layout, parts.files(), !present.isEmpty());
         this.spare = new SpareSpace(layout.root(), parts.files());
         spare.keep(book.sizeBytes());
-        DiskState disk = new DiskState(layout.root(), parts.faults());
-        SpaceGuard space =
-                new SpaceGuard(layout.root(), parts.config().reserve(), parts.meter(), disk);
         Housekeeping housekeeping =
                 new Housekeeping(parts.loops(), parts.config(), this::writeCheckpoint);
         IndexStore index = IndexStore.open(layout.index(), parts.config().indexMemoryBytes());
-        this.services =
-                new StoreServices(
-                        parts.config(),
-                        parts.clock(),
-                        disk,
-                        space,
-                        new Quarantine(parts.files()),
-                        new OpenFiles(parts.files(), parts.config().openFilesMax()),
-                        index,
-                        housekeeping,
-                        new AtomicLong(),
-                        new SliceMemory(
-                                Runtime.getRuntime().maxMemory() / SLICES_PART, new DirectReads()),
-                        new Durations(),
-                        ProducerRoom.forMemory(Runtime.getRuntime().maxMemory()),
-                        parts.lookPace());
+        this.services = StoreServices.of(layout, parts, housekeeping, index);
+        DiskState disk = services.disk();
         disk.onDiskFull(
-                new DiskProbe(layout.root(), parts.files(), disk, space, housekeeping::later)
+                new DiskProbe(
+                                layout.root(),
+                                parts.files(),
+                                disk,
+                                services.space(),
+                                housekeeping::later)
                         .every(parts.config().diskProbeInterval()));
         for (TopicIdPartition partition : present) {
             services.quarantine().recall(partition, layout.directoryOf(partition));

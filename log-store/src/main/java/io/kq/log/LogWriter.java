@@ -251,8 +251,11 @@ final class LogWriter {
 
     private AppendOutcome write(StampedBatch batch, LogConfig config, long nowMillis) {
         RecordBatchHeader header = batch.header();
-        services.space().requireRoom(header.sizeBytes());
-        Segment active = activeFor(header.sizeBytes(), config, nowMillis);
+        int bytes = header.sizeBytes();
+        services.space().requireRoom(bytes);
+        Segment active = activeFor(bytes, config, nowMillis);
+        services.preallocation()
+                .beforeAppend(active.path(), active.sizeBytes(), bytes, config.segmentBytes());
         LogTail before = contents.tail();
         contents.recentBytes().add(before, batch);
         try {
@@ -260,7 +263,6 @@ final class LogWriter {
         } catch (IOException e) {
             throw writeFailed(active, e);
         }
-        int bytes = header.sizeBytes();
         long mark = services.takenBytes().getAndAdd(bytes);
         producers.appended(header, nowMillis);
         producerRoom.hold(producers);

@@ -2,9 +2,12 @@ package io.kq.log;
 
 import io.kq.log.compaction.LookPace;
 import io.kq.log.disk.DiskState;
+import io.kq.log.disk.Preallocation;
 import io.kq.log.disk.SpaceGuard;
 import io.kq.log.index.IndexStore;
+import io.kq.log.io.DirectReads;
 import io.kq.log.io.OpenFiles;
+import io.kq.log.layout.StoreLayout;
 import io.kq.log.producer.ProducerRoom;
 import io.kq.log.recovery.Quarantine;
 import io.kq.log.slice.SliceMemory;
@@ -27,6 +30,7 @@ record StoreServices(
         Clock clock,
         DiskState disk,
         SpaceGuard space,
+        Preallocation preallocation,
         Quarantine quarantine,
         OpenFiles openFiles,
         IndexStore indexStore,
@@ -36,6 +40,37 @@ record StoreServices(
         Durations syncs,
         ProducerRoom producers,
         LookPace lookPace) {
+
+    /** Of the heap, what is read from the disk may have this part. */
+    private static final int SLICES_PART = 32;
+
+    static StoreServices of(
+            StoreLayout layout,
+            DirectoryLogStore.Parts parts,
+            Housekeeping housekeeping,
+            IndexStore index) {
+        DiskState disk = new DiskState(layout.root(), parts.faults());
+        SpaceGuard space =
+                new SpaceGuard(layout.root(), parts.config().reserve(), parts.meter(), disk);
+        return new StoreServices(
+                parts.config(),
+                parts.clock(),
+                disk,
+                space,
+                new Preallocation(
+                        () -> parts.files().blockAllocator(layout.root()),
+                        space::hasRoom,
+                        housekeeping::later),
+                new Quarantine(parts.files()),
+                new OpenFiles(parts.files(), parts.config().openFilesMax()),
+                index,
+                housekeeping,
+                new AtomicLong(),
+                new SliceMemory(Runtime.getRuntime().maxMemory() / SLICES_PART, new DirectReads()),
+                new Durations(),
+                ProducerRoom.forMemory(Runtime.getRuntime().maxMemory()),
+                parts.lookPace());
+    }
 
     /** Whether what was appended at {@code mark} is young enough to be in the page cache. */
     boolean isHot(long mark) {

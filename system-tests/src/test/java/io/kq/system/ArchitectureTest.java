@@ -100,6 +100,7 @@ class ArchitectureTest {
     void librariesStayInTheRoomsThatHaveTheirPassport() {
         passport("org.apache.ratis..", "io.kq.metadata.raft..");
         passport("org.rocksdb..", "io.kq.log.index..");
+        passport("com.sun.jna..", "io.kq.log.io..");
         passport("io.grpc..", "io.kq..rpc..", "io.kq.v1..", "io.kq.internal..");
         passport("io.netty..", "io.kq..rpc..");
         passport("java.nio.channels..", "io.kq.log.io..", "io.kq.runtime.io..");

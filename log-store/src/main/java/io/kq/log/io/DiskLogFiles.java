@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 
 /** Files behind file channels. */
 final class DiskLogFiles implements LogFiles {
@@ -58,5 +59,10 @@ final class DiskLogFiles implements LogFiles {
     @Override
     public void syncDirectory(Path directory) throws IOException {
         DurableFile.syncDirectory(directory);
+    }
+
+    @Override
+    public Optional<BlockAllocator> blockAllocator(Path directory) {
+        return Fallocate.in(directory);
     }
 }

@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Every change of a file that a store makes: of the disk, or in tests of one that fails. Reading
@@ -30,6 +31,11 @@ public interface LogFiles {
      */
     default FileChannel openDirect(Path file) throws IOException {
         throw new UnsupportedOperationException("no direct reads of " + file);
+    }
+
+    /** What gives files in {@code directory} their blocks early, where that pays. Blocking. */
+    default Optional<BlockAllocator> blockAllocator(Path directory) {
+        return Optional.empty();
     }
 
     /** Deletes a file if it exists. */

@@ -1,0 +1,71 @@
+package io.kq.log.io;
+
+import com.sun.jna.Native;
+import com.sun.jna.NativeLibrary;
+import com.sun.jna.Platform;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Properties;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Linux's fallocate(2), for which Java 17 has no method. */
+final class Fallocate implements BlockAllocator {
+
+    private static final int O_WRONLY = 1;
+    private static final int O_CLOEXEC = 0x80000;
+    private static final int FALLOC_FL_KEEP_SIZE = 1;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Fallocate.class);
+
+    private Fallocate() {}
+
+    /**
+     * For files in {@code directory}, if that is on ext4: XFS allocates ahead by itself, Btrfs
+     * would no longer compress, and tmpfs would take memory. Blocking: loads machine code.
+     */
+    static Optional<BlockAllocator> in(Path directory) {
+        try {
+            if (!Files.getFileStore(directory).type().equals("ext4") || !Platform.is64Bit()) {
+                return Optional.empty();
+            }
+            Libc.link();
+            return Optional.of(new Fallocate());
+        } catch (IOException | LinkageError e) {
+            LOG.info(
+                    "Segments are not preallocated directory={} cause={}", directory, e.toString());
+            return Optional.empty();
+        }
+    }
+
+    /** By a descriptor of its own: a channel does not tell its one, and may be closed meanwhile. */
+    @Override
+    public void allocate(Path file, long position, long sizeBytes) {
+        int descriptor = Libc.open(file.toString(), O_WRONLY | O_CLOEXEC);
+        if (descriptor >= 0) {
+            Libc.fallocate(descriptor, FALLOC_FL_KEEP_SIZE, position, sizeBytes);
+            Libc.close(descriptor);
+        }
+    }
+
+    private static final class Libc {
+
+        static synchronized void link() {
+            // Else JNA writes to the user's home, and runs ldconfig to look for libraries.
+            Properties system = System.getProperties();
+            system.putIfAbsent("jna.tmpdir", System.getProperty("java.io.tmpdir"));
+            system.putIfAbsent("jna.platform.library.path", "");
+            if (!Native.registered(Libc.class)) {
+                Native.register(Libc.class, NativeLibrary.getProcess());
+            }
+        }
+
+        static native int open(String path, int flags);
+
+        static native int fallocate(int descriptor, int mode, long offset, long length);
+
+        static native int close(int descriptor);
+    }
+}

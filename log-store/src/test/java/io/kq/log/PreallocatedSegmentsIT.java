@@ -1,0 +1,62 @@
+package io.kq.log;
+
+import static io.kq.log.Batches.NOW;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PreallocatedSegmentsIT {
+
+    private static final int BATCHES = 170;
+    private static final String VALUE = "v".repeat(100_000);
+    private static final LogConfig LARGE_SEGMENTS =
+            new LogConfig(
+                    1 << 30,
+                    Duration.ofDays(7),
+                    1 << 20,
+                    LogConfig.Flush.OS,
+                    LogConfig.TimestampType.CREATE_TIME,
+                    false);
+
+    @TempDir Path directory;
+
+    @Test
+    void aSegmentHasBlocksBehindItsEndAndRecoveryDoesNotSeeThem() throws Exception {
+        assumeTrue(Files.getFileStore(directory).type().equals("ext4"));
+        try (TestStore store = new TestStore(directory.resolve("running"))) {
+            PartitionLog log = store.open(LARGE_SEGMENTS);
+            for (int i = 0; i < BATCHES; i++) {
+                log.append(Batches.of(VALUE), 0, NOW);
+                store.background.runDue();
+            }
+            Path segment = segment();
+            assertThat(segment).hasSize((long) BATCHES * Batches.of(VALUE).header().sizeBytes());
+            assertThat(allocatedBytes(segment)).isGreaterThan(Files.size(segment) + (1 << 20));
+            TestStore.copy(directory.resolve("running"), directory.resolve("crashed"));
+        }
+        try (TestStore store = new TestStore(directory.resolve("crashed"))) {
+            PartitionLog log = store.open(LARGE_SEGMENTS);
+            assertThat(log.recovery().cutBytes()).isZero();
+            assertThat(Batches.values(log, 0)).hasSize(BATCHES).containsOnly(VALUE);
+        }
+    }
+
+    private Path segment() throws IOException {
+        try (Stream<Path> files = Files.walk(directory.resolve("running/partitions"))) {
+            return files.filter(file -> file.toString().endsWith(".log")).findAny().orElseThrow();
+        }
+    }
+
+    private static long allocatedBytes(Path file) throws IOException {
+        Process stat = new ProcessBuilder("stat", "-c", "%b", file.toString()).start();
+        return 512 * Long.parseLong(new String(stat.getInputStream().readAllBytes(), UTF_8).trim());
+    }
+}
