@@ -9,6 +9,7 @@ import io.kq.broker.birth.NodeIdentity;
 import io.kq.broker.birth.SideDirectories;
 import io.kq.broker.config.HostPort;
 import io.kq.broker.config.Listener;
+import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.StartRefusedException;
 import io.kq.broker.rpc.EventLoops;
 import io.kq.broker.rpc.NodeTls;
@@ -70,7 +71,7 @@ record NodeBirth(
                         directories.subList(1, directories.size()),
                         hold.unusable());
 
-        int threads = Math.max(SOCKET_THREADS_MIN, Runtime.getRuntime().availableProcessors());
+        int threads = socketThreads(config);
         EventLoops sockets =
                 new EventLoops(threads, NodeTls.of(config.nodeId(), config.settings()));
         stop.add(Stage.REST, "sockets", sockets);
@@ -148,5 +149,10 @@ record NodeBirth(
             }
             throw e;
         }
+    }
+
+    private static int socketThreads(NodeConfig config) {
+        int usual = Math.max(SOCKET_THREADS_MIN, Runtime.getRuntime().availableProcessors());
+        return config.settings().find(NodeKeys.NETWORK_THREADS).orElse(usual);
     }
 }

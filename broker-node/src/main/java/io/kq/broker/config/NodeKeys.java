@@ -106,6 +106,13 @@ public final class NodeKeys {
                     "How many logs keep the consumer groups and their offsets. It counts at the"
                             + " cluster's birth only, and must be the same on every voter then.");
 
+    public static final ConfigKey<Integer> NETWORK_THREADS =
+            ConfigKey.absent(
+                    "num.network.threads",
+                    ConfigType.integer(1, 1024),
+                    "one for each processor, at least 2",
+                    "The threads that serve connections and append what comes on them.");
+
     public static final ConfigKey<Duration> OFFSETS_RETENTION =
             ConfigKey.of(
                     "offsets.retention",
@@ -404,6 +411,7 @@ public final class NodeKeys {
                     METADATA_PEERS,
                     METADATA_ELECTION_TIMEOUT,
                     COORDINATION_SHARDS,
+                    NETWORK_THREADS,
                     OFFSETS_RETENTION,
                     ADMIN_LISTENER,
                     CONSOLE_ENABLED,
