@@ -14,7 +14,7 @@ rounds=${1:-5}
 jcmd=$kq_java_home/bin/jcmd
 [[ -x $jcmd ]] || { printf 'error: %s is no JDK\n  next: set KQ_JAVA_HOME to one\n' "$kq_java_home" >&2 && exit 1; }
 # Room for a round without a collection: then what is used grows by what is made.
-KQ_HEAP_OPTS='-Xms1g -Xmx1g' KQ_JVM_OPTS='-XX:G1NewSizePercent=50' start_node
+KQ_HEAP_OPTS='-Xms1g -Xmx1g' KQ_JVM_OPTS='-Xmn512m' start_node
 "$home/bin/kq" topics --create --topic t --partitions 6 >"$work/out"
 
 used() { "$jcmd" "$node" GC.heap_info | awk 'match($0, /used [0-9]+K/) { print substr($0, RSTART + 5, RLENGTH - 6); exit }'; }
