@@ -16,7 +16,6 @@ import io.kq.runtime.EventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -173,18 +172,20 @@ final class Sender implements ClusterListener {
 
     private void turn() {
         stirred.set(false);
-        if (closed) {
-            return;
+        if (!closed) {
+            long nowNanos = clock.nanoTime();
+            sendAll(nowNanos);
+            keepTicking(nowNanos);
         }
+    }
+
+    private void sendAll(long nowNanos) {
         for (PartitionSender next = woken.poll(); next != null; next = woken.poll()) {
             active.add(next);
         }
-        long nowNanos = clock.nanoTime();
         gathering.look(budget.usedBytes(), nowNanos);
-        Iterator<PartitionSender> each = active.iterator();
         List<PartitionSender> resting = new ArrayList<>();
-        while (each.hasNext()) {
-            PartitionSender partition = each.next();
+        for (PartitionSender partition : active) {
             sendWhatMayGo(partition, nowNanos);
             if (partition.isSettled()) {
                 resting.add(partition);
@@ -196,7 +197,6 @@ final class Sender implements ClusterListener {
                 active.remove(partition);
             }
         }
-        keepTicking(nowNanos);
     }
 
     private void sendWhatMayGo(PartitionSender partition, long nowNanos) {
