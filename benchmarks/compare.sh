@@ -1,11 +1,17 @@
 #!/usr/bin/env bash
 # kq beside Apache Kafka on this machine: the same measurements, in turn, each through the product's own Java client.
 #
-#   benchmarks/compare.sh [--quick | --growth | --machine] [--rows PATTERN]
+#   benchmarks/compare.sh [--quick | --growth | --machine | --bound | --nats] [--rows PATTERN]
 #
-# --quick: one short round, without the rows that take longest: less than 10 minutes. --growth: other rows, on how cost grows with
-# partitions, topics, producers and nodes. --machine: not beside Kafka, but beside a log with nothing but sockets, checksums and files. --rows: those rows of benchmarks/compare/rows.txt (growth.txt, machine.txt) that the pattern (egrep) is found in. Needs a JDK and Maven, which fetches Kafka. Prints one table and keeps it in benchmarks/results/compare.md,
-# and every single figure with the settings in compare.txt (compare-quick.*, growth.* and machine.* for the others); rows that were not measured again stay.
+#   --quick     one short round, without the rows that take longest: less than 10 minutes
+#   --growth    other rows, on how cost grows with partitions, topics, producers and nodes
+#   --machine   not beside Kafka, but beside a bare log with nothing but sockets, checksums and files
+#   --bound     that bare log beside Kafka: how much of a goal this machine allows
+#   --nats      latency beside NATS JetStream; needs nats-server
+#   --rows      those rows of benchmarks/compare/rows.txt (growth.txt, ...) that the pattern (egrep) is found in
+#
+# Needs a JDK and Maven, which fetches Kafka. Prints one table and keeps it in benchmarks/results/compare.md, and every single figure with
+# the settings in compare.txt (compare-quick.*, growth.*, ... for the others); rows that were not measured again stay.
 # What each row means and what is fair about it: docs/internals/performance.md.
 #
 # Env: KQ_JAVA_HOME (the Java of both; else the newest JDK here), ROUNDS, SECONDS_EACH and WARM_UP (of throughput), NODES_WARM_UP (once for each cluster), HEAP (of each node, default 1g), PORT_BASE, TMPDIR (the disk).
@@ -21,14 +27,16 @@ refuse() {
   exit 1
 }
 
-quick='' pattern='' kind=compare other=kafka
+quick='' pattern='' kind=compare own=kq other=kafka
 while (($# > 0)); do
   case $1 in
     --quick) quick=-quick ;;
     --growth) kind=growth ;;
     --machine) kind=machine other=bare ;;
+    --bound) kind=bound own=bare ;;
+    --nats) kind=nats other=nats ;;
     --rows) pattern=${2:?--rows PATTERN} && shift ;;
-    *) refuse "what is $1?" "benchmarks/compare.sh [--quick | --growth | --machine] [--rows PATTERN]" ;;
+    *) refuse "what is $1?" "benchmarks/compare.sh [--quick | --growth | --machine | --bound | --nats] [--rows PATTERN]" ;;
   esac
   shift
 done
@@ -51,7 +59,7 @@ cleanup() {
   local process product
   trap '' INT TERM # once is enough
   for process in $(jobs -p); do pkill -9 -P "$process" || true; done # a measurement beside us
-  for product in "$other" kq; do end_cluster "$product"; done
+  for product in "$other" "$own"; do end_cluster "$product"; done
   rm -rf "$work"
 }
 trap cleanup EXIT
@@ -81,6 +89,20 @@ build() {
   class_path[kq]=$probes/classes:$probes/lib/*
   program[kq]=io.kq.benchmark.compare.KqProduct
   "${other}_build"
+  if [[ $own != kq ]]; then "${own}_build"; fi
+}
+
+build_adapter() { # build_adapter PRODUCT CLASS: its jars from Maven's repository; and compiles our side of it
+  local home=$root/benchmarks/$1
+  if [[ ! -d $home/target/lib || $home/pom.xml -nt $home/target/lib ]]; then
+    say "fetching $1"
+    rm -rf "$home/target"
+    mvn -q -B -f "$home/pom.xml" dependency:copy-dependencies -DincludeScope=runtime -DoutputDirectory="$home/target/lib"
+  fi
+  mkdir -p "$home/target/classes"
+  "${JAVA}c" -nowarn -d "$home/target/classes" -cp "$home/target/lib/*:$probes/classes" "$home/src/main/java/io/kq/benchmark/$1"/*.java
+  class_path[$1]=$home/target/classes:$probes/classes:$home/target/lib/*
+  program[$1]=io.kq.benchmark.$1.$2
 }
 
 found() { # found PRODUCT "FIGURE VALUE FIGURE VALUE ...": keeps them as samples of the case that runs
@@ -121,7 +143,7 @@ keep() { # merges the samples of this run into the kept ones, and makes the tabl
 }
 
 table() { # table ROWS [COLUMNS]
-  grep -v '^#' "$results.txt" | awk -v columns="${2:-}" -v other="$other" -v rowsFile="$parts/$1" -f "$parts/report.awk" - "$parts/$1"
+  grep -v '^#' "$results.txt" | awk -v columns="${2:-}" -v own="$own" -v other="$other" -v rowsFile="$parts/$1" -f "$parts/report.awk" - "$parts/$1"
 }
 
 show() { # the README's table, between its marks
@@ -143,7 +165,7 @@ run_case() { # run_case CASE: in turn, as often as there are rounds
   rounds=$((short * ROUNDS))
   for ((round = 1; round <= rounds; round++)); do
     flush=''
-    for product in "$other" kq; do "case_${words[0]}" "$product" "${words[@]:1}"; done
+    for product in "$other" "$own"; do "case_${words[0]}" "$product" "${words[@]:1}"; done
     if [[ $synced ]] && (((round - 1) % short == 0)); then flush=fsync && "case_${words[0]}" kq "${words[@]:1}"; fi
   done
   keep

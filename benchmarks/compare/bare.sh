@@ -9,13 +9,13 @@ bare_build() {
 
 bare_configure() { # bare_configure ID COUNT
   local id ports=''
-  for ((id = 0; id < $2; id++)); do ports+="${ports:+,}$(port "$id" 100)"; done
+  for ((id = 0; id < $2; id++)); do ports+="${ports:+,}$(port "$id" 200)"; done
   boot[bare]=$ports
 }
 
 bare_node() { # bare_node ID
   local others
-  mapfile -t others < <(tr , '\n' <<< "${boot[bare]}" | grep -vx "$(port "$1" 100)")
+  mapfile -t others < <(tr , '\n' <<< "${boot[bare]}" | grep -vx "$(port "$1" 200)")
   exec "$JAVA" "-Xms$HEAP" "-Xmx$HEAP" -cp "${class_path[bare]}" io.kq.benchmark.bare.BareNode \
-    "$(port "$1" 100)" "$work/bare-$1/data" "${others[@]}"
+    "$(port "$1" 200)" "$work/bare-$1/data" "${others[@]}"
 }

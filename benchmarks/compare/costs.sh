@@ -17,7 +17,7 @@ settle() { # until no node has work left from what was measured before it: at mo
   local i node before after=0
   for ((i = 0; i < 30; i++)); do
     before=$after after=0
-    for node in $(pids "$other") $(pids kq); do after=$((after + $(ticks_of "$node"))); done
+    for node in $(pids "$other") $(pids "$own"); do after=$((after + $(ticks_of "$node"))); done
     ((i == 0 || after - before > 15)) || return 0
     sleep 1
   done

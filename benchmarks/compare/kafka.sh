@@ -6,18 +6,7 @@ kafka_options=(-server -XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOc
 
 kafka_name() { basename "$kafka"/target/lib/kafka-clients-*.jar .jar | sed 's/.*-/Kafka /'; }
 
-kafka_build() { # its jars from Maven's repository; and compiles our side of it
-  if [[ ! -d $kafka/target/lib || $kafka/pom.xml -nt $kafka/target/lib ]]; then
-    say "fetching Kafka"
-    rm -rf "$kafka/target"
-    mvn -q -B -f "$kafka/pom.xml" dependency:copy-dependencies -DincludeScope=runtime -DoutputDirectory="$kafka/target/lib"
-  fi
-  mkdir -p "$kafka/target/classes"
-  "${JAVA}c" -nowarn -d "$kafka/target/classes" -cp "$kafka/target/lib/*:$probes/classes" \
-    "$kafka"/src/main/java/io/kq/benchmark/kafka/*.java
-  class_path[kafka]=$kafka/target/classes:$probes/classes:$kafka/target/lib/*
-  program[kafka]=io.kq.benchmark.kafka.KafkaProduct
-}
+kafka_build() { build_adapter kafka KafkaProduct; }
 
 kafka_configure() { # kafka_configure ID COUNT
   local id voters='' addresses='' in_sync=$(($2 > 1 ? 2 : 1)) directory=$work/kafka-$1

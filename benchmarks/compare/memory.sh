@@ -6,10 +6,8 @@ read_to=0 # MiB of the file, from where the next pages are read
 full_memory() { # has nearly all memory hold clean pages of a file larger than it: who writes takes them over
   local file=$work/pages size piece=512 i
   size=$(awk '/^MemTotal/ { print int($2 / 1024) }' /proc/meminfo)
-  if [[ ! -f $file ]]; then
-    (($(df -m --output=avail "$work" | tail -n 1) > 2 * size)) || return 0
-    dd if=/dev/zero of="$file" bs=1M count="$size" conv=fsync status=none
-  fi
+  sync -f "$work" # what the other product left to the disk is not this one's to wait for
+  truncate -s "${size}M" "$file" # holes come into the page cache like anything else, and not from the disk
   for ((i = 0; i < size / piece; i++)); do
     (($(awk '/^MemFree/ { print int($2 / 1024) }' /proc/meminfo) > 600)) || return 0
     dd if="$file" of=/dev/null bs=1M skip="$read_to" count="$piece" status=none

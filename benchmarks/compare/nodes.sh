@@ -61,22 +61,27 @@ filled() { # filled PRODUCT TOPIC PARTITIONS RECORD_BYTES READ_RECORDS: creates 
 
 clusters() { # clusters COUNT: of both products, warm
   local product
-  for product in "$other" kq; do
+  for product in "$other" "$own"; do
     [[ ${count[$product]:-0} != "$1" ]] || continue
     say "starting $product with $1 node(s)"
     start_cluster "$product" "$1"
-    filled "$product" first 6 1024 $((READ_RECORDS / 4))
-    filled "$product" second 6 100 "$READ_RECORDS"
     warm "$product"
   done
 }
 
-warm() { # warm PRODUCT: writes until its nodes' optimizing compilers have come to rest, about; not faster than the disk has room for
-  local nodes
+warm() { # warm PRODUCT: writes until the optimizing compilers of its nodes and its client have come to rest, about
+  local nodes round=1
   mapfile -t nodes < <(pids "$1")
-  measure "$1" create warm 6 "${count[$1]}" > /dev/null
-  measure "$1" write warm 1024 tuned 1 100000 0 "$NODES_WARM_UP" "${nodes[@]}" > /dev/null
-  measure "$1" delete warm > /dev/null
+  if [[ $kind == nats ]]; then # it takes no 100,000 records a second here
+    turn "$1" create warm 1 "${count[$1]}"
+    turn "$1" end-to-end warm 1024 2000 0 "$NODES_WARM_UP"
+  else
+    filled "$1" first 6 1024 $((READ_RECORDS / 4))
+    filled "$1" second 6 100 "$READ_RECORDS"
+    turn "$1" create warm 6 "${count[$1]}"
+    turn "$1" write warm 1024 tuned 1 100000 0 "$NODES_WARM_UP" "${nodes[@]}" # not faster than the disk has room for
+  fi
+  turn "$1" delete warm
 }
 
 alone() { # alone PRODUCT PARTITIONS: one node with one topic of so many, and a little in each of them

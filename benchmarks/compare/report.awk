@@ -29,8 +29,8 @@ function row(a, b, c, d, e, f, g,   i, cells, line) {
 BEGIN {
   FS = "\t"
   if (!columns) columns = 7
-  name = other == "kafka" ? "Kafka" : "bare log"
-  row("workload", "kq", name, "ratio", "spread kq; " name, "hold / aim", "run")
+  name["kq"] = "kq"; name["kafka"] = "Kafka"; name["nats"] = "NATS"; name["bare"] = "bare log"
+  row("workload", name[own], name[other], "ratio", "spread " name[own] "; " name[other], "hold / aim", "run")
 }
 FILENAME != rowsFile { samples[$1, $2] = samples[$1, $2] " " $3; run[$1] = $4; next }
 /^#/ { next }
@@ -38,12 +38,12 @@ FILENAME != rowsFile { samples[$1, $2] = samples[$1, $2] " " $3; run[$1] = $4; n
   split($0, field, / *\| */)
   id = field[1]; unit = field[3]; goals = field[5] (field[6] == "" ? "" : " / " field[6])
   if (!(id in run)) next
-  kq = median(id SUBSEP "kq"); beside = median(id SUBSEP other)
+  kq = median(id SUBSEP own); beside = median(id SUBSEP other)
   ratio = beside > 0 ? kq / beside : ""
   reached = meets(field[6], field[4], kq, ratio) ? " aim" : meets(field[5], field[4], kq, ratio) ? " held" : " missed"
   if (goals == "") reached = ""
   row(field[2] ", " unit, number(kq), number(beside), ratio == "" ? "-" : sprintf("%.2fx", ratio),
-    number(low[id, "kq"]) "-" number(high[id, "kq"]) "; " number(low[id, other]) "-" number(high[id, other]),
+    number(low[id, own]) "-" number(high[id, own]) "; " number(low[id, other]) "-" number(high[id, other]),
     (reached == "" ? "" : goals ":" reached), run[id])
 }
 END {

@@ -104,31 +104,6 @@ public final class BareProduct implements Product {
         }
 
         @Override
-        public void create(String topic, List<Integer> on) {
-            throw absent();
-        }
-
-        @Override
-        public void askLeaders(List<String> topics) {
-            throw absent();
-        }
-
-        @Override
-        public int metadataLeader() {
-            throw absent();
-        }
-
-        @Override
-        public int settledMembers(String group) {
-            throw absent();
-        }
-
-        @Override
-        public Map<Integer, String> owners(String group) {
-            throw absent();
-        }
-
-        @Override
         public void close() {}
     }
 }

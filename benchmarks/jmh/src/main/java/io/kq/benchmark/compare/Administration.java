@@ -3,14 +3,19 @@ package io.kq.benchmark.compare;
 import java.util.List;
 import java.util.Map;
 
-/** What the measurements ask of a cluster. Each call waits for its end. */
+/**
+ * What the measurements ask of a cluster. Each call waits for its end. A product of which only
+ * writes and reads are measured needs none of the methods that have a default.
+ */
 public interface Administration extends AutoCloseable {
 
     /** Creates topics of one shape, all at once. */
     void create(List<String> topics, int partitions, int replicas, Map<String, String> configs);
 
     /** Creates a topic with one partition that the first of these nodes leads. */
-    void create(String topic, List<Integer> nodes);
+    default void create(String topic, List<Integer> nodes) {
+        throw notMeasured();
+    }
 
     void delete(String topic);
 
@@ -18,17 +23,29 @@ public interface Administration extends AutoCloseable {
     int whole(List<String> topics);
 
     /** Waits until the leader of partition 0 of each topic has told where its log ends. */
-    void askLeaders(List<String> topics);
+    default void askLeaders(List<String> topics) {
+        throw notMeasured();
+    }
 
     /** The node that leads the metadata. */
-    int metadataLeader();
+    default int metadataLeader() {
+        throw notMeasured();
+    }
 
     /** How many members a group has; -1 while it is not there or some wait for partitions. */
-    int settledMembers(String group);
+    default int settledMembers(String group) {
+        throw notMeasured();
+    }
 
     /** Which member has which partition of a group's only topic. */
-    Map<Integer, String> owners(String group);
+    default Map<Integer, String> owners(String group) {
+        throw notMeasured();
+    }
 
     @Override
     void close();
+
+    private static UnsupportedOperationException notMeasured() {
+        return new UnsupportedOperationException("that is not measured of this product");
+    }
 }
