@@ -50,6 +50,7 @@ results=$root/benchmarks/results/$kind$quick
 rows_file=$([[ $kind == compare ]] && echo rows.txt || echo "$kind.txt")
 work=$(mktemp -d "${TMPDIR:-/tmp}/kq-compare.XXXXXX")
 
+failed=()
 declare -A boot pid count topics partitions class_path program client ask hear # by product; pid by node
 for part in "$parts"/*.sh; do
   # shellcheck source=/dev/null
@@ -107,7 +108,10 @@ build_adapter() { # build_adapter PRODUCT CLASS: its jars from Maven's repositor
 
 found() { # found PRODUCT "FIGURE VALUE FIGURE VALUE ...": keeps them as samples of the case that runs
   local words i row names=("$case${flush:+-$flush}")
-  [[ $2 ]] || return 0
+  if [[ ! $2 ]]; then # An hour is not lost with one measurement; the run fails at its end.
+    failed+=("$case of $1")
+    return 0
+  fi
   if [[ $1 == "$other" && $synced ]]; then names+=("$case-fsync"); fi # beside both
   read -r -a words <<< "$2"
   for row in "${names[@]}"; do
@@ -181,5 +185,6 @@ main() {
   build
   for each in "${cases[@]}"; do run_case "$each"; done
   cat "$results.md"
+  ((${#failed[@]} == 0)) || refuse "measurements failed, their rows have fewer rounds or older figures: ${failed[*]}" "see why above; repeat them with --rows"
 }
 main

@@ -51,14 +51,15 @@ cp -r "$distribution" "$application/opt/kq"
 rm -f "$application"/opt/kq/lib/*.jsa # class archives of another Java
 
 # Machine code for other kinds of machines is more than half of the distribution.
-for library in rocksdbjni zstd-jni snappy-java lz4-java ratis-thirdparty-misc; do
+for library in rocksdbjni zstd-jni snappy-java lz4-java jna ratis-thirdparty-misc; do
   jar=$(find "$application/opt/kq/lib" -name "$library-[0-9]*.jar")
   mkdir -p "$work/jars/$library"
   (
     cd "$work/jars/$library"
     jar --extract --file "$jar"
     find . -type f \( -name '*.so' -o -name '*.a' -o -name '*.dll' -o -name '*.dylib' -o -name '*.jnilib' \) \
-      ! -name '*-linux64.so' ! -name '*_x86_64.so' ! -path '*/linux/amd64/*' ! -path '*/Linux/x86_64/*' -delete
+      ! -name '*-linux64.so' ! -name '*_x86_64.so' ! -path '*/linux/amd64/*' ! -path '*/Linux/x86_64/*' \
+      ! -path '*/linux-x86-64/*' -delete
     find -- * -type f | LC_ALL=C sort >"$work/files"
     rm "$jar"
     jar --create --file "$jar" --no-manifest --date "$built" "@$work/files"

@@ -30,6 +30,9 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
     private static final UUID TOPIC_ID = new UUID(7, 7);
     private static final int NODES = 3;
 
+    /** What the fields beside a batch take on the wire, about. */
+    private static final int HEAD_BYTES = 40;
+
     /** Chances of faults, in parts of a thousand. */
     record Faults(int linkBreak, int refusal, int lostAnswer, int leaderMove, int idRefusal) {
         static final Faults NONE = new Faults(0, 0, 0, 0, 0);
@@ -50,6 +53,7 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
     private int messageBytesMax = Integer.MAX_VALUE;
     private int bytesPerSecond = Integer.MAX_VALUE;
     private int streams;
+    private int largestMessageBytes;
     private boolean silent;
     private boolean deleted;
     private boolean hidden;
@@ -268,6 +272,8 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
             if (!isReady()) {
                 throw new IllegalStateException("sent when not ready");
             }
+            int bytes = batches.stream().mapToInt(b -> b.bytes().remaining() + HEAD_BYTES).sum();
+            largestMessageBytes = Math.max(largestMessageBytes, bytes);
             List<OutgoingBatch> copies = new ArrayList<>();
             for (OutgoingBatch each : batches) {
                 ByteBuffer copy = ByteBuffer.allocate(each.bytes().remaining());
@@ -384,5 +390,9 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
         private Runnable refusal(long id, RejectedException why) {
             return () -> listener.onRefused(id, why);
         }
+    }
+
+    int largestMessageBytes() {
+        return largestMessageBytes;
     }
 }

@@ -33,7 +33,7 @@ final class Fallocate implements BlockAllocator {
             }
             Libc.link();
             return Optional.of(new Fallocate());
-        } catch (IOException | LinkageError e) {
+        } catch (IOException | RuntimeException | Error e) { // JNA throws plain Errors, too
             LOG.info(
                     "Segments are not preallocated directory={} cause={}", directory, e.toString());
             return Optional.empty();

@@ -1,5 +1,7 @@
 package io.kq.benchmark.bare;
 
+import io.kq.log.disk.Preallocation;
+import io.kq.log.io.LogFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -26,9 +28,17 @@ public final class BareNode {
     private final List<InetSocketAddress> others;
     private final Map<String, FileChannel> files = new ConcurrentHashMap<>();
 
+    /** Its files get their blocks as kq's do. */
+    private final Preallocation preallocation;
+
     private BareNode(Path directory, List<InetSocketAddress> others) {
         this.directory = directory;
         this.others = others;
+        this.preallocation =
+                new Preallocation(
+                        () -> LogFiles.onDisk().blockAllocator(directory),
+                        bytes -> true,
+                        Runnable::run);
     }
 
     /** Arguments: its port, its directory, the ports of the other nodes; all on loopback. */
@@ -84,9 +94,12 @@ public final class BareNode {
         if ((int) crc.getValue() != batch.getInt(Integer.BYTES)) {
             throw new IOException("a batch is damaged");
         }
+        FileChannel file = file(frame);
+        preallocation.beforeAppend(
+                directory.resolve(name(frame)), file.position(), batch.remaining(), Long.MAX_VALUE);
         ByteBuffer left = batch.duplicate();
         while (left.hasRemaining()) {
-            int unused = file(frame).write(left);
+            int unused = file.write(left);
         }
     }
 
