@@ -1,12 +1,17 @@
 package io.kq.cli.shell;
 
 import io.kq.client.Stall;
+import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * Says to whoever waits that a partition cannot be used now and why, once, and again when it is
@@ -16,6 +21,9 @@ public final class StallNotices {
 
     /** A leader that moves and a node that is started again are not worth a word. */
     private static final Duration TELL_AFTER = Duration.ofSeconds(2);
+
+    /** Of more partitions at once, one stands for all: a node may lead thousands. */
+    private static final int LINES_MAX = 12;
 
     private final Session session;
     private final String vain;
@@ -46,22 +54,36 @@ public final class StallNotices {
      * @param anythingPassed false: what is over has only been given up, which others tell
      */
     public void tell(Map<TopicPartition, Stall> stalls, boolean anythingPassed) {
-        told.removeIf(
-                partition -> {
-                    boolean isOver = !stalls.containsKey(partition);
-                    if (isOver && anythingPassed) {
-                        session.notice(String.format(over, partition));
-                    }
-                    return isOver;
-                });
+        List<TopicPartition> ended = told.stream().filter(p -> !stalls.containsKey(p)).toList();
+        ended.forEach(told::remove);
+        if (anythingPassed) {
+            say(ended, partition -> String.format(over, partition));
+        }
+        Map<ErrorCode, List<Map.Entry<TopicPartition, Stall>>> news = new LinkedHashMap<>();
         stalls.forEach(
                 (partition, stall) -> {
-                    boolean news = stall.lasts().compareTo(TELL_AFTER) >= 0;
-                    if (news && told.add(partition)) {
-                        RejectedException why = stall.why();
-                        String reason = why.getMessage() + " [" + why.code() + "]";
-                        session.notice(String.format(vain, partition, reason));
+                    if (stall.lasts().compareTo(TELL_AFTER) >= 0 && told.add(partition)) {
+                        news.computeIfAbsent(stall.why().code(), code -> new ArrayList<>())
+                                .add(Map.entry(partition, stall));
                     }
                 });
+        news.values().forEach(alike -> say(alike, one -> warning(one.getKey(), one.getValue())));
+    }
+
+    private String warning(TopicPartition partition, Stall stall) {
+        RejectedException why = stall.why();
+        return String.format(vain, partition, why.getMessage() + " [" + why.code() + "]");
+    }
+
+    private <T> void say(List<T> alike, Function<T, String> line) {
+        if (alike.size() <= LINES_MAX) {
+            alike.stream().map(line).forEach(session::notice);
+        } else {
+            session.notice(
+                    line.apply(alike.get(0))
+                            + " Likewise "
+                            + (alike.size() - 1)
+                            + " more partitions.");
+        }
     }
 }

@@ -255,6 +255,18 @@ class ConsumeCommandTest {
     }
 
     @Test
+    void manyPartitionsThatStallAlikeTakeOneLine() {
+        RejectedException why = new RejectedException(ErrorCode.NO_LEADER, "nobody");
+        for (int i = 0; i < 500; i++) {
+            cluster.stall(new TopicPartition("first_topic", i), why, 8);
+        }
+        assertThat(run("--from-beginning --until-end").err())
+                .hasLineCount(3)
+                .contains("nobody [NO_LEADER] Likewise 499 more partitions.\n")
+                .contains("first_topic-0 is read again. Likewise 499 more partitions.\n");
+    }
+
+    @Test
     void aShortStallIsNotWorthAWord() {
         stall(ErrorCode.NOT_LEADER, "moved", 1);
         assertThat(run("--from-beginning --until-end").err())
