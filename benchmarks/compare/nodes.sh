@@ -117,6 +117,7 @@ turn() { # turn PRODUCT NAME ARGUMENT...: as measure, by one process for all of 
   if [[ $product != "$other" ]] || ((round == 1)); then refuse "$told" "look at its nodes, and whether the disk is full"; fi
   say "$told; the rounds before count" # A run of an hour is not lost with one of the other product's clients.
   told=''
+  failed+=("$case of $product")
   rounds=$round
   end_client "$product"
 }

@@ -93,6 +93,7 @@ final class WriteGap {
 
     private void send(Writer writer, AtomicBoolean stop) {
         Pace pace = new Pace(PER_SECOND);
+        lastAck.set(System.nanoTime()); // the first one may come only after the signal
         while (!stop.get()) {
             pace.next();
             long sent = System.nanoTime();
