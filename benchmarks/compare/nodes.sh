@@ -72,7 +72,7 @@ clusters() { # clusters COUNT: of both products, warm
 warm() { # warm PRODUCT: writes until the optimizing compilers of its nodes and its client have come to rest, about
   local nodes round=1
   mapfile -t nodes < <(pids "$1")
-  if [[ $kind == nats ]]; then # it takes no 100,000 records a second here
+  if [[ $kind == nats ]]; then # only latency is measured
     turn "$1" create warm 1 "${count[$1]}"
     turn "$1" end-to-end warm 1024 2000 0 "$NODES_WARM_UP"
   else

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -37,20 +38,25 @@ class PreallocatedSegmentsIT {
                 log.append(Batches.of(VALUE), 0, NOW);
                 store.background.runDue();
             }
-            Path segment = segment();
+            Path segment = segment("running");
             assertThat(segment).hasSize((long) BATCHES * Batches.of(VALUE).header().sizeBytes());
-            assertThat(allocatedBytes(segment)).isGreaterThan(Files.size(segment) + (1 << 20));
+
             TestStore.copy(directory.resolve("running"), directory.resolve("crashed"));
         }
+        // A copy has no blocks behind its end: recovery gets the file itself.
+        Path original = segment("running");
+        Path recovered = Files.move(original, segment("crashed"), StandardCopyOption.ATOMIC_MOVE);
+        assertThat(allocatedBytes(recovered)).isGreaterThan(Files.size(recovered) + (1 << 20));
         try (TestStore store = new TestStore(directory.resolve("crashed"))) {
             PartitionLog log = store.open(LARGE_SEGMENTS);
             assertThat(log.recovery().cutBytes()).isZero();
-            assertThat(Batches.values(log, 0)).hasSize(BATCHES).containsOnly(VALUE);
+            log.append(Batches.of(VALUE), 0, NOW);
+            assertThat(Batches.values(log, 0)).hasSize(BATCHES + 1).containsOnly(VALUE);
         }
     }
 
-    private Path segment() throws IOException {
-        try (Stream<Path> files = Files.walk(directory.resolve("running/partitions"))) {
+    private Path segment(String store) throws IOException {
+        try (Stream<Path> files = Files.walk(directory.resolve(store).resolve("partitions"))) {
             return files.filter(file -> file.toString().endsWith(".log")).findAny().orElseThrow();
         }
     }
