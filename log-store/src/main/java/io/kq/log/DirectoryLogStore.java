@@ -33,6 +33,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -155,11 +156,14 @@ final class DirectoryLogStore implements LogStore {
     private int largestId() throws IOException {
         int largest = -1;
         for (TopicIdPartition partition : present) {
-            Optional<PartitionProperties> properties =
-                    PartitionProperties.read(layout.directoryOf(partition));
-            largest = Math.max(largest, properties.map(PartitionProperties::indexId).orElse(-1));
+            largest = Math.max(largest, indexIdOf(partition));
         }
         return largest;
+    }
+
+    private int indexIdOf(TopicIdPartition partition) throws IOException {
+        Path directory = layout.directoryOf(partition);
+        return PartitionProperties.read(directory).map(PartitionProperties::indexId).orElse(-1);
     }
 
     @Override
@@ -282,48 +286,67 @@ final class DirectoryLogStore implements LogStore {
     }
 
     @Override
-    public void delete(TopicIdPartition partition) {
-        ReplicaLog log = logs.remove(partition);
-        Path directory = layout.directoryOf(partition);
+    public void delete(Set<TopicIdPartition> partitions) {
+        Map<TopicIdPartition, Integer> indexIds = new HashMap<>();
+        partitions.forEach(partition -> indexIds.put(partition, abandon(partition)));
+        forget(partitions);
+        Map<Path, Integer> renamed = new HashMap<>();
+        RejectedException failure = null;
+        for (var gone : indexIds.entrySet()) {
+            try {
+                rename(gone.getKey()).ifPresent(given -> renamed.put(given, gone.getValue()));
+            } catch (IOException e) {
+                failure = cannot("delete", layout.directoryOf(gone.getKey()), e);
+            }
+        }
         try {
-            int indexId = -1;
-            if (log != null) {
-                indexId = log.indexId();
-                log.abandon(
-                        new RejectedException(
-                                ErrorCode.PARTITION_NOT_FOUND,
-                                "the log of " + partition + " was deleted"));
-            } else if (Files.isDirectory(directory)) {
-                indexId =
-                        PartitionProperties.read(directory)
-                                .map(PartitionProperties::indexId)
-                                .orElse(-1);
-            }
-            forget(partition);
-            services.quarantine().leave(partition);
-            present.remove(partition);
-            if (Files.isDirectory(directory)) {
-                Path given = layout.nameForDeletion(partition);
-                Files.move(directory, given, StandardCopyOption.ATOMIC_MOVE);
-                DurableFile.syncDirectory(layout.partitions());
-                freeLater(given, indexId);
-            }
+            DurableFile.syncDirectory(layout.partitions());
         } catch (IOException e) {
-            throw cannot("delete", directory, e);
+            throw cannot("delete in", layout.partitions(), e);
+        }
+        renamed.forEach(this::freeLater);
+        if (failure != null) {
+            throw failure;
         }
     }
 
+    /** Ends the log if it is open. Answers the id of its index, -1 if none is known. */
+    private int abandon(TopicIdPartition partition) {
+        ReplicaLog log = logs.remove(partition);
+        if (log != null) {
+            String why = "the log of " + partition + " was deleted";
+            log.abandon(new RejectedException(ErrorCode.PARTITION_NOT_FOUND, why));
+            return log.indexId();
+        }
+        try {
+            return indexIdOf(partition);
+        } catch (IOException e) {
+            LOG.warn("The index keeps rows of a deleted partition partition={}", partition, e);
+            return -1;
+        }
+    }
+
+    private Optional<Path> rename(TopicIdPartition partition) throws IOException {
+        services.quarantine().leave(partition);
+        present.remove(partition);
+        Path directory = layout.directoryOf(partition);
+        Path given = layout.nameForDeletion(partition);
+        return Files.isDirectory(directory)
+                ? Optional.of(Files.move(directory, given, StandardCopyOption.ATOMIC_MOVE))
+                : Optional.empty();
+    }
+
     /**
-     * Takes the partition out of the checkpoint before its directory goes, so that a crash between
+     * Takes partitions out of the checkpoint before their directories go, so that a crash between
      * finds a directory without an entry (which is read whole) and not an entry without a directory
      * (which is a loss). On a full disk that cannot be written, and deleting is what helps then.
      */
-    private void forget(TopicIdPartition partition) {
-        book.forget(partition);
+    private void forget(Set<TopicIdPartition> partitions) {
+        partitions.forEach(book::forget);
         try {
             checkpointToFree();
         } catch (IOException e) {
-            LOG.warn("Checkpoint still names a deleted partition partition={}", partition, e);
+            LOG.warn("Checkpoint still names deleted partitions count={}", partitions.size(), e);
         }
     }
 

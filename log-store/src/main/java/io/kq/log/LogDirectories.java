@@ -212,8 +212,24 @@ final class LogDirectories implements LogStore {
 
     /** In all directories that have it: the topic is gone, so no copy is of use. */
     @Override
-    public void delete(TopicIdPartition partition) {
-        having(partition).forEach(store -> store.delete(partition));
+    public void delete(Set<TopicIdPartition> partitions) {
+        Map<DirectoryLogStore, Set<TopicIdPartition>> byStore = new HashMap<>();
+        for (TopicIdPartition partition : partitions) {
+            for (DirectoryLogStore store : having(partition)) {
+                byStore.computeIfAbsent(store, s -> new HashSet<>()).add(partition);
+            }
+        }
+        RejectedException failure = null;
+        for (var share : byStore.entrySet()) {
+            try {
+                share.getKey().delete(share.getValue());
+            } catch (RejectedException e) {
+                failure = e;
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
     }
 
     @Override

@@ -94,7 +94,16 @@ public interface LogStore extends AutoCloseable {
      * background, also over a crash. Slices that were handed out stay readable. Does nothing if
      * there is none.
      */
-    void delete(TopicIdPartition partition);
+    default void delete(TopicIdPartition partition) {
+        delete(Set.of(partition));
+    }
+
+    /**
+     * The same for many, with no more syncs than for one.
+     *
+     * @throws RejectedException STORAGE_FAULT, DISK_FULL: of one that is left; all were tried
+     */
+    void delete(Set<TopicIdPartition> partitions);
 
     /**
      * Whether the last process that held the directories stopped in good order. False if one is

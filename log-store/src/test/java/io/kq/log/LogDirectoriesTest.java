@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
@@ -264,6 +265,25 @@ class LogDirectoriesTest {
             }
             refused(ErrorCode.DISK_FULL, "takes a new partition", () -> openLog(store, 9));
             assertThat(store.partitions()).hasSize(3);
+        }
+    }
+
+    @Test
+    void logsOfSeveralDirectoriesGoAtOnceAndTheOthersStay() {
+        try (LogDirectories store = open()) {
+            for (int i = 0; i < 6; i++) {
+                openLog(store, i).append(Batches.of("of " + i), 0, NOW);
+            }
+        }
+        try (LogDirectories store = open()) {
+            openLog(store, 0);
+            store.delete(Set.of(partition(0), partition(1), partition(3), partition(9)));
+        }
+
+        try (LogDirectories store = open()) {
+            assertThat(store.partitions()).containsOnly(partition(2), partition(4), partition(5));
+            assertThat(Batches.values(openLog(store, 4), 0)).containsExactly("of 4");
+            assertThat(openLog(store, 3).logEndOffset()).isZero();
         }
     }
 }

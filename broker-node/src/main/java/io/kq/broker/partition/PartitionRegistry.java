@@ -20,7 +20,6 @@ import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.FaultHandler;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,8 +60,10 @@ public final class PartitionRegistry implements AutoCloseable {
     /** Written by the loop only. */
     private final Map<TopicIdPartition, HostedPartition> hosted = new ConcurrentHashMap<>();
 
-    /** Deletions under way; of the loop. */
-    private final Map<TopicIdPartition, CompletableFuture<?>> deletions = new ConcurrentHashMap<>();
+    private final LogDeletions deletions;
+
+    /** The logs that were on the disks when this process started. */
+    private final Set<TopicIdPartition> found;
 
     /** What a topic does not set. Written by the loop only, once it runs. */
     private volatile LogConfig defaults;
@@ -98,6 +99,8 @@ public final class PartitionRegistry implements AutoCloseable {
             LogConfig defaults,
             Outside outside) {
         this.store = store;
+        this.found = store.partitions();
+        this.deletions = new LogDeletions(store, fileThreads);
         this.nodeId = nodeId;
         this.defaults = defaults;
         this.routing = new Routing(metadata, nodeId, hosted);
@@ -267,22 +270,20 @@ public final class PartitionRegistry implements AutoCloseable {
     /**
      * From the first image on that shows this process as registered, replicas have roles and may be
      * deleted (rule 33). One of before may name the process that was here last as a leader while
-     * others lead by now, or not know of a replica that came back. Logs are opened meanwhile.
+     * others lead by now, or not know of a replica that came back. Logs are opened meanwhile, but
+     * none is made: a voter goes through the images of long ago, with topics that are no more.
      */
     private void begin() {
         if (begun || !showsThisProcess()) {
             return;
         }
         begun = true;
-        Set<UUID> told = new HashSet<>();
         for (TopicIdPartition id : List.copyOf(hosted.keySet())) {
-            TopicImage topic = applied.topic(id.topicId()).orElse(null);
-            if (topic == null) {
+            if (applied.topic(id.topicId()).isEmpty()) {
                 remove(id, Routing.topicGone(applied, id.topicId()));
-            } else if (told.add(topic.id())) {
-                applyTopic(topic);
             }
         }
+        applied.topics().values().forEach(this::applyTopic);
     }
 
     private boolean showsThisProcess() {
@@ -305,7 +306,7 @@ public final class PartitionRegistry implements AutoCloseable {
             boolean assigned = topic.partitions().get(i).replicas().contains(nodeId);
             HostedPartition here = hosted.get(id);
             if (here == null) {
-                if (assigned) {
+                if (assigned && (begun || found.contains(id))) {
                     host(id, topic);
                 }
             } else if (assigned) {
@@ -321,7 +322,7 @@ public final class PartitionRegistry implements AutoCloseable {
                 new HostedPartition(
                         new TopicPartition(topic.name(), id.partition()),
                         around,
-                        deletions.getOrDefault(id, CompletableFuture.completedFuture(null)));
+                        deletions.end(id));
         hosted.put(id, here);
         open(id, here, topic);
     }
@@ -450,22 +451,8 @@ public final class PartitionRegistry implements AutoCloseable {
         HostedPartition here = hosted.remove(id);
         if (here != null) {
             here.close(reason);
-            delete(id, here.files());
+            deletions.delete(id, here.files());
         }
-    }
-
-    private void delete(TopicIdPartition id, CompletableFuture<?> after) {
-        CompletableFuture<?> deletion =
-                after.thenRunAsync(() -> store.delete(id), fileThreads)
-                        .exceptionally(
-                                failure -> {
-                                    LOGGER.error("Could not delete partition={}", id, failure);
-                                    return null;
-                                });
-        deletions.put(id, deletion);
-        CompletableFuture<?> unused =
-                deletion.thenRun(() -> loop.submit(() -> deletions.remove(id, deletion)));
-        LOGGER.info("Deleting log partition={}", id);
     }
 
     private void deleteStrays() {
@@ -474,9 +461,9 @@ public final class PartitionRegistry implements AutoCloseable {
         }
         straysDeleted = true;
         for (TopicIdPartition id : store.partitions()) {
-            if (!hosted.containsKey(id) && !deletions.containsKey(id)) {
+            if (!hosted.containsKey(id) && deletions.end(id).isDone()) {
                 LOGGER.warn("Found a log that no topic has here, deleting it partition={}", id);
-                delete(id, CompletableFuture.completedFuture(null));
+                deletions.delete(id, CompletableFuture.completedFuture(null));
             }
         }
     }

@@ -25,6 +25,7 @@ public final class MemoryLogStore implements LogStore {
     private final AtomicInteger openSlices = new AtomicInteger();
     private volatile @Nullable ErrorCode openFailure;
     private volatile Runnable beforeOpening = () -> {};
+    private volatile Runnable beforeDeleting = () -> {};
 
     /** Logs cannot be opened from now on; null: they can. */
     public void failOpens(@Nullable ErrorCode code) {
@@ -34,6 +35,11 @@ public final class MemoryLogStore implements LogStore {
     /** Run by whoever opens a log from now on, first thing; may block. */
     public void beforeOpening(Runnable task) {
         beforeOpening = task;
+    }
+
+    /** Run by whoever deletes logs from now on, first thing; may block. */
+    public void beforeDeleting(Runnable task) {
+        beforeDeleting = task;
     }
 
     /** A log that is there. */
@@ -66,8 +72,9 @@ public final class MemoryLogStore implements LogStore {
     }
 
     @Override
-    public void delete(TopicIdPartition partition) {
-        logs.remove(partition);
+    public void delete(Set<TopicIdPartition> partitions) {
+        beforeDeleting.run();
+        partitions.forEach(logs::remove);
     }
 
     @Override

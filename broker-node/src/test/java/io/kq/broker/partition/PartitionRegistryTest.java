@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -249,5 +251,64 @@ class PartitionRegistryTest {
         registry.close();
         assertThat(leader.isLeading()).isFalse();
         assertThat(refusal("t", 0, null).code()).isEqualTo(ErrorCode.NOT_READY);
+    }
+
+    @Test
+    void makesNoLogOfATopicThatWentBeforeItsRegistration() {
+        registry.close();
+        AtomicInteger opened = new AtomicInteger();
+        store.beforeOpening(opened::incrementAndGet);
+        registry = newProcess();
+        metadata.topic("gone", Map.of(), 1, 1, 1);
+        metadata.delete("gone");
+        metadata.topic("t", Map.of(), 1);
+
+        registry.registered(42);
+        metadata.broker(1, 9092, 42);
+
+        leaderOf("t", 0);
+        registry.close();
+        assertThat(opened).hasValue(1);
+    }
+
+    @Test
+    void manyLogsGoTogetherAndNoNewOneWaitsForThem() {
+        CompletableFuture<Void> go = new CompletableFuture<>();
+        AtomicInteger rounds = new AtomicInteger();
+        store.beforeDeleting(
+                () -> {
+                    rounds.incrementAndGet();
+                    go.join();
+                });
+        metadata.topic("old", Map.of(), 1, 1, 1, 1, 1, 1, 1, 1);
+        IntStream.range(0, 8).forEach(partition -> leaderOf("old", partition));
+
+        metadata.delete("old");
+        metadata.topic("new", Map.of(), 1);
+        try {
+            leaderOf("new", 0);
+        } finally {
+            go.complete(null);
+        }
+
+        eventually("deleted", () -> store.partitions().size() == 1);
+        assertThat(rounds).hasValueLessThan(8);
+    }
+
+    @Test
+    void aReplicaThatComesBackWhileItIsDeletedBeginsEmpty() {
+        CompletableFuture<Void> go = new CompletableFuture<>();
+        store.beforeDeleting(go::join);
+        TopicIdPartition id = new TopicIdPartition(metadata.topic("t", Map.of(), 1), 0);
+        PartitionLeader first = leaderOf("t", 0);
+        var before = store.log(id);
+
+        metadata.lead("t", 0, 2, List.of(2));
+        metadata.lead("t", 0, 1, List.of(1));
+        registry.timers().submit(() -> go.complete(null));
+
+        eventually("stepped down", () -> !first.isLeading());
+        leaderOf("t", 0);
+        assertThat(registry.logOf(id).orElseThrow()).isSameAs(store.log(id)).isNotSameAs(before);
     }
 }

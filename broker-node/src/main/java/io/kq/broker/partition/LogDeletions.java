@@ -1,0 +1,82 @@
+package io.kq.broker.partition;
+
+import io.kq.log.LogStore;
+import io.kq.protocol.TopicIdPartition;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes logs in rounds, each of which takes all that have come since the last: a round costs the
+ * disk two syncs however many they are. It takes one thread, so that the others are left to logs
+ * that somebody waits for. Any thread.
+ */
+final class LogDeletions {
+    private static final Logger LOGGER = LoggerFactory.getLogger(LogDeletions.class);
+
+    private final LogStore store;
+    private final Executor threads;
+    private final Map<TopicIdPartition, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
+
+    /** For the next round. Guarded by this. */
+    private Map<TopicIdPartition, CompletableFuture<?>> due = new HashMap<>();
+
+    /** A thread makes rounds. Guarded by this. */
+    private boolean working;
+
+    LogDeletions(LogStore store, Executor threads) {
+        this.store = store;
+        this.threads = threads;
+    }
+
+    /**
+     * Has a log deleted; a failure is logged.
+     *
+     * @param after all other work on its files, an {@link #end earlier deletion} included
+     */
+    void delete(TopicIdPartition id, CompletableFuture<?> after) {
+        CompletableFuture<?> end = new CompletableFuture<>();
+        underWay.put(id, end);
+        LOGGER.info("Deleting log partition={}", id);
+        CompletableFuture<?> unused = after.whenComplete((done, failure) -> add(id, end));
+    }
+
+    /** Done once no deletion of the log is under way. Never fails. */
+    CompletableFuture<?> end(TopicIdPartition id) {
+        return underWay.getOrDefault(id, CompletableFuture.completedFuture(null));
+    }
+
+    private void add(TopicIdPartition id, CompletableFuture<?> end) {
+        synchronized (this) {
+            due.put(id, end);
+            if (working) {
+                return;
+            }
+            working = true;
+        }
+        threads.execute(this::work);
+    }
+
+    private void work() {
+        for (var round = take(); !round.isEmpty(); round = take()) {
+            try {
+                store.delete(round.keySet());
+            } catch (RuntimeException e) {
+                LOGGER.error("Could not delete every log count={}", round.size(), e);
+            }
+            round.forEach(underWay::remove);
+            round.values().forEach(end -> end.complete(null));
+        }
+    }
+
+    private synchronized Map<TopicIdPartition, CompletableFuture<?>> take() {
+        Map<TopicIdPartition, CompletableFuture<?>> round = due;
+        due = new HashMap<>();
+        working = !round.isEmpty();
+        return round;
+    }
+}
