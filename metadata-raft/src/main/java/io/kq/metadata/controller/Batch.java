@@ -22,10 +22,10 @@ import java.util.UUID;
  */
 final class Batch {
 
-    /** Operations are added up to here: far below what the log takes as one entry (4 MB). */
+    /** Operations are added up to here: half of what the log takes as one entry. */
     static final int BYTES_MAX = 1 << 20;
 
-    /** One operation alone may need more: below half of what the log takes. */
+    /** One operation alone may need more: nearly all of that. */
     static final int BYTES_ALONE_MAX = 15 << 17;
 
     private MetadataImage scratch;

@@ -15,8 +15,11 @@ import org.apache.ratis.util.TimeDuration;
 /** Every setting of Ratis that kq does not leave at its default, and why. */
 final class RaftSettings {
 
-    /** Hard limit of an entry; kq's batches end at a quarter of it. */
-    static final SizeInBytes ENTRY_MAX = SizeInBytes.valueOf("4MB");
+    /** The most that kq puts into an entry. */
+    static final int CONTENT_BYTES_MAX = 2 << 20;
+
+    /** With what Ratis adds. No more than that: each group has a buffer of this size. */
+    static final SizeInBytes ENTRY_MAX = SizeInBytes.valueOf(CONTENT_BYTES_MAX + (64 << 10));
 
     /**
      * With less than this a voter does not start. Less than the smallest reserve that records leave

@@ -77,7 +77,7 @@ public final class RatisGroup {
      *     that the outcome is unknown
      */
     public CompletableFuture<AppliedEntry> append(byte[] entry) {
-        if (entry.length > RaftSettings.ENTRY_MAX.getSize() / 2) {
+        if (entry.length > RaftSettings.CONTENT_BYTES_MAX) {
             // Such an entry would make Ratis' leader step down.
             return CompletableFuture.failedFuture(
                     new IllegalArgumentException("an entry of " + entry.length + " bytes"));

@@ -4,11 +4,14 @@ import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kq.metadata.codec.BatchCodec;
 import io.kq.metadata.image.MetadataDelta;
 import io.kq.metadata.record.AppliedEntry;
 import io.kq.metadata.record.MetadataBatch;
 import io.kq.metadata.record.MetadataRecord.ProducerIdsAllocated;
 import io.kq.metadata.record.MetadataRecord.RequestAnswered;
+import io.kq.metadata.record.MetadataRecord.TopicCreated;
+import io.kq.metadata.record.PartitionState;
 import io.kq.metadata.record.VoterSet.Voter;
 import io.kq.runtime.FreePorts;
 import java.io.IOException;
@@ -19,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
@@ -297,5 +301,37 @@ class RatisQuorumIT {
         assertThat(closed).hasValue(1);
         assertThat(faults).hasSize(1);
         assertThat(machine.getLastAppliedTermIndex()).isEqualTo(TermIndex.INITIAL_VALUE);
+    }
+
+    @Test
+    void theLargestEntryIsWrittenAndReadAgainAfterAKill() throws Exception {
+        try (RatisQuorum quorum = start()) {
+            long term = awaitTerm(quorum);
+            int nearly = RaftSettings.CONTENT_BYTES_MAX - 1000;
+            byte[] entry = padded(term, nearly);
+            entry = padded(term, nearly + RaftSettings.CONTENT_BYTES_MAX - entry.length);
+            assertThat(entry).hasSize(RaftSettings.CONTENT_BYTES_MAX);
+            quorum.metadata().append(entry).get(20, TimeUnit.SECONDS);
+            quorum.abandon();
+        }
+
+        try (RatisQuorum quorum = start()) {
+            awaitTerm(quorum);
+            assertThat(quorum.image().cluster().lastBatchSequence()).isEqualTo(1);
+        }
+        assertThat(faults).isEmpty();
+    }
+
+    private static byte[] padded(long term, int bytes) {
+        PartitionState state = new PartitionState(List.of(0), List.of(0), List.of(), 0, 0, 0);
+        TopicCreated topic =
+                new TopicCreated(
+                        new UUID(3, 4),
+                        "t",
+                        List.of(state),
+                        Map.of("padding", "x".repeat(bytes)),
+                        false,
+                        1);
+        return BatchCodec.encode(new MetadataBatch(term, 1, 1, List.of(topic)));
     }
 }
