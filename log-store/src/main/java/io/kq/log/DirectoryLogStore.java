@@ -289,6 +289,8 @@ final class DirectoryLogStore implements LogStore {
     public void delete(Set<TopicIdPartition> partitions) {
         Map<TopicIdPartition, Integer> indexIds = new HashMap<>();
         partitions.forEach(partition -> indexIds.put(partition, abandon(partition)));
+        // Their rows go in the background, and would take a successor's along.
+        indexIds.values().forEach(this::neverAgain);
         forget(partitions);
         Map<Path, Integer> renamed = new HashMap<>();
         RejectedException failure = null;
@@ -351,7 +353,6 @@ final class DirectoryLogStore implements LogStore {
     }
 
     private void freeLater(Path directory, int indexId) {
-        neverAgain(indexId); // its rows go in the background, and would take a successor's along
         services.housekeeping()
                 .later(
                         () -> {
