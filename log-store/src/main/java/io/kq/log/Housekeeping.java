@@ -1,16 +1,19 @@
 package io.kq.log;
 
 import io.kq.runtime.EventLoop;
+import io.kq.runtime.FaultHandler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 /**
- * The work of a directory that nobody waits for, and the fsyncs that somebody does. Two loops: the
- * flusher serves {@code flush=fsync} and must not stand behind the other, which writes the index,
+ * The work of a directory that nobody waits for, and the fsyncs that somebody does. The flushers
+ * serve {@code flush=fsync} and must not stand behind the background loop, which writes the index,
  * syncs sealed segments and frees files. Timers run only while there is something to do, so idle
  * partitions cost nothing. Any thread.
  */
@@ -19,13 +22,23 @@ final class Housekeeping {
     /**
      * The threads of a store.
      *
-     * @param flusher syncs for those who wait
+     * @param flushers sync for those who wait, each for its share of the logs
      * @param background everything nobody waits for
      */
-    record Loops(EventLoop flusher, EventLoop background) {
+    record Loops(List<EventLoop> flushers, EventLoop background) {
+        /** A sync is several requests, one after the other; a disk serves those of many at once. */
+        private static final int FLUSHERS = 4;
+
+        static Loops start(FaultHandler faults) {
+            return new Loops(
+                    IntStream.range(0, FLUSHERS)
+                            .mapToObj(i -> EventLoop.start("log-flusher-" + i, faults))
+                            .toList(),
+                    EventLoop.start("log-background", faults));
+        }
 
         void close() {
-            flusher.close();
+            flushers.forEach(EventLoop::close);
             background.close();
         }
     }
@@ -35,6 +48,7 @@ final class Housekeeping {
     private final Loops loops;
     private final Duration syncInterval;
     private final long unsyncedBytesMax;
+    private final AtomicInteger openedLogs = new AtomicInteger();
 
     /** Logs with batches that are not in the index yet. Guarded by this. */
     private final Set<ReplicaLog> toIndex = new LinkedHashSet<>();
@@ -93,9 +107,10 @@ final class Housekeeping {
         }
     }
 
-    /** Runs {@code task} for somebody who waits for a sync. */
-    void flush(Runnable task) {
-        loops.flusher().submit(task);
+    /** Where a log that is being opened is to sync for those who wait. */
+    EventLoop nextFlusher() {
+        List<EventLoop> flushers = loops.flushers();
+        return flushers.get(Math.floorMod(openedLogs.getAndIncrement(), flushers.size()));
     }
 
     /** Runs {@code task} when the other work allows. */
@@ -125,7 +140,7 @@ final class Housekeeping {
         return logs;
     }
 
-    /** Ends both loops; what they have not begun is dropped. */
+    /** Ends the loops; what they have not begun is dropped. */
     void close() {
         loops.close();
     }

@@ -10,7 +10,6 @@ import io.kq.log.io.OpenFiles;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.runtime.Clock;
-import io.kq.runtime.EventLoop;
 import io.kq.runtime.FaultHandler;
 import java.nio.file.Path;
 import java.util.List;
@@ -66,10 +65,7 @@ public interface LogStore extends AutoCloseable {
 
     private static DirectoryLogStore.Parts parts(
             LogStoreConfig config, Clock clock, FaultHandler faults, LookPace lookPace) {
-        Loops loops =
-                new Loops(
-                        EventLoop.start("log-flusher", faults),
-                        EventLoop.start("log-background", faults));
+        Loops loops = Loops.start(faults);
         return new DirectoryLogStore.Parts(
                 config, clock, faults, LogFiles.onDisk(), DiskSpace::of, loops, lookPace);
     }

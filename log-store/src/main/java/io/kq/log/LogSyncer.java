@@ -1,5 +1,6 @@
 package io.kq.log;
 
+import io.kq.log.disk.WriteBehind;
 import io.kq.log.io.StorageFaultException;
 import io.kq.log.layout.PartitionCheckpoint;
 import io.kq.log.producer.ProducerSnapshot;
@@ -10,6 +11,7 @@ import io.kq.log.segment.LogContents;
 import io.kq.log.segment.LogTail;
 import io.kq.log.segment.Segment;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.EventLoop;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -19,6 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Brings a log's files to the disk and says how far they are there. Each sync takes over what was
@@ -26,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * failed one is the last.
  */
 final class LogSyncer {
+    private static final Logger LOG = LoggerFactory.getLogger(LogSyncer.class);
 
     private final Path directory;
     private final StoreServices services;
@@ -33,6 +38,8 @@ final class LogSyncer {
     private final LogWriter writer;
     private final ProducerSnapshotFiles snapshots;
     private final DurabilityWatch watch;
+    private final EventLoop flusher;
+    private final WriteBehind.Backlog backlog;
 
     /** Held over a sync, a cut and the end of the log. Taken before the writer's lock. */
     private final ReentrantLock lock = new ReentrantLock();
@@ -61,6 +68,8 @@ final class LogSyncer {
         long started =
                 recovered.segments().isEmpty() ? 0 : recovered.segments().last().startedMillis();
         this.durable = checkpointAt(recovered.durable(), started, hadProducers(recovered));
+        this.flusher = services.housekeeping().nextFlusher();
+        this.backlog = services.writeBehind().backlog(this::syncForNobody);
     }
 
     /**
@@ -103,13 +112,29 @@ final class LogSyncer {
     CompletableFuture<Void> whenDurable(long endOffset) {
         CompletableFuture<Void> future = watch.await(endOffset);
         if (!future.isDone() && requested.compareAndSet(false, true)) {
-            services.housekeeping().flush(this::syncForWaiters);
+            flusher.submit(this::syncForWaiters);
         }
         RejectedException why = ended;
         if (why != null) {
             watch.fail(why.indefinite());
         }
         return future;
+    }
+
+    /** After each append. Never blocks. */
+    void hasUnsynced(long bytes) {
+        backlog.set(bytes);
+    }
+
+    /** {@link #sync}, whose failure is logged. */
+    void syncForNobody() {
+        try {
+            sync();
+        } catch (RejectedException answered) {
+            if (ended == null) {
+                LOG.warn("Sync failed directory={} reason={}", directory, answered.getMessage());
+            }
+        }
     }
 
     private void syncForWaiters() {
@@ -132,6 +157,7 @@ final class LogSyncer {
             requireOpen();
             services.disk().requireNotFailed();
             LogWriter.Unsynced work = writer.takeUnsynced();
+            backlog.set(0);
             long begunNanos = services.clock().nanoTime();
             try {
                 for (Segment segment : work.segments()) {

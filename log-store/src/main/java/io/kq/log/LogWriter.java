@@ -254,8 +254,10 @@ final class LogWriter {
         int bytes = header.sizeBytes();
         services.space().requireRoom(bytes);
         Segment active = activeFor(bytes, config, nowMillis);
+        boolean synced = config.flush() == LogConfig.Flush.FSYNC;
         services.preallocation()
-                .beforeAppend(active.path(), active.sizeBytes(), bytes, config.segmentBytes());
+                .beforeAppend(
+                        active.path(), active.sizeBytes(), bytes, config.segmentBytes(), synced);
         LogTail before = contents.tail();
         contents.recentBytes().add(before, batch);
         try {

@@ -407,11 +407,7 @@ final class ReplicaLog implements PartitionLog {
             return;
         }
         writer.expireProducers(services.clock().epochMillis());
-        try {
-            syncer.sync();
-        } catch (RejectedException answered) {
-            LOG.warn("Sync failed partition={} reason={}", partition(), answered.getMessage());
-        }
+        syncer.syncForNobody();
     }
 
     private void keepProducers(LogWriter.Roll roll) {
@@ -485,6 +481,7 @@ final class ReplicaLog implements PartitionLog {
             if (!syncQueued.get()) {
                 queueSync();
             }
+            syncer.hasUnsynced(unsyncedBytes);
             services.housekeeping().taken(services.takenBytes().get());
             if (unsyncedBytes > services.config().unsyncedBytesMax()
                     && syncUrgent.compareAndSet(false, true)) {

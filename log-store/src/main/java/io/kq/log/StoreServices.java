@@ -4,6 +4,7 @@ import io.kq.log.compaction.LookPace;
 import io.kq.log.disk.DiskState;
 import io.kq.log.disk.Preallocation;
 import io.kq.log.disk.SpaceGuard;
+import io.kq.log.disk.WriteBehind;
 import io.kq.log.index.IndexStore;
 import io.kq.log.io.DirectReads;
 import io.kq.log.io.OpenFiles;
@@ -31,6 +32,7 @@ record StoreServices(
         DiskState disk,
         SpaceGuard space,
         Preallocation preallocation,
+        WriteBehind writeBehind,
         Quarantine quarantine,
         OpenFiles openFiles,
         IndexStore indexStore,
@@ -61,6 +63,7 @@ record StoreServices(
                         () -> parts.files().blockAllocator(layout.root()),
                         space::hasRoom,
                         housekeeping::later),
+                new WriteBehind(parts.loops().background(), parts.clock()),
                 new Quarantine(parts.files()),
                 new OpenFiles(parts.files(), parts.config().openFilesMax()),
                 index,

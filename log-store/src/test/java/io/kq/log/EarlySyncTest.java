@@ -56,7 +56,7 @@ class EarlySyncTest {
                                 },
                                 LogFiles.onDisk(),
                                 at -> new DiskSpace(-1, -1),
-                                new Loops(new ManualEventLoop(clock), background),
+                                new Loops(List.of(new ManualEventLoop(clock)), background),
                                 new LookPace()));
         for (int i = 0; i < PARTITIONS; i++) {
             TopicIdPartition partition = new TopicIdPartition(new UUID(1, 2), i);

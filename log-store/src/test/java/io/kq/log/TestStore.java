@@ -59,7 +59,7 @@ final class TestStore implements AutoCloseable {
                                 (where, cause) -> faults.add(cause),
                                 files,
                                 meter,
-                                new Loops(flusher, background),
+                                new Loops(List.of(flusher), background),
                                 new LookPace()));
     }
 

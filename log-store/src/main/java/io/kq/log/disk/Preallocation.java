@@ -18,6 +18,9 @@ public final class Preallocation {
     private static final long STEP_BYTES_MIN = 1 << 20;
     private static final long STEP_BYTES_MAX = 8 << 20;
 
+    /** A sync that has to find blocks first takes a fifth longer, however small the segment. */
+    private static final long SYNCED_STEP_BYTES_MIN = 32 << 10;
+
     /** A step is at most this part of the segment: so much may never be used. */
     private static final int SHARE_PER_STEP = 8;
 
@@ -47,11 +50,14 @@ public final class Preallocation {
      * A batch is about to be written at {@code position}. Blocks as that write may.
      *
      * @param segmentBytes the size at which the next segment begins
+     * @param synced whether somebody waits for a sync of each append
      */
-    public void beforeAppend(Path segment, long position, int batchBytes, long segmentBytes) {
+    public void beforeAppend(
+            Path segment, long position, int batchBytes, long segmentBytes, boolean synced) {
         long end = position + batchBytes;
         long step = Math.min(STEP_BYTES_MAX, Long.highestOneBit(end) / SHARE_PER_STEP);
-        if (step < STEP_BYTES_MIN || position / step == end / step || end >= segmentBytes) {
+        long least = synced ? SYNCED_STEP_BYTES_MIN : STEP_BYTES_MIN;
+        if (step < least || position / step == end / step || end >= segmentBytes) {
             return;
         }
         if (wanted.compareAndSet(false, true)) {

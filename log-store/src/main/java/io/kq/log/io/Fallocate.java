@@ -1,13 +1,10 @@
 package io.kq.log.io;
 
-import com.sun.jna.Native;
-import com.sun.jna.NativeLibrary;
 import com.sun.jna.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Properties;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,9 +28,9 @@ final class Fallocate implements BlockAllocator {
             if (!Files.getFileStore(directory).type().equals("ext4") || !Platform.is64Bit()) {
                 return Optional.empty();
             }
-            Libc.link();
+            CLibrary.link(Libc.class);
             return Optional.of(new Fallocate());
-        } catch (IOException | RuntimeException | Error e) { // JNA throws plain Errors, too
+        } catch (IOException e) {
             LOG.info(
                     "Segments are not preallocated directory={} cause={}", directory, e.toString());
             return Optional.empty();
@@ -51,16 +48,6 @@ final class Fallocate implements BlockAllocator {
     }
 
     private static final class Libc {
-
-        static synchronized void link() {
-            // Else JNA writes to the user's home, and runs ldconfig to look for libraries.
-            Properties system = System.getProperties();
-            system.putIfAbsent("jna.tmpdir", System.getProperty("java.io.tmpdir"));
-            system.putIfAbsent("jna.platform.library.path", "");
-            if (!Native.registered(Libc.class)) {
-                Native.register(Libc.class, NativeLibrary.getProcess());
-            }
-        }
 
         static native int open(String path, int flags);
 

@@ -20,6 +20,7 @@ class PreallocationTest {
     private long size;
     private long allocatedEnd;
     private int calls;
+    private boolean synced;
     private final Optional<BlockAllocator> allocator =
             Optional.of(
                     (file, position, sizeBytes) -> {
@@ -28,7 +29,7 @@ class PreallocationTest {
                     });
 
     private void append(Preallocation preallocation, int batchBytes) {
-        preallocation.beforeAppend(FILE, size, batchBytes, SEGMENT_BYTES);
+        preallocation.beforeAppend(FILE, size, batchBytes, SEGMENT_BYTES, synced);
         size += batchBytes;
     }
 
@@ -78,5 +79,14 @@ class PreallocationTest {
                 50 * MIB);
 
         assertThat(calls).isZero();
+    }
+
+    @Test
+    void aSegmentWhoseAppendsAreSyncedGetsItsBlocksWhileItIsSmall() {
+        synced = true;
+
+        growTo(new Preallocation(() -> allocator, bytes -> true, Runnable::run), 300_000);
+
+        assertThat(allocatedEnd).isEqualTo(320 << 10);
     }
 }

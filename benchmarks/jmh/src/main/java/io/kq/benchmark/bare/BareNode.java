@@ -96,7 +96,11 @@ public final class BareNode {
         }
         FileChannel file = file(frame);
         preallocation.beforeAppend(
-                directory.resolve(name(frame)), file.position(), batch.remaining(), Long.MAX_VALUE);
+                directory.resolve(name(frame)),
+                file.position(),
+                batch.remaining(),
+                Long.MAX_VALUE,
+                false);
         ByteBuffer left = batch.duplicate();
         while (left.hasRemaining()) {
             int unused = file.write(left);

@@ -1,0 +1,99 @@
+package io.kq.log.disk;
+
+import io.kq.runtime.Clock;
+import io.kq.runtime.EventLoop;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Syncs logs in small pieces while the disk has time for it, so that the periodic round finds
+ * little: half a minute of writes at once holds up appends (ADR 33; RocksDB's {@code
+ * bytes_per_sync} has the same end). It promises nothing: while any log outruns it there are bursts
+ * anyway, and all are left to the round. Any thread.
+ */
+public final class WriteBehind {
+    static final long PIECE_BYTES_MIN = 512 << 10;
+    static final long PIECE_BYTES_MAX = 8 << 20;
+
+    /** After a sync the disk is left to others for so many times as long. */
+    private static final int RESTS_PER_SYNC = 3;
+
+    private static final Duration REST_WHEN_OUTRUN = Duration.ofSeconds(1);
+
+    private final EventLoop background;
+    private final Clock clock;
+
+    /** The first one is being synced, or rested after. Guarded by this. */
+    private final Queue<Backlog> line = new ArrayDeque<>();
+
+    /** A log has grown beyond a piece since the last look. */
+    private final AtomicBoolean outrun = new AtomicBoolean();
+
+    /** For one directory; syncs run on {@code background}. */
+    public WriteBehind(EventLoop background, Clock clock) {
+        this.background = background;
+        this.clock = clock;
+    }
+
+    /** For one log, whose {@code sync} blocks and deals with its own failures. */
+    public Backlog backlog(Runnable sync) {
+        return new Backlog(sync);
+    }
+
+    /** What one log has that is not on the disk. */
+    public final class Backlog {
+        private final Runnable sync;
+        private final AtomicBoolean inLine = new AtomicBoolean();
+        private volatile long bytes;
+
+        private Backlog(Runnable sync) {
+            this.sync = sync;
+        }
+
+        /** So much it is now. Never blocks. */
+        public void set(long unsyncedBytes) {
+            bytes = unsyncedBytes;
+            if (unsyncedBytes > PIECE_BYTES_MAX) {
+                outrun.set(true);
+            } else if (isPiece() && inLine.compareAndSet(false, true)) {
+                add(this);
+            }
+        }
+
+        private boolean isPiece() {
+            long now = bytes;
+            return now >= PIECE_BYTES_MIN && now <= PIECE_BYTES_MAX;
+        }
+    }
+
+    private synchronized void add(Backlog backlog) {
+        line.add(backlog);
+        if (line.size() == 1) {
+            background.submit(() -> serve(backlog));
+        }
+    }
+
+    private void serve(Backlog first) {
+        if (outrun.getAndSet(false)) {
+            background.schedule(REST_WHEN_OUTRUN, () -> serve(first));
+            return;
+        }
+        long begunNanos = clock.nanoTime();
+        if (first.isPiece()) {
+            first.sync.run();
+        }
+        first.inLine.set(false);
+        long restNanos = RESTS_PER_SYNC * (clock.nanoTime() - begunNanos);
+        background.schedule(Duration.ofNanos(restNanos), this::next);
+    }
+
+    private synchronized void next() {
+        line.remove();
+        Backlog first = line.peek();
+        if (first != null) {
+            background.submit(() -> serve(first));
+        }
+    }
+}
