@@ -13,6 +13,7 @@ import io.kq.broker.logging.LoggingConfig.Format;
 import io.kq.broker.restore.ClusterRestore;
 import io.kq.broker.restore.DiskBackupFile;
 import io.kq.broker.restore.StoppedNode;
+import io.kq.broker.scheduling.TimeSlices;
 import io.kq.runtime.Threads;
 import io.kq.runtime.io.DiskFull;
 import java.io.IOException;
@@ -219,6 +220,7 @@ public final class BrokerMain {
                         + " client="
                         + client);
         out.flush();
+        TimeSlices.assign();
         // All threads of kq are daemons: the process lives as long as this one.
         stop.awaitEnd();
     }

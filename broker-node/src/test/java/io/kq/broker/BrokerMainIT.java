@@ -1,7 +1,9 @@
 package io.kq.broker;
 
+import static io.kq.runtime.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kq.runtime.FreePorts;
 import java.io.File;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -197,6 +200,59 @@ class BrokerMainIT {
             assertThat(node.errors()).isEmpty();
             assertThat(node.data().resolve(RunningFile.NAME)).doesNotExist();
             assertThat(node.data().resolve("../logs/kq.log")).content().contains("Stopped");
+        }
+    }
+
+    private ProcessNode alone(String setting) {
+        return new ProcessNode(
+                0,
+                directory.resolve("node"),
+                FreePorts.next(),
+                List.of("node.listener=127.0.0.1:0", "metadata.listener=127.0.0.1:0", setting));
+    }
+
+    @Test
+    void eachOfTheNetworkThreadsHasAShortTimeSlice() {
+        assumeTrue(schedulerState(Path.of("/proc/self")).contains("se.slice"));
+        String[] kernel = System.getProperty("os.version").split("\\D", -1);
+        assumeTrue(100 * Integer.parseInt(kernel[0]) + Integer.parseInt(kernel[1]) >= 612);
+        try (ProcessNode node = alone("num.network.threads=3")) {
+            node.start();
+            node.awaitReady();
+
+            eventually(
+                    "three of 0.4 ms",
+                    () -> threadsLike(node, "(?s)kq-io.*se.slice +: +400000\n.*") == 3);
+        }
+    }
+
+    private static long threadsLike(ProcessNode node, String state) {
+        try (Stream<Path> threads = Files.list(Path.of("/proc/" + node.pid() + "/task"))) {
+            return threads.filter(thread -> schedulerState(thread).matches(state)).count();
+        } catch (IOException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private static String schedulerState(Path thread) {
+        try {
+            return Files.readString(thread.resolve("sched"));
+        } catch (IOException none) {
+            return "";
+        }
+    }
+
+    @Test
+    void aNodeThatCannotReachTheCLibraryNotesThatAndRunsOn() {
+        assumeTrue(System.getProperty("os.name").equals("Linux"));
+        try (ProcessNode node = alone("logging.level=info")) {
+            node.start("-Djna.nounpack=true", "-Djna.nosys=true");
+            node.awaitReady();
+
+            eventually("noted", () -> node.log().contains("Threads keep their time slices"));
+            assertThat(node.errors()).isEmpty();
+            node.stop();
+            assertThat(node.log()).contains("Stopped");
         }
     }
 }

@@ -54,7 +54,7 @@ final class ProcessNode implements AutoCloseable {
         return channel;
     }
 
-    void start() {
+    void start(String... jvmOptions) {
         starts++;
         List<String> command =
                 new ArrayList<>(
@@ -69,6 +69,7 @@ final class ProcessNode implements AutoCloseable {
                                 classPath(),
                                 "io.kq.broker.BrokerMain"));
         command.addAll(1, JvmOptions.ofThisJava());
+        command.addAll(1, List.of(jvmOptions));
         settings.forEach(setting -> command.addAll(List.of("--override", setting)));
         try {
             Files.createDirectories(home);
@@ -95,8 +96,20 @@ final class ProcessNode implements AutoCloseable {
         return this;
     }
 
+    long pid() {
+        return running().pid();
+    }
+
     String readyLine() {
         return text("stdout");
+    }
+
+    String log() {
+        try {
+            return Files.readString(home.resolve("logs/kq.log"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     String errors() {

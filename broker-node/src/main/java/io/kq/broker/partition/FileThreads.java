@@ -17,6 +17,12 @@ final class FileThreads implements Executor, AutoCloseable {
 
     private final ExecutorService threads = Threads.bounded("kq-partition-files", COUNT, QUEUE_MAX);
 
+    FileThreads() {
+        for (int i = 0; i < COUNT; i++) {
+            threads.execute(() -> {}); // TimeSlices finds only threads that run
+        }
+    }
+
     @Override
     public void execute(Runnable work) {
         threads.execute(work);

@@ -44,6 +44,7 @@ public final class EventLoops implements AutoCloseable {
     public EventLoops(int threadCount, Optional<NodeTls> tls) {
         this.accept = TunedTransport.eventLoops("kq-accept", 1);
         this.work = TunedTransport.eventLoops("kq-io", threadCount);
+        work.forEach(loop -> loop.execute(() -> {})); // TimeSlices finds only threads that run
         this.tls = tls;
         this.certificates = tls.map(EventLoops::keepNew);
     }
