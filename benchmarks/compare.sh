@@ -12,6 +12,7 @@
 #
 # Needs a JDK and Maven, which fetches Kafka. Prints one table and keeps it in benchmarks/results/compare.md, and every single figure with
 # the settings in compare.txt (compare-quick.*, growth.*, ... for the others); rows that were not measured again stay.
+# The nodes' logs of the last run stay in benchmarks/jmh/target/compare-logs.
 # What each row means and what is fair about it: docs/internals/performance.md.
 #
 # Env: KQ_JAVA_HOME (the Java of both; else the newest JDK here), ROUNDS, SECONDS_EACH and WARM_UP (of throughput), NODES_WARM_UP (once for each cluster), HEAP (of each node, default 1g), PORT_BASE, TMPDIR (the disk).
@@ -20,6 +21,7 @@ set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 parts=$root/benchmarks/compare
 probes=$root/benchmarks/jmh/target
+logs=$probes/compare-logs
 
 say() { printf '%s %s\n' "$(date +%T)" "$*" >&2; }
 refuse() {
@@ -126,7 +128,7 @@ settings() {
   cat << END
 # benchmarks/compare.sh, last run $(date -u +%FT%TZ) at kq $run, beside $("${other}_name")
 # $(nproc) processors, $(awk '/^MemTotal/ { printf "%.0f", $2 / 1048576 }' /proc/meminfo) GiB, Linux $(uname -r), Java $("$JAVA" -version 2>&1 | sed -n '1s/.*"\(.*\)".*/\1/p'), load $load when it began
-# $ROUNDS rounds (writes without fsync: twice as many) of $SECONDS_EACH s after $WARM_UP s of warm-up (writes to three nodes: twice that; once for each client), nodes warm after $NODES_WARM_UP s of writes; nodes $HEAP of heap, clients 512m; 6 partitions, 1 GiB segments, written to the
+# $ROUNDS rounds (latencies, and writes without fsync: twice as many) of $SECONDS_EACH s after $WARM_UP s of warm-up (latencies, and writes to three nodes: twice that; once for each client), nodes warm after $NODES_WARM_UP s of writes; nodes $HEAP of heap, clients 512m; 6 partitions, 1 GiB segments, written to the
 # page cache and not forced to disk (but kq with fsync where a row says so), acks=all, idempotent, 2 of 3 in sync; tuned: 256 KiB batches, 5 ms linger
 END
 }
@@ -165,12 +167,12 @@ run_case() { # run_case CASE: in turn, as often as there are rounds
   IFS=- read -r -a words <<< "$case"
   if [[ " ${rows[*]} " == *" $case-fsync "* ]]; then synced=1; fi
   [[ $case =~ ^(start|idle|fresh)- ]] || clusters "${words[1]}" # those have nodes of their own
-  if [[ $case == write-* ]]; then short=2; fi # more and shorter rounds are fairer where a machine's speed varies
+  if [[ $case =~ ^(write|latency|paced)- ]]; then short=2; fi # more and shorter rounds are fairer where a machine's speed varies
   rounds=$((short * ROUNDS))
   for ((round = 1; round <= rounds; round++)); do
     flush=''
     for product in "$other" "$own"; do "case_${words[0]}" "$product" "${words[@]:1}"; done
-    if [[ $synced ]] && (((round - 1) % short == 0)); then flush=fsync && "case_${words[0]}" kq "${words[@]:1}"; fi
+    if [[ $synced && ($case != write-* || $((round % 2)) == 1) ]]; then flush=fsync && "case_${words[0]}" kq "${words[@]:1}"; fi
   done
   keep
 }
@@ -183,6 +185,7 @@ main() {
   ((${#rows[@]} > 0)) || refuse "no row has $pattern" "look at benchmarks/compare/$rows_file"
   mapfile -t cases < <(printf '%s\n' "${rows[@]%-fsync}" | awk '!seen[$0]++')
   build
+  rm -rf "$logs" && mkdir "$logs"
   for each in "${cases[@]}"; do run_case "$each"; done
   cat "$results.md"
   ((${#failed[@]} == 0)) || refuse "measurements failed, their rows have fewer rounds or older figures: ${failed[*]}" "see why above; repeat them with --rows"

@@ -27,6 +27,9 @@ end_cluster() { # end_cluster PRODUCT: and its data
   local id
   end_client "$1"
   for ((id = 0; id < ${count[$1]:-0}; id++)); do end_node "$1" "$id" KILL; done
+  for ((id = 0; id < ${count[$1]:-0}; id++)); do # to explain a strange figure afterwards
+    cat "$work/$1-$id"/{out,logs/kq.log,server.log} >> "$logs/$1-$id.log" 2> /dev/null || true
+  done
   rm -rf "$work/$1"-*
   count[$1]=0
 }

@@ -43,8 +43,9 @@ case_many() { # case_many PRODUCT NODES REPLICAS TOPICS PARTITIONS PRODUCERS PER
 case_latency() { # case_latency PRODUCT NODES
   local topic=latency$flush-$round
   turn "$1" create "$topic" 1 "$2" ${flush:+"flush=$flush"}
+  if ((round == 1)) && [[ ! $flush ]]; then turn "$1" end-to-end "$topic" 1024 2000 0 $((WARM_UP * 2)); fi # large batches did not warm this
   full_memory
-  turn "$1" end-to-end "$topic" 1024 500 "$WARM_UP" "$SECONDS_EACH"
+  turn "$1" end-to-end "$topic" 1024 500 2 "$SECONDS_EACH"
   found "$1" "$told"
   turn "$1" delete "$topic"
 }

@@ -5,6 +5,7 @@ import io.kq.benchmark.compare.Product.Writer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.ConcurrentHistogram;
 
@@ -38,14 +39,12 @@ final class WriteLoad {
     private final LongAdder acknowledged = new LongAdder();
     private final LongAdder failed = new LongAdder();
     private final ConcurrentHistogram latencies = new ConcurrentHistogram(3);
-    private final long fromNanos;
-    private final long untilNanos;
+    private long fromNanos;
+    private long untilNanos;
 
     WriteLoad(Plan plan) {
         this.plan = plan;
         this.values = letters(plan.recordBytes());
-        this.fromNanos = System.nanoTime() + (long) (plan.warmUpSeconds() * 1e9);
-        this.untilNanos = fromNanos + (long) (plan.seconds() * 1e9);
     }
 
     /** Made beforehand: what is measured is the client and the cluster. */
@@ -66,7 +65,12 @@ final class WriteLoad {
         try {
             for (int i = 0; i < plan.clients(); i++) {
                 writers.add(product.writer(plan.batching()));
+                if (plan.clients() > 1) {
+                    connect(writers.get(i));
+                }
             }
+            fromNanos = System.nanoTime() + (long) (plan.warmUpSeconds() * 1e9);
+            untilNanos = fromNanos + (long) (plan.seconds() * 1e9);
             Thread sender = new Thread(() -> send(writers), "sender");
             sender.start();
             found = measure(nodes);
@@ -78,6 +82,13 @@ final class WriteLoad {
             throw new IllegalStateException(failed.sum() + " records failed");
         }
         return found.with(latencies).with("records", (double) acknowledged.sum());
+    }
+
+    /** By a first record: a thousand take longer for that than the warm-up lasts. */
+    private void connect(Writer writer) {
+        CompletableFuture<Boolean> well = new CompletableFuture<>();
+        writer.send(plan.topics().get(0), -1, values[0], well::complete);
+        (well.join() ? acknowledged : failed).increment();
     }
 
     private Figures measure(List<Long> nodes) throws InterruptedException {

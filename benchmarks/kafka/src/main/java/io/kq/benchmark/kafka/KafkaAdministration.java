@@ -49,7 +49,11 @@ final class KafkaAdministration implements Administration {
 
     @Override
     public void delete(String topic) {
-        await(admin.deleteTopics(List.of(topic)).all());
+        try {
+            await(admin.deleteTopics(List.of(topic)).all());
+        } catch (UnknownTopicOrPartitionException gone) {
+            // As after a first try of the client's own, whose answer was lost.
+        }
     }
 
     @Override
