@@ -1,6 +1,8 @@
 package io.kq.broker.partition;
 
 import io.kq.broker.compaction.CompactedPartition;
+import io.kq.broker.partition.files.FileThreads;
+import io.kq.broker.partition.files.LogDeletions;
 import io.kq.broker.partition.follower.FollowerFiles;
 import io.kq.broker.partition.isr.ProposalQueue;
 import io.kq.broker.partition.isr.Proposals;

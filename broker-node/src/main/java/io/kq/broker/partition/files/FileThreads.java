@@ -1,4 +1,4 @@
-package io.kq.broker.partition;
+package io.kq.broker.partition.files;
 
 import io.kq.runtime.Threads;
 import java.util.concurrent.Executor;
@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Where logs are opened, cut and deleted: a few threads, since all of it blocks. */
-final class FileThreads implements Executor, AutoCloseable {
+public final class FileThreads implements Executor, AutoCloseable {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(FileThreads.class);
 
@@ -17,7 +17,8 @@ final class FileThreads implements Executor, AutoCloseable {
 
     private final ExecutorService threads = Threads.bounded("kq-partition-files", COUNT, QUEUE_MAX);
 
-    FileThreads() {
+    /** Starts them. */
+    public FileThreads() {
         for (int i = 0; i < COUNT; i++) {
             threads.execute(() -> {}); // TimeSlices finds only threads that run
         }

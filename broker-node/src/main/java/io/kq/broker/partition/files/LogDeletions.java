@@ -1,4 +1,4 @@
-package io.kq.broker.partition;
+package io.kq.broker.partition.files;
 
 import io.kq.log.LogStore;
 import io.kq.protocol.TopicIdPartition;
@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * disk two syncs however many they are. It takes one thread, so that the others are left to logs
  * that somebody waits for. Any thread.
  */
-final class LogDeletions {
+public final class LogDeletions {
     private static final Logger LOGGER = LoggerFactory.getLogger(LogDeletions.class);
 
     private final LogStore store;
@@ -28,7 +28,8 @@ final class LogDeletions {
     /** A thread makes rounds. Guarded by this. */
     private boolean working;
 
-    LogDeletions(LogStore store, Executor threads) {
+    /** Rounds run on one of {@code threads}. */
+    public LogDeletions(LogStore store, Executor threads) {
         this.store = store;
         this.threads = threads;
     }
@@ -38,7 +39,7 @@ final class LogDeletions {
      *
      * @param after all other work on its files, an {@link #end earlier deletion} included
      */
-    void delete(TopicIdPartition id, CompletableFuture<?> after) {
+    public void delete(TopicIdPartition id, CompletableFuture<?> after) {
         CompletableFuture<?> end = new CompletableFuture<>();
         underWay.put(id, end);
         LOGGER.info("Deleting log partition={}", id);
@@ -46,7 +47,7 @@ final class LogDeletions {
     }
 
     /** Done once no deletion of the log is under way. Never fails. */
-    CompletableFuture<?> end(TopicIdPartition id) {
+    public CompletableFuture<?> end(TopicIdPartition id) {
         return underWay.getOrDefault(id, CompletableFuture.completedFuture(null));
     }
 

@@ -1,0 +1,9 @@
+/**
+ * Work on the files of partitions, which blocks: {@link io.kq.broker.partition.files.FileThreads}
+ * and {@link io.kq.broker.partition.files.LogDeletions}. May call {@code log}, {@code protocol} and
+ * {@code runtime}.
+ */
+@NullMarked
+package io.kq.broker.partition.files;
+
+import org.jspecify.annotations.NullMarked;
