@@ -6,6 +6,7 @@ function number(value) {
 }
 function median(key,   sorted, n, i, j, v) {
   n = split(samples[key], sorted, " ")
+  if (n == 0) return "" # a measurement that failed is no 0, which would meet a goal
   for (i = 2; i <= n; i++) {
     v = sorted[i] + 0
     for (j = i - 1; j > 0 && sorted[j] + 0 > v; j--) sorted[j + 1] = sorted[j]
@@ -39,7 +40,7 @@ FILENAME != rowsFile { samples[$1, $2] = samples[$1, $2] " " $3; run[$1] = $4; n
   id = field[1]; unit = field[3]; goals = field[5] (field[6] == "" ? "" : " / " field[6])
   if (!(id in run)) next
   kq = median(id SUBSEP own); beside = median(id SUBSEP other)
-  ratio = beside > 0 ? kq / beside : ""
+  ratio = kq != "" && beside != "" && beside > 0 ? kq / beside : ""
   reached = meets(field[6], field[4], kq, ratio) ? " aim" : meets(field[5], field[4], kq, ratio) ? " held" : " missed"
   if (goals == "") reached = ""
   row(field[2] ", " unit, number(kq), number(beside), ratio == "" ? "-" : sprintf("%.2fx", ratio),

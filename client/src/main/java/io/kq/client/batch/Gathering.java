@@ -37,8 +37,10 @@ final class Gathering {
     /** Looks within one linger. */
     private static final int TICKS_PER_LINGER = 4;
 
-    /** Longest time between two looks while anything waits. */
+    /** Longest time between two looks while anything waits and answers are not late. */
     static final Duration TICK_MAX = Duration.ofNanos(GROW_MAX_NANOS);
+
+    private static final long BACK_OFF_MAX_NANOS = Duration.ofMillis(250).toNanos();
 
     /** Looking at a partition takes some 50 ns: so it stays at a few per cent of the thread. */
     private static final long TICK_PER_PARTITION_NANOS = 1500;
@@ -120,5 +122,16 @@ final class Gathering {
         long cheap =
                 Math.max(lingerNanos / TICKS_PER_LINGER, partitions * TICK_PER_PARTITION_NANOS);
         return dense && cheap < TICK_MAX.toNanos() ? Duration.ofNanos(cheap) : TICK_MAX;
+    }
+
+    /**
+     * Looks get rarer as answers get late, each of which brings one anyway. Else many producers on
+     * one machine take all its processors for looking, and stay late for it.
+     *
+     * @param waitedNanos the least that any partition with records has waited for an answer
+     */
+    static Duration backedOff(Duration tick, long waitedNanos) {
+        long nanos = Math.min(waitedNanos / 2, BACK_OFF_MAX_NANOS);
+        return nanos > TICK_MAX.toNanos() ? Duration.ofNanos(nanos) : tick;
     }
 }

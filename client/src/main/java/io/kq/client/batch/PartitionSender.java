@@ -312,9 +312,7 @@ final class PartitionSender {
         }
     }
 
-    /**
-     * An unknown outcome is resolved by asking again under the same number, whatever the reason.
-     */
+    /** Any unknown outcome is resolved by asking again under the same number. */
     private boolean mayRetry(RejectedException why) {
         return why.code().isRetriable()
                 || isUnknownThere(why)
@@ -381,6 +379,11 @@ final class PartitionSender {
         return pending.isEmpty()
                 ? queue.oldestNanos()
                 : OptionalLong.of(pending.get(0).createdNanos());
+    }
+
+    /** The age of its oldest batch while an answer is to come; else 0. */
+    long unansweredNanos(long nowNanos) {
+        return sentCount == 0 ? 0 : nowNanos - pending.get(0).createdNanos();
     }
 
     /** What keeps the records that wait from being written, as far as it was met. */

@@ -327,7 +327,11 @@ final class Sender implements ClusterListener {
         if (!active.isEmpty()) {
             boolean behind = active.stream().allMatch(partition -> partition.queue().isBehind());
             Duration delay = behind ? Gathering.TICK_MAX : gathering.tick(active.size());
-            ticks.arm(nowNanos + delay.toNanos(), nowNanos);
+            long waitedNanos = Long.MAX_VALUE;
+            for (PartitionSender partition : active) {
+                waitedNanos = Math.min(waitedNanos, partition.unansweredNanos(nowNanos));
+            }
+            ticks.arm(nowNanos + Gathering.backedOff(delay, waitedNanos).toNanos(), nowNanos);
         }
     }
 

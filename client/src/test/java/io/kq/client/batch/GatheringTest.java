@@ -112,4 +112,13 @@ class GatheringTest {
         long before = gathering.partialBeforeNanos(settled, unansweredMessages, now * 1000);
         return now - before / 1000;
     }
+
+    @Test
+    void looksGetRarerAsAnswersGetLate() {
+        Duration tick = Duration.ofNanos(250_000);
+
+        assertThat(Gathering.backedOff(tick, 10_000_000)).isEqualTo(tick);
+        assertThat(Gathering.backedOff(tick, 80_000_000)).hasMillis(40);
+        assertThat(Gathering.backedOff(tick, 60_000_000_000L)).hasMillis(250);
+    }
 }
