@@ -33,11 +33,6 @@ public interface RandomSource {
             public long nextLong() {
                 return random.nextLong();
             }
-
-            @Override
-            public UUID nextUuid() {
-                return UUID.randomUUID(); // one draw instead of four
-            }
         };
     }
 

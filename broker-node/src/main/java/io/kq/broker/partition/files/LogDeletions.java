@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Deletes logs in rounds, each of which takes all that have come since the last: a round costs the
- * disk two syncs however many they are. It takes one thread, so that the others are left to logs
- * that somebody waits for. Any thread.
+ * disk no more syncs for many than for one. It takes one thread, so that the others are left to
+ * logs that somebody waits for. Any thread.
  */
 public final class LogDeletions {
     private static final Logger LOGGER = LoggerFactory.getLogger(LogDeletions.class);
