@@ -19,6 +19,7 @@ public final class ManualEventLoop implements EventLoop {
             new PriorityQueue<>(
                     Comparator.comparingLong(Timer::dueNanos).thenComparingLong(Timer::sequence));
     private long sequence;
+    private long firedTimers;
     private boolean closed;
 
     public ManualEventLoop(ManualClock clock) {
@@ -45,6 +46,7 @@ public final class ManualEventLoop implements EventLoop {
             Timer next = timers.peek();
             if (next != null && next.dueNanos() <= clock.nanoTime()) {
                 tasks.add(timers.remove().task());
+                firedTimers++;
             }
             Runnable task = tasks.poll();
             if (task == null) {
@@ -52,6 +54,11 @@ public final class ManualEventLoop implements EventLoop {
             }
             task.run();
         }
+    }
+
+    /** How often a real loop would have woken by itself. */
+    public long firedTimers() {
+        return firedTimers;
     }
 
     @Override

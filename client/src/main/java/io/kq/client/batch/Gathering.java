@@ -128,10 +128,19 @@ final class Gathering {
      * Looks get rarer as answers get late, each of which brings one anyway. Else many producers on
      * one machine take all its processors for looking, and stay late for it.
      *
-     * @param waitedNanos the least that any partition with records has waited for an answer
+     * @param waitedNanos the least {@link #heldUpNanos} of the partitions with records
      */
     static Duration backedOff(Duration tick, long waitedNanos) {
         long nanos = Math.min(waitedNanos / 2, BACK_OFF_MAX_NANOS);
         return nanos > TICK_MAX.toNanos() ? Duration.ofNanos(nanos) : tick;
+    }
+
+    /**
+     * How much of the age of a partition's oldest batch counts. Without an answer to come, only a
+     * look finds that a pause is over or that an address may be tried again: it comes a sixteenth
+     * of the wait late at most.
+     */
+    static long heldUpNanos(long ageNanos, boolean answerIsDue) {
+        return answerIsDue ? ageNanos : ageNanos / 8;
     }
 }

@@ -381,9 +381,10 @@ final class PartitionSender {
                 : OptionalLong.of(pending.get(0).createdNanos());
     }
 
-    /** The age of its oldest batch while an answer is to come; else 0. */
-    long unansweredNanos(long nowNanos) {
-        return sentCount == 0 ? 0 : nowNanos - pending.get(0).createdNanos();
+    /** {@link Gathering#heldUpNanos} */
+    long heldUpNanos(long nowNanos) {
+        long ageNanos = nowNanos - waitingSinceNanos().orElse(nowNanos);
+        return Gathering.heldUpNanos(ageNanos, sentCount > 0);
     }
 
     /** What keeps the records that wait from being written, as far as it was met. */

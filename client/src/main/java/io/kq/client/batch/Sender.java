@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -327,9 +328,9 @@ final class Sender implements ClusterListener {
         if (!active.isEmpty()) {
             boolean behind = active.stream().allMatch(partition -> partition.queue().isBehind());
             Duration delay = behind ? Gathering.TICK_MAX : gathering.tick(active.size());
-            long waitedNanos = Long.MAX_VALUE;
+            long waitedNanos = isThrottled() ? 0 : Long.MAX_VALUE; // only a look sees that end
             for (PartitionSender partition : active) {
-                waitedNanos = Math.min(waitedNanos, partition.unansweredNanos(nowNanos));
+                waitedNanos = Math.min(waitedNanos, partition.heldUpNanos(nowNanos));
             }
             ticks.arm(nowNanos + Gathering.backedOff(delay, waitedNanos).toNanos(), nowNanos);
         }
@@ -357,18 +358,11 @@ final class Sender implements ClusterListener {
                 () -> {
                     long nowNanos = clock.nanoTime();
                     for (PartitionSender partition : active) {
-                        partition
-                                .waitingSinceNanos()
-                                .ifPresent(
-                                        since -> {
-                                            Duration lasts = Duration.ofNanos(nowNanos - since);
-                                            if (lasts.compareTo(atLeast) >= 0) {
-                                                visitor.onStall(
-                                                        partition.id(),
-                                                        partition.obstacle(),
-                                                        lasts);
-                                            }
-                                        });
+                        OptionalLong since = partition.waitingSinceNanos();
+                        Duration lasts = Duration.ofNanos(nowNanos - since.orElse(nowNanos));
+                        if (since.isPresent() && lasts.compareTo(atLeast) >= 0) {
+                            visitor.onStall(partition.id(), partition.obstacle(), lasts);
+                        }
                     }
                     done.complete(null);
                 });
