@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -331,9 +332,9 @@ public final class PartitionRegistry implements AutoCloseable {
 
     private void open(TopicIdPartition id, HostedPartition here, TopicImage topic) {
         LogConfig config = TopicSettings.logConfig(topic, defaults);
+        Executor thread = found.contains(id) ? fileThreads : fileThreads.forNewLogs();
         CompletableFuture<PartitionLog> opening =
-                here.files()
-                        .thenApplyAsync(done -> store.open(id, topic.name(), config), fileThreads);
+                here.files().thenApplyAsync(done -> store.open(id, topic.name(), config), thread);
         here.filesBusyUntil(opening.exceptionally(failure -> null));
         CompletableFuture<?> unused =
                 opening.whenComplete(

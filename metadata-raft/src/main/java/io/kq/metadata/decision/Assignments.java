@@ -10,8 +10,6 @@ import io.kq.protocol.RejectedException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Where replicas of new partitions go: placed, or checked as somebody gave them. Pure. */
 final class Assignments {
@@ -36,10 +34,11 @@ final class Assignments {
             int replicationFactor,
             int minIsr) {
         checkReplicationFactor(replicationFactor, image);
-        Map<Boolean, List<BrokerImage>> brokers =
-                image.allBrokers().stream()
-                        .collect(Collectors.partitioningBy(b -> image.isActive(b.id())));
-        List<BrokerImage> active = brokers.getOrDefault(true, List.of());
+        List<BrokerImage> active = new ArrayList<>();
+        List<BrokerImage> spare = new ArrayList<>();
+        for (BrokerImage broker : image.allBrokers()) {
+            (image.isActive(broker.id()) ? active : spare).add(broker);
+        }
         if (active.size() < Math.min(replicationFactor, Math.max(1, minIsr))) {
             throw new RejectedException(
                     ErrorCode.INSUFFICIENT_BROKERS,
@@ -52,12 +51,7 @@ final class Assignments {
                             + " registered broker(s) are up and not drained.");
         }
         return ReplicaPlacementPolicy.place(
-                active,
-                brokers.getOrDefault(false, List.of()),
-                ofTopic,
-                loads,
-                partitionCount,
-                replicationFactor);
+                active, spare, ofTopic, loads, partitionCount, replicationFactor);
     }
 
     /**

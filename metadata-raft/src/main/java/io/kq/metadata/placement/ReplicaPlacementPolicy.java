@@ -3,10 +3,12 @@ package io.kq.metadata.placement;
 import io.kq.metadata.image.BrokerImage;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Where the replicas of a new topic go: different racks first, then the brokers with the fewest
@@ -76,9 +78,8 @@ public final class ReplicaPlacementPolicy {
         }
         // The one with the fewest leaders leads; among equals the order of choice stays.
         int leader =
-                chosen.subList(0, Math.min(chosen.size(), active.size())).stream()
-                        .min(byLeaders)
-                        .orElseThrow();
+                Collections.min(
+                        chosen.subList(0, Math.min(chosen.size(), active.size())), byLeaders);
         chosen.remove((Integer) leader);
         chosen.add(0, leader);
         return List.copyOf(chosen);
@@ -90,13 +91,26 @@ public final class ReplicaPlacementPolicy {
             List<Integer> chosen,
             Map<String, Integer> rackUse,
             Comparator<Integer> byLoad) {
-        return from.stream()
-                .filter(b -> !chosen.contains(b.id()))
-                .min(
-                        Comparator.<BrokerImage>comparingInt(b -> rackUse.getOrDefault(rack(b), 0))
-                                .thenComparing(BrokerImage::id, byLoad)
-                                .thenComparingInt(BrokerImage::id))
-                .orElseThrow();
+        BrokerImage best = null;
+        for (BrokerImage broker : from) {
+            if (!chosen.contains(broker.id())
+                    && (best == null || isBetter(broker, best, rackUse, byLoad))) {
+                best = broker;
+            }
+        }
+        return Objects.requireNonNull(best, "all brokers are chosen");
+    }
+
+    private static boolean isBetter(
+            BrokerImage one,
+            BrokerImage other,
+            Map<String, Integer> rackUse,
+            Comparator<Integer> byLoad) {
+        int order = rackUse.getOrDefault(rack(one), 0) - rackUse.getOrDefault(rack(other), 0);
+        if (order == 0) {
+            order = byLoad.compare(one.id(), other.id());
+        }
+        return order == 0 ? one.id() < other.id() : order < 0;
     }
 
     /** A broker without a rack is a rack of its own. */

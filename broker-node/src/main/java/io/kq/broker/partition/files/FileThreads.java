@@ -17,11 +17,22 @@ public final class FileThreads implements Executor, AutoCloseable {
 
     private final ExecutorService threads = Threads.bounded("kq-partition-files", COUNT, QUEUE_MAX);
 
+    private final ExecutorService maker = Threads.bounded("kq-partition-files-new", 1, QUEUE_MAX);
+
     /** Starts them. */
     public FileThreads() {
+        maker.execute(() -> {});
         for (int i = 0; i < COUNT; i++) {
             threads.execute(() -> {}); // TimeSlices finds only threads that run
         }
+    }
+
+    /**
+     * For making logs. That waits for no disk, so more threads than one would only take the
+     * processors from those that answer clients.
+     */
+    public Executor forNewLogs() {
+        return maker;
     }
 
     @Override
@@ -29,12 +40,14 @@ public final class FileThreads implements Executor, AutoCloseable {
         threads.execute(work);
     }
 
-    /** Finishes what was begun, for a minute at most. */
+    /** Finishes what was begun, for two minutes at most. */
     @Override
     public void close() {
         threads.shutdown();
+        maker.shutdown();
         try {
-            if (!threads.awaitTermination(1, TimeUnit.MINUTES)) {
+            if (!threads.awaitTermination(1, TimeUnit.MINUTES)
+                    || !maker.awaitTermination(1, TimeUnit.MINUTES)) {
                 LOGGER.warn("Opening or deleting logs takes more than a minute, not waiting on");
             }
         } catch (InterruptedException e) {
