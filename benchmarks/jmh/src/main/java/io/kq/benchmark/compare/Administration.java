@@ -22,10 +22,8 @@ public interface Administration extends AutoCloseable {
     /** How many partitions of these topics have a leader and all replicas in sync. */
     int whole(List<String> topics);
 
-    /** Waits until the leader of partition 0 of each topic has told where its log ends. */
-    default void askLeaders(List<String> topics) {
-        throw notMeasured();
-    }
+    /** Waits until each leader has told where its log ends, where logs are made after the topic. */
+    default void askLeaders(List<String> topics, int partitions) {}
 
     /** The node that leads the metadata. */
     default int metadataLeader() {

@@ -74,9 +74,13 @@ final class KqAdministration implements Administration {
     }
 
     @Override
-    public void askLeaders(List<String> topics) {
+    public void askLeaders(List<String> topics, int partitions) {
         Map<TopicPartition, Position> ends = new HashMap<>();
-        topics.forEach(topic -> ends.put(new TopicPartition(topic, 0), Position.LATEST));
+        for (String topic : topics) {
+            for (int i = 0; i < partitions; i++) {
+                ends.put(new TopicPartition(topic, i), Position.LATEST);
+            }
+        }
         admin.listOffsets(ends).join();
     }
 

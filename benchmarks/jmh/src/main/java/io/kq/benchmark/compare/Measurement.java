@@ -148,6 +148,7 @@ public final class Measurement {
             while (administration.whole(topics) < partitions * topics.size()) {
                 Thread.sleep(10);
             }
+            administration.askLeaders(topics, partitions); // no first batch is to be refused
         }
         return new Figures();
     }

@@ -40,7 +40,7 @@ final class TopicCreation {
     private Figures atOnce(List<String> topics) throws InterruptedException {
         long start = System.nanoTime();
         double named = millis(topics) / 1e3;
-        administration.askLeaders(topics);
+        administration.askLeaders(topics, 1);
         return new Figures().with("all", named).with("served", (System.nanoTime() - start) / 1e9);
     }
 

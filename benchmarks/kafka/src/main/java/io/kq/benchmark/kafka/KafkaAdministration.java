@@ -21,6 +21,8 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 /** The cluster of Kafka. */
 final class KafkaAdministration implements Administration {
 
+    private static final int ASKS_MAX = 1000;
+
     private final Admin admin;
 
     KafkaAdministration(String bootstrap) {
@@ -74,10 +76,27 @@ final class KafkaAdministration implements Administration {
     }
 
     @Override
-    public void askLeaders(List<String> topics) {
+    public void askLeaders(List<String> topics, int partitions) {
         Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
-        topics.forEach(topic -> ends.put(new TopicPartition(topic, 0), OffsetSpec.latest()));
-        await(admin.listOffsets(ends).all());
+        for (String topic : topics) {
+            for (int i = 0; i < partitions; i++) {
+                ends.put(new TopicPartition(topic, i), OffsetSpec.latest());
+            }
+        }
+        for (int tries = 1; !answered(ends); tries++) {
+            if (tries == ASKS_MAX) {
+                throw new IllegalStateException("no leaders of " + topics);
+            }
+        }
+    }
+
+    private boolean answered(Map<TopicPartition, OffsetSpec> ends) {
+        try {
+            await(admin.listOffsets(ends).all());
+            return true;
+        } catch (UnknownTopicOrPartitionException e) {
+            return false; // The node that was asked has not heard of it yet.
+        }
     }
 
     @Override
