@@ -1,6 +1,7 @@
 package io.kq.log;
 
 import io.kq.log.PartitionLog.AppendOutcome;
+import io.kq.log.disk.BlocksAhead;
 import io.kq.log.index.PartitionIndex;
 import io.kq.log.index.ReplacedRange;
 import io.kq.log.io.StorageFaultException;
@@ -75,6 +76,7 @@ final class LogWriter {
     private final LogContents contents;
     private final PartitionIndex index;
     private final Listener listener;
+    private final BlocksAhead blocks;
     private final ReentrantLock lock = new ReentrantLock();
 
     /** Guarded by {@link #lock}. */
@@ -107,6 +109,8 @@ final class LogWriter {
         this.contents = contents;
         this.index = index;
         this.listener = listener;
+        this.blocks = services.preallocation().forLog(lock);
+
         this.producers = recovered.producers();
         this.producerRoom = services.producers().share();
         producerRoom.hold(producers);
@@ -118,6 +122,7 @@ final class LogWriter {
             if (segment.baseOffset() >= durable.segmentBaseOffset()
                     && !recovered.report().clean()) {
                 unsynced.add(segment);
+                blocks.recovered(segment.path(), segment.sizeBytes());
             }
         }
     }
@@ -255,9 +260,8 @@ final class LogWriter {
         services.space().requireRoom(bytes);
         Segment active = activeFor(bytes, config, nowMillis);
         boolean synced = config.flush() == LogConfig.Flush.FSYNC;
-        services.preallocation()
-                .beforeAppend(
-                        active.path(), active.sizeBytes(), bytes, config.segmentBytes(), synced);
+        blocks.beforeAppend(
+                active.path(), active.sizeBytes(), bytes, config.segmentBytes(), synced);
         LogTail before = contents.tail();
         contents.recentBytes().add(before, batch);
         try {
@@ -486,6 +490,7 @@ final class LogWriter {
         try {
             ended = answer;
             producerRoom.leave();
+            blocks.end();
         } finally {
             lock.unlock();
         }

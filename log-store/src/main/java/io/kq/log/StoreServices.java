@@ -62,7 +62,8 @@ record StoreServices(
                 new Preallocation(
                         () -> parts.files().blockAllocator(layout.root()),
                         space::hasRoom,
-                        housekeeping::later),
+                        parts.loops().background(),
+                        parts.clock()),
                 new WriteBehind(parts.loops().background(), parts.clock()),
                 new Quarantine(parts.files()),
                 new OpenFiles(parts.files(), parts.config().openFilesMax()),

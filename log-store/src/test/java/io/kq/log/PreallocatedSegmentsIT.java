@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ class PreallocatedSegmentsIT {
     private static final String VALUE = "v".repeat(100_000);
     private static final LogConfig LARGE_SEGMENTS =
             new LogConfig(
-                    1 << 30,
+                    128 << 20,
                     Duration.ofDays(7),
                     1 << 20,
                     LogConfig.Flush.OS,
@@ -30,7 +31,7 @@ class PreallocatedSegmentsIT {
     @TempDir Path directory;
 
     @Test
-    void aSegmentHasBlocksBehindItsEndAndRecoveryDoesNotSeeThem() throws Exception {
+    void aSegmentHasBlocksBehindItsEndAndRecoveryGivesThemBack() throws Exception {
         assumeTrue(Files.getFileStore(directory).type().equals("ext4"));
         try (TestStore store = new TestStore(directory.resolve("running"))) {
             PartitionLog log = store.open(LARGE_SEGMENTS);
@@ -50,8 +51,32 @@ class PreallocatedSegmentsIT {
         try (TestStore store = new TestStore(directory.resolve("crashed"))) {
             PartitionLog log = store.open(LARGE_SEGMENTS);
             assertThat(log.recovery().cutBytes()).isZero();
+            assertThat(allocatedBytes(recovered)).isLessThan(Files.size(recovered) + (64 << 10));
             log.append(Batches.of(VALUE), 0, NOW);
             assertThat(Batches.values(log, 0)).hasSize(BATCHES + 1).containsOnly(VALUE);
+        }
+    }
+
+    @Test
+    void aLogThatRestsAfterALeapGivesBackItsBlocksAndNoRecord() throws Exception {
+        assumeTrue(Files.getFileStore(directory).type().equals("ext4"));
+        try (TestStore store = new TestStore(directory.resolve("running"))) {
+            PartitionLog log = store.open(LARGE_SEGMENTS);
+            for (int i = 0; i < 2 * BATCHES; i++) {
+                log.append(Batches.of(VALUE), 0, NOW);
+                store.background.runDue();
+            }
+            Path segment = segment("running");
+            FileTime written = FileTime.fromMillis(1_000_000);
+            Files.setLastModifiedTime(segment, written);
+            assertThat(allocatedBytes(segment)).isGreaterThanOrEqualTo(100 << 20);
+
+            store.runBackground();
+
+            assertThat(allocatedBytes(segment)).isLessThan(Files.size(segment) + (64 << 10));
+            assertThat(Files.getLastModifiedTime(segment)).isEqualTo(written);
+            log.append(Batches.of(VALUE), 0, NOW);
+            assertThat(Batches.values(log, 0)).hasSize(2 * BATCHES + 1).containsOnly(VALUE);
         }
     }
 

@@ -4,6 +4,7 @@ import com.sun.jna.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +48,21 @@ final class Fallocate implements BlockAllocator {
         }
     }
 
+    /** By a cut at the size that it has, which a channel would leave out. */
+    @Override
+    public void trim(Path file) {
+        try {
+            BasicFileAttributes before = Files.readAttributes(file, BasicFileAttributes.class);
+            if (Libc.truncate(file.toString(), before.size()) == 0) {
+                Files.setLastModifiedTime(file, before.lastModifiedTime());
+            }
+        } catch (IOException e) {
+            LOG.debug("Not trimmed file={} cause={}", file, e.toString());
+        }
+    }
+
     private static final class Libc {
+        static native int truncate(String path, long length);
 
         static native int open(String path, int flags);
 

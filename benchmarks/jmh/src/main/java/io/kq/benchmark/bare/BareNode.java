@@ -1,7 +1,10 @@
 package io.kq.benchmark.bare;
 
+import io.kq.log.disk.BlocksAhead;
 import io.kq.log.disk.Preallocation;
 import io.kq.log.io.LogFiles;
+import io.kq.runtime.Clock;
+import io.kq.runtime.EventLoop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -17,6 +20,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.zip.CRC32C;
 
 /** A node: one thread for each connection, one file for each partition. */
@@ -26,10 +31,35 @@ public final class BareNode {
 
     private final Path directory;
     private final List<InetSocketAddress> others;
-    private final Map<String, FileChannel> files = new ConcurrentHashMap<>();
+    private final Map<String, Partition> files = new ConcurrentHashMap<>();
 
     /** Its files get their blocks as kq's do. */
     private final Preallocation preallocation;
+
+    private record Partition(Path path, FileChannel file, Lock lock, BlocksAhead blocks) {
+        void append(ByteBuffer batch) throws IOException {
+            lock.lock();
+            try {
+                blocks.beforeAppend(
+                        path, file.position(), batch.remaining(), Long.MAX_VALUE, false);
+                while (batch.hasRemaining()) {
+                    int unused = file.write(batch);
+                }
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        void close() throws IOException {
+            lock.lock();
+            try {
+                blocks.end();
+                file.close();
+            } finally {
+                lock.unlock();
+            }
+        }
+    }
 
     private BareNode(Path directory, List<InetSocketAddress> others) {
         this.directory = directory;
@@ -38,7 +68,10 @@ public final class BareNode {
                 new Preallocation(
                         () -> LogFiles.onDisk().blockAllocator(directory),
                         bytes -> true,
-                        Runnable::run);
+                        EventLoop.start(
+                                "bare-background",
+                                (where, cause) -> System.err.println(where + ": " + cause)),
+                        Clock.system());
     }
 
     /** Arguments: its port, its directory, the ports of the other nodes; all on loopback. */
@@ -94,45 +127,39 @@ public final class BareNode {
         if ((int) crc.getValue() != batch.getInt(Integer.BYTES)) {
             throw new IOException("a batch is damaged");
         }
-        FileChannel file = file(frame);
-        preallocation.beforeAppend(
-                directory.resolve(name(frame)),
-                file.position(),
-                batch.remaining(),
-                Long.MAX_VALUE,
-                false);
-        ByteBuffer left = batch.duplicate();
-        while (left.hasRemaining()) {
-            int unused = file.write(left);
-        }
+        partition(frame).append(batch.duplicate());
     }
 
     private void read(Frame frame, ByteBuffer buffer, SocketChannel client) throws IOException {
         buffer.clear().limit(Math.min(frame.bodyBytes(), buffer.capacity()));
-        int unused = file(frame).read(buffer, frame.position());
+        int unused = partition(frame).file().read(buffer, frame.position());
         buffer.flip();
         ByteBuffer length = ByteBuffer.allocate(Integer.BYTES).putInt(0, buffer.remaining());
         Frame.send(client, length, buffer);
     }
 
-    private FileChannel file(Frame frame) {
+    private Partition partition(Frame frame) {
         return files.computeIfAbsent(name(frame), this::open);
     }
 
-    private FileChannel open(String name) {
+    private Partition open(String name) {
+        Path path = directory.resolve(name);
+        Lock lock = new ReentrantLock();
         try {
-            return FileChannel.open(
-                    directory.resolve(name),
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.READ,
-                    StandardOpenOption.WRITE);
+            FileChannel file =
+                    FileChannel.open(
+                            path,
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.READ,
+                            StandardOpenOption.WRITE);
+            return new Partition(path, file, lock, preallocation.forLog(lock));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     private void delete(Frame frame) throws IOException {
-        FileChannel file = files.remove(name(frame));
+        Partition file = files.remove(name(frame));
         if (file != null) {
             file.close();
             Files.delete(directory.resolve(name(frame)));
