@@ -14,6 +14,7 @@ import io.kq.runtime.EventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -33,6 +34,9 @@ final class SessionKeeper {
 
     /** A dial that takes longer says nothing. */
     private static final Duration PROBE_MAX = Duration.ofSeconds(1);
+
+    /** Before the second dial; twice as long before each further one. */
+    private static final Duration REDIAL_PAUSE_MIN = Duration.ofMillis(10);
 
     private final ControllerTenure tenure;
     private final ControllerPorts ports;
@@ -92,7 +96,10 @@ final class SessionKeeper {
             return;
         }
         BrokerImage known = tenure.image().brokers().get(registration.brokerId());
-        if (known == null || known.incarnationId().equals(registration.incarnationId())) {
+        if (known == null) {
+            admit(registration, BrokerDecisions.NONE_GONE, reply);
+        } else if (known.incarnationId().equals(registration.incarnationId())) {
+            heardIfOpen(known.id(), known.brokerEpoch());
             admit(registration, BrokerDecisions.NONE_GONE, reply);
         } else if (known.fenced() && !sessions.containsKey(known.id())) {
             admit(registration, known.brokerEpoch(), reply);
@@ -170,9 +177,21 @@ final class SessionKeeper {
         return session;
     }
 
+    /**
+     * Who is turned away while a commit is late is not silent. Else a disk that stalls under the
+     * Raft log would have all brokers fenced as soon as it goes on.
+     */
+    private void heardIfOpen(int brokerId, long brokerEpoch) {
+        BrokerSession session = sessions.get(brokerId);
+        if (session != null && session.brokerEpoch() == brokerEpoch) {
+            session.heard(ports.clock().nanoTime());
+        }
+    }
+
     HeartbeatAnswer heartbeat(
             int brokerId, long brokerEpoch, long appliedIndex, boolean wantsShutdown) {
         if (tenure.isStalled()) {
+            heardIfOpen(brokerId, brokerEpoch);
             throw Refusals.stalled();
         }
         BrokerImage broker = tenure.image().brokers().get(brokerId);
@@ -209,17 +228,13 @@ final class SessionKeeper {
 
     /** The broker ended its session after it was let go. */
     void left(int brokerId, long brokerEpoch) {
-        BrokerImage broker = tenure.image().brokers().get(brokerId);
-        if (broker != null && broker.brokerEpoch() == brokerEpoch && !broker.fenced()) {
+        if (unfenced(brokerId, brokerEpoch).isPresent()) {
             fence(brokerId, brokerEpoch, "left", () -> true);
         }
     }
 
     void streamBroken(int brokerId, long brokerEpoch) {
-        BrokerImage broker = tenure.image().brokers().get(brokerId);
-        if (broker != null && broker.brokerEpoch() == brokerEpoch && !broker.fenced()) {
-            probeAndFence(broker);
-        }
+        unfenced(brokerId, brokerEpoch).ifPresent(this::probeAndFence);
     }
 
     void tick(long nowNanos) {
@@ -236,10 +251,7 @@ final class SessionKeeper {
             if (!session.isExpired(nowNanos, sessionNanos)) {
                 continue;
             }
-            BrokerImage broker = tenure.image().brokers().get(session.brokerId());
-            if (broker == null
-                    || broker.fenced()
-                    || broker.brokerEpoch() != session.brokerEpoch()) {
+            if (unfenced(session.brokerId(), session.brokerEpoch()).isEmpty()) {
                 sessions.remove(session.brokerId());
             } else {
                 fence(
@@ -252,18 +264,38 @@ final class SessionKeeper {
     }
 
     private void probeAndFence(BrokerImage broker) {
-        long sinceNanos = ports.clock().nanoTime();
+        probeAndFence(broker, ports.clock().nanoTime(), REDIAL_PAUSE_MIN);
+    }
+
+    /**
+     * Silence is asked about again while the session lasts: a killed process loses its sockets one
+     * by one, and may still take a connection when its stream has broken.
+     */
+    private void probeAndFence(BrokerImage broker, long sinceNanos, Duration pause) {
+        BooleanSupplier unheard = () -> notHeardSince(broker, sinceNanos);
+        Runnable redial =
+                () -> {
+                    if (!tenure.isOver()
+                            && unfenced(broker.id(), broker.brokerEpoch()).isPresent()
+                            && unheard.getAsBoolean()) {
+                        probeAndFence(broker, sinceNanos, pause.multipliedBy(2));
+                    }
+                };
         probe(
                 broker,
                 answer -> {
                     if (answer == Answer.REFUSED || answer == Answer.REPLACED) {
-                        fence(
-                                broker.id(),
-                                broker.brokerEpoch(),
-                                "port " + answer,
-                                () -> notHeardSince(broker, sinceNanos));
+                        fence(broker.id(), broker.brokerEpoch(), "port " + answer, unheard);
+                    } else if (answer == Answer.SILENT) {
+                        ports.loop().schedule(pause, redial);
                     }
                 });
+    }
+
+    /** That incarnation, unless it was fenced or replaced. */
+    private Optional<BrokerImage> unfenced(int brokerId, long brokerEpoch) {
+        return Optional.ofNullable(tenure.image().brokers().get(brokerId))
+                .filter(broker -> broker.brokerEpoch() == brokerEpoch && !broker.fenced());
     }
 
     private boolean notHeardSince(BrokerImage broker, long nanos) {

@@ -175,6 +175,62 @@ class BrokerSessionsTest {
     }
 
     @Test
+    void portThatRefusesOnlyAMomentAfterTheStreamBrokeEndsTheSessionToo() {
+        long epoch = up(1);
+        quorum.probes.put(1, Answer.SILENT);
+        controller().streamBroken(1, epoch);
+        quorum.settle();
+        assertThat(image().isUp(1)).isTrue();
+        quorum.probes.put(1, Answer.REFUSED);
+        quorum.advance(Duration.ofMillis(200));
+        assertThat(image().isUp(1)).isFalse();
+    }
+
+    @Test
+    void silentPortIsDialledEverMoreSeldomAndNotAfterTheSession() {
+        long epoch = up(1);
+        quorum.probes.put(1, Answer.SILENT);
+        quorum.probed.clear();
+        controller().streamBroken(1, epoch);
+        quorum.advance(Duration.ofSeconds(60));
+        assertThat(image().isUp(1)).isFalse();
+        assertThat(quorum.probed).hasSizeBetween(2, 9);
+    }
+
+    @Test
+    void brokerThatIsHeardAgainIsNotDialledAgain() {
+        long epoch = up(1);
+        quorum.probes.put(1, Answer.SILENT);
+        controller().streamBroken(1, epoch);
+        quorum.settle();
+        quorum.advance(Duration.ofMillis(100));
+        heartbeat(1, epoch, false);
+        quorum.probed.clear();
+        quorum.advance(Duration.ofSeconds(2));
+        assertThat(quorum.probed).isEmpty();
+    }
+
+    @Test
+    void brokersThatWereTurnedAwayWhileACommitHungAreNotFencedAfterIt() {
+        long epoch = up(1);
+        up(2);
+        up(3);
+        var hangs = controller().register(SimulatedBrokers.registration(4, 1));
+        for (int second = 0; second < 10; second++) {
+            var unusedBeat = controller().heartbeat(1, epoch, image().index(), false);
+            var unusedAgain = controller().register(SimulatedBrokers.registration(2, 1));
+            quorum.runLoops();
+            quorum.clock.advance(Duration.ofSeconds(1));
+        }
+        assertThat(hangs).isNotDone();
+        quorum.settle();
+        quorum.advance(Duration.ofSeconds(1));
+        assertThat(image().isUp(1)).isTrue();
+        assertThat(image().isUp(2)).isTrue();
+        assertThat(image().isUp(3)).as("the one that was silent").isFalse();
+    }
+
+    @Test
     void anotherProcessInItsPlaceEndsTheSessionToo() {
         long epoch = up(1);
         quorum.probes.put(1, Answer.REPLACED);

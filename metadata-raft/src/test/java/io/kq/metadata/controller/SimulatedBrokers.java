@@ -44,19 +44,26 @@ final class SimulatedBrokers {
 
     CompletableFuture<Long> registering(int id, long incarnation, UUID directoryId, boolean clean) {
         CompletableFuture<Long> reply =
-                controller()
-                        .register(
-                                new Registration(
-                                        id,
-                                        new UUID(incarnation, id),
-                                        SimulatedQuorum.CLUSTER,
-                                        List.of(),
-                                        "",
-                                        List.of(directoryId),
-                                        clean,
-                                        "test"));
+                controller().register(registration(id, incarnation, directoryId, clean));
         quorum.settle();
         return reply;
+    }
+
+    static Registration registration(int id, long incarnation) {
+        return registration(id, incarnation, new UUID(7, id), true);
+    }
+
+    private static Registration registration(
+            int id, long incarnation, UUID directoryId, boolean clean) {
+        return new Registration(
+                id,
+                new UUID(incarnation, id),
+                SimulatedQuorum.CLUSTER,
+                List.of(),
+                "",
+                List.of(directoryId),
+                clean,
+                "test");
     }
 
     HeartbeatAnswer heartbeat(int id, boolean wantsShutdown) {
