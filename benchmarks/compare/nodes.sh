@@ -73,18 +73,16 @@ clusters() { # clusters COUNT: of both products, warm
 }
 
 warm() { # warm PRODUCT: writes until the optimizing compilers of its nodes and its client have come to rest, about
-  local nodes round=1
-  mapfile -t nodes < <(pids "$1")
+  local round=1
   if [[ $kind == nats ]]; then # only latency is measured
     turn "$1" create warm 1 "${count[$1]}"
     turn "$1" end-to-end warm 1024 2000 0 "$NODES_WARM_UP"
+    turn "$1" delete warm
   else
     filled "$1" first 6 1024 $((READ_RECORDS / 4))
     filled "$1" second 6 100 "$READ_RECORDS"
-    turn "$1" create warm 6 "${count[$1]}"
-    turn "$1" write warm 1024 tuned 1 100000 0 "$NODES_WARM_UP" "${nodes[@]}" # not faster than the disk has room for
+    warm_writes "$1" 1024 tuned 100000 "$NODES_WARM_UP"
   fi
-  turn "$1" delete warm
 }
 
 alone() { # alone PRODUCT PARTITIONS: one node with one topic of so many, and a little in each of them

@@ -1,15 +1,27 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # of compare.sh, which sources this
 # Producing and consuming, as fast as it goes and at a steady rate.
 
+# In pieces, each deleted before the next. A disk may take only so much in a row before it stalls for seconds, and the faster
+# product would get there first: its round would measure that.
+warm_writes() { # warm_writes PRODUCT RECORD_BYTES BATCHING PER_SECOND SECONDS
+  local left piece nodes
+  mapfile -t nodes < <(pids "$1")
+  for ((left = $5; left > 0; left -= piece)); do
+    piece=$((left < 10 ? left : 10))
+    turn "$1" create "warm-$((++ready))" 6 "${count[$1]}"
+    turn "$1" write "warm-$ready" "$2" "$3" 1 "$4" 0 "$piece" "${nodes[@]}"
+    turn "$1" delete "warm-$ready"
+  done
+}
+
 case_write() { # case_write PRODUCT NODES RECORD_BYTES BATCHING [PER_SECOND]
-  local topic=write$flush-$round nodes records warm_up=$WARM_UP
-  # Beside three busy nodes a client's compilers take twice as long: else a third of its CPU is theirs.
-  if (($2 > 1)); then warm_up=$((WARM_UP * 2)); fi
-  if ((round > 1)) || [[ $flush ]]; then warm_up=2; fi # it is the same process
+  local topic=write$flush-$round nodes records
+  # Once, as it is the same process. Beside three busy nodes its compilers take twice as long: else a third of its CPU is theirs.
+  if ((round == 1)) && [[ ! $flush ]]; then warm_writes "$1" "$3" "$4" "${5:-0}" $((WARM_UP * ($2 > 1 ? 2 : 1))); fi
   mapfile -t nodes < <(pids "$1")
   turn "$1" create "$topic" 6 "$2" ${flush:+"flush=$flush"}
   full_memory
-  turn "$1" write "$topic" "$3" "$4" 1 "${5:-0}" "$warm_up" "$SECONDS_EACH" "${nodes[@]}"
+  turn "$1" write "$topic" "$3" "$4" 1 "${5:-0}" 2 "$SECONDS_EACH" "${nodes[@]}"
   found "$1" "$told"
   if ((round == 1)); then # What was acknowledged is there, and no more than that.
     records=${told##*records }
