@@ -2,12 +2,18 @@ package io.kq.log;
 
 import io.kq.log.compaction.BatchLook;
 import io.kq.log.compaction.LookPace;
+import io.kq.log.producer.ProducerTable;
+import io.kq.log.segment.LogTail;
+import io.kq.log.segment.StampedBatch;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
+import io.kq.protocol.record.BatchFilter;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.record.RecordReader;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * What a batch must be before it is let into a log, judged by its header and its CRC. Records are
@@ -33,6 +39,13 @@ final class AppendChecks {
      *     INVALID_ARGUMENT; OVERLOADED: there were too many large ones
      */
     static void fromClient(BatchBytes batch, LogConfig config, LookPace pace, long nowMillis) {
+        checkAllButKeys(batch, config, nowMillis);
+        if (config.compacted()) {
+            checkKeys(batch, pace, nowMillis);
+        }
+    }
+
+    private static void checkAllButKeys(BatchBytes batch, LogConfig config, long nowMillis) {
         RecordBatchHeader header = batch.header();
         checkShape(batch);
         if (batch.sizeBytes() > config.messageBytesMax()) {
@@ -59,8 +72,117 @@ final class AppendChecks {
         checkTimestamps(header, config, nowMillis);
         checkProducer(header);
         checkCrc(batch);
-        if (config.compacted()) {
-            checkKeys(batch, pace, nowMillis);
+    }
+
+    /**
+     * The first of a client's batches, which was checked and judged, and those behind it that one
+     * write can put into the same segment. Where keys are looked at, each goes alone: that is
+     * paced.
+     */
+    static List<StampedBatch> runFromClient(
+            List<BatchBytes> batches,
+            LogTail tail,
+            int leaderEpoch,
+            LogConfig config,
+            long nowMillis) {
+        List<StampedBatch> run = new ArrayList<>(batches.size());
+        long offset = tail.endOffset();
+        long end = tail.positionBytes();
+        for (int i = 0; i < batches.size(); i++) {
+            BatchBytes batch = batches.get(i);
+            end += batch.sizeBytes();
+            if (i > 0
+                    && (end > config.segmentBytes()
+                            || !joins(batches.get(i - 1), batch, config, nowMillis))) {
+                break;
+            }
+            run.add(
+                    config.timestampType() == LogConfig.TimestampType.LOG_APPEND_TIME
+                            ? StampedBatch.byLeaderAt(batch, offset, leaderEpoch, nowMillis)
+                            : StampedBatch.byLeader(batch, offset, leaderEpoch));
+            offset = run.get(i).header().nextOffset();
+        }
+        return run;
+    }
+
+    private static boolean joins(
+            BatchBytes last, BatchBytes next, LogConfig config, long nowMillis) {
+        if (config.compacted() || !ProducerTable.isNewAfter(last.header(), next.header())) {
+            return false;
+        }
+        try {
+            checkAllButKeys(next, config, nowMillis);
+            return true;
+        } catch (RejectedException refused) {
+            return false; // It is the first of the next run.
+        }
+    }
+
+    /**
+     * The first of a leader's batches that one write can put behind {@code tail}: at least one, and
+     * more as long as they may follow and its segment has room.
+     *
+     * @throws RejectedException CORRUPT_BATCH, FENCED_LEADER_EPOCH, OFFSET_OUT_OF_RANGE: of the
+     *     first
+     */
+    static List<StampedBatch> runFromLeader(
+            List<BatchBytes> batches, LogTail tail, long segmentBytes) {
+        List<StampedBatch> run = new ArrayList<>(batches.size());
+        LogTail end = tail;
+        for (BatchBytes batch : batches) {
+            if (!run.isEmpty() && end.positionBytes() + batch.sizeBytes() > segmentBytes) {
+                break;
+            }
+            try {
+                run.add(following(end, batch));
+            } catch (RejectedException refused) {
+                if (run.isEmpty()) {
+                    throw refused;
+                }
+                break; // It is the first of the next run.
+            }
+            end = end.plus(run.get(run.size() - 1).header());
+        }
+        return run;
+    }
+
+    private static StampedBatch following(LogTail tail, BatchBytes batch) {
+        fromLeader(batch);
+        BatchBytes next = behind(tail.endOffset(), batch);
+        RecordBatchHeader header = next.header();
+        requireEpoch(header.leaderEpoch(), tail);
+        if (header.baseOffset() != tail.endOffset()) {
+            throw new RejectedException(
+                    ErrorCode.OFFSET_OUT_OF_RANGE,
+                    "a batch at offset "
+                            + header.baseOffset()
+                            + " does not follow the log's end "
+                            + tail.endOffset());
+        }
+        return StampedBatch.asSent(next);
+    }
+
+    /** The leader may have compacted beyond what this log has of the same offsets. */
+    private static BatchBytes behind(long endOffset, BatchBytes batch) {
+        RecordBatchHeader header = batch.header();
+        if (header.baseOffset() >= endOffset
+                || header.nextOffset() <= endOffset
+                || !header.isPlaceholder()) {
+            return batch;
+        }
+        return BatchBytes.of(
+                BatchFilter.placeholder(endOffset, header.lastOffset(), header.leaderEpoch()));
+    }
+
+    /** Refuses a leader epoch that is older than the log's last one. */
+    static void requireEpoch(int leaderEpoch, LogTail tail) {
+        if (leaderEpoch < tail.lastLeaderEpoch()) {
+            throw new RejectedException(
+                    ErrorCode.FENCED_LEADER_EPOCH,
+                    "leader epoch "
+                            + leaderEpoch
+                            + " is older than the log's "
+                            + tail.lastLeaderEpoch());
         }
     }
 

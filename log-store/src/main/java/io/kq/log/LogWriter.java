@@ -19,7 +19,6 @@ import io.kq.log.segment.StampedBatch;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
-import io.kq.protocol.record.BatchFilter;
 import io.kq.protocol.record.RecordBatchHeader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -127,64 +126,50 @@ final class LogWriter {
         }
     }
 
-    /** {@link PartitionLog#append} */
-    AppendOutcome append(BatchBytes batch, int leaderEpoch, LogConfig config, long nowMillis) {
+    /** {@link PartitionLog#appendRun} */
+    List<AppendOutcome> appendRun(
+            List<BatchBytes> batches, int leaderEpoch, LogConfig config, long nowMillis) {
+        BatchBytes batch = batches.get(0);
         AppendChecks.fromClient(batch, config, services.lookPace(), nowMillis);
         lock.lock();
         try {
             requireOpen();
             LogTail tail = contents.tail();
-            requireEpoch(leaderEpoch, tail);
+            AppendChecks.requireEpoch(leaderEpoch, tail);
             Optional<SequencedBatch> repeated = producers.judge(batch.header());
             if (repeated.isPresent()) {
                 SequencedBatch first = repeated.get();
-                return new AppendOutcome(first.baseOffset(), first.nextOffset(), true);
+                return List.of(new AppendOutcome(first.baseOffset(), first.nextOffset(), true));
             }
-            long base = tail.endOffset();
-            StampedBatch stamped =
-                    config.timestampType() == LogConfig.TimestampType.LOG_APPEND_TIME
-                            ? StampedBatch.byLeaderAt(batch, base, leaderEpoch, nowMillis)
-                            : StampedBatch.byLeader(batch, base, leaderEpoch);
-            return write(stamped, config, nowMillis);
+            List<StampedBatch> run =
+                    AppendChecks.runFromClient(batches, tail, leaderEpoch, config, nowMillis);
+            write(run, config, nowMillis);
+            List<AppendOutcome> outcomes = new ArrayList<>(run.size());
+            for (int i = 0; i < run.size(); i++) {
+                RecordBatchHeader header = run.get(i).header();
+                outcomes.add(new AppendOutcome(header.baseOffset(), header.nextOffset(), false));
+            }
+            return outcomes;
         } finally {
             lock.unlock();
         }
     }
 
     /** {@link PartitionLog#appendAsFollower} */
-    AppendOutcome appendAsFollower(BatchBytes batch, LogConfig config, long nowMillis) {
-        AppendChecks.fromLeader(batch);
+    void appendAsFollower(List<BatchBytes> batches, LogConfig config, long nowMillis) {
         lock.lock();
         try {
             requireOpen();
-            LogTail tail = contents.tail();
-            BatchBytes next = behind(tail.endOffset(), batch);
-            RecordBatchHeader header = next.header();
-            requireEpoch(header.leaderEpoch(), tail);
-            if (header.baseOffset() != tail.endOffset()) {
-                throw new RejectedException(
-                        ErrorCode.OFFSET_OUT_OF_RANGE,
-                        "a batch at offset "
-                                + header.baseOffset()
-                                + " does not follow the log's end "
-                                + tail.endOffset());
+            List<BatchBytes> rest = batches;
+            while (!rest.isEmpty()) {
+                List<StampedBatch> run =
+                        AppendChecks.runFromLeader(rest, contents.tail(), config.segmentBytes());
+                write(run, config, nowMillis);
+                rest = rest.subList(run.size(), rest.size());
             }
-            return write(StampedBatch.asSent(next), config, nowMillis);
         } finally {
             lock.unlock();
         }
-    }
-
-    /** The leader may have compacted beyond what this log has of the same offsets. */
-    private static BatchBytes behind(long endOffset, BatchBytes batch) {
-        RecordBatchHeader header = batch.header();
-        if (header.baseOffset() >= endOffset
-                || header.nextOffset() <= endOffset
-                || !header.isPlaceholder()) {
-            return batch;
-        }
-        return BatchBytes.of(
-                BatchFilter.placeholder(endOffset, header.lastOffset(), header.leaderEpoch()));
     }
 
     private void requireOpen() {
@@ -193,17 +178,6 @@ final class LogWriter {
             throw why;
         }
         services.disk().requireWritable();
-    }
-
-    private static void requireEpoch(int leaderEpoch, LogTail tail) {
-        if (leaderEpoch < tail.lastLeaderEpoch()) {
-            throw new RejectedException(
-                    ErrorCode.FENCED_LEADER_EPOCH,
-                    "leader epoch "
-                            + leaderEpoch
-                            + " is older than the log's "
-                            + tail.lastLeaderEpoch());
-        }
     }
 
     /**
@@ -254,31 +228,41 @@ final class LogWriter {
         }
     }
 
-    private AppendOutcome write(StampedBatch batch, LogConfig config, long nowMillis) {
-        RecordBatchHeader header = batch.header();
-        int bytes = header.sizeBytes();
+    /** Puts batches that follow each other into one segment by one write. */
+    private void write(List<StampedBatch> run, LogConfig config, long nowMillis) {
+        int bytes = StampedBatch.sizeBytes(run);
         services.space().requireRoom(bytes);
         Segment active = activeFor(bytes, config, nowMillis);
         boolean synced = config.flush() == LogConfig.Flush.FSYNC;
         blocks.beforeAppend(
                 active.path(), active.sizeBytes(), bytes, config.segmentBytes(), synced);
-        LogTail before = contents.tail();
-        contents.recentBytes().add(before, batch);
+        contents.recentBytes().add(contents.tail(), run);
         try {
-            active.append(batch.parts(), header, nowMillis);
+            active.append(run, nowMillis);
         } catch (IOException e) {
-            throw writeFailed(active, e);
+            RejectedException why = writeFailed(active, e);
+            // Of several, the first may be whole in the file, and a crash may bring them back.
+            throw run.size() > 1 ? why.indefinite() : why;
         }
-        long mark = services.takenBytes().getAndAdd(bytes);
-        producers.appended(header, nowMillis);
+        boolean indexGrew = false;
+        for (int i = 0; i < run.size(); i++) {
+            indexGrew |= noteAppended(run.get(i).header(), active, nowMillis);
+        }
         producerRoom.hold(producers);
-        boolean indexGrew = index.appended(header, before, active.generation(), mark);
-        contents.tail(before.plus(header));
         noteUnsynced(active, bytes);
         if (indexGrew) {
             listener.indexGrew();
         }
-        return new AppendOutcome(header.baseOffset(), header.nextOffset(), false);
+    }
+
+    /** Moves the log's end behind a batch that is in the file; whether the index grew by it. */
+    private boolean noteAppended(RecordBatchHeader header, Segment active, long nowMillis) {
+        LogTail before = contents.tail();
+        long mark = services.takenBytes().getAndAdd(header.sizeBytes());
+        producers.appended(header, nowMillis);
+        boolean indexGrew = index.appended(header, before, active.generation(), mark);
+        contents.tail(before.plus(header));
+        return indexGrew;
     }
 
     private void markUnsynced(Segment active) {
@@ -299,6 +283,7 @@ final class LogWriter {
      * alone for ever, and recovery cuts it. Either way nobody was told of the batch.
      */
     private RejectedException writeFailed(Segment active, IOException cause) {
+        contents.recentBytes().clear();
         try {
             active.cutBack();
         } catch (IOException e) {

@@ -10,6 +10,7 @@ import io.kq.log.retention.RetentionPolicy;
 import io.kq.log.slice.LogSlice;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.record.BatchBytes;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -65,19 +66,33 @@ public interface PartitionLog {
      *     UNSUPPORTED_COMPRESSION, OUT_OF_ORDER_SEQUENCE, FENCED_PRODUCER_EPOCH,
      *     FENCED_LEADER_EPOCH, INVALID_ARGUMENT, DISK_FULL, STORAGE_FAULT; nothing was appended
      */
-    AppendOutcome append(BatchBytes batch, int leaderEpoch, long nowMillis);
+    default AppendOutcome append(BatchBytes batch, int leaderEpoch, long nowMillis) {
+        return appendRun(List.of(batch), leaderEpoch, nowMillis).get(0);
+    }
 
     /**
-     * Appends a batch as the leader stamped it: offset, epoch and bytes stay, the producer's
-     * sequence is remembered without being judged. A batch that only stands for offsets without
-     * records may begin before the log's end: the part behind it is appended.
+     * {@link #append} for the first of these, and for as many behind it as can go in the same
+     * write: the next ones of the same producer, against which nothing speaks.
      *
-     * @param batch valid during the call only
-     * @throws io.kq.protocol.RejectedException CORRUPT_BATCH, OFFSET_OUT_OF_RANGE if it does not
-     *     follow the log end, FENCED_LEADER_EPOCH if its epoch is older than the last one's,
-     *     DISK_FULL, STORAGE_FAULT; nothing was appended
+     * @return one for each that was taken, at least one; the others are to be offered again
+     * @throws io.kq.protocol.RejectedException as {@link #append}, for the first; nothing was
+     *     appended. Not definite if a write of several failed: after a crash any of them may be in
+     *     the log
      */
-    AppendOutcome appendAsFollower(BatchBytes batch, long nowMillis);
+    List<AppendOutcome> appendRun(List<BatchBytes> batches, int leaderEpoch, long nowMillis);
+
+    /**
+     * Appends batches as the leader stamped them, in as few writes as can be: offset, epoch and
+     * bytes stay, the producer's sequence is remembered without being judged. A batch that only
+     * stands for offsets without records may begin before the log's end: the part behind it is
+     * appended.
+     *
+     * @param batches valid during the call only
+     * @throws io.kq.protocol.RejectedException CORRUPT_BATCH, OFFSET_OUT_OF_RANGE if one does not
+     *     follow the log end, FENCED_LEADER_EPOCH if its epoch is older than the last one's: those
+     *     before it were appended. DISK_FULL, STORAGE_FAULT: the log's end says which were
+     */
+    void appendAsFollower(List<BatchBytes> batches, long nowMillis);
 
     /**
      * Begins an empty log at an offset other than its end, for a follower whose leader has nothing

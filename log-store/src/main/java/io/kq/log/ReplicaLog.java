@@ -172,13 +172,13 @@ final class ReplicaLog implements PartitionLog {
     }
 
     @Override
-    public AppendOutcome append(BatchBytes batch, int leaderEpoch, long nowMillis) {
-        return writer.append(batch, leaderEpoch, config, nowMillis);
+    public List<AppendOutcome> appendRun(List<BatchBytes> batches, int epoch, long nowMillis) {
+        return writer.appendRun(batches, epoch, config, nowMillis);
     }
 
     @Override
-    public AppendOutcome appendAsFollower(BatchBytes batch, long nowMillis) {
-        return writer.appendAsFollower(batch, config, nowMillis);
+    public void appendAsFollower(List<BatchBytes> batches, long nowMillis) {
+        writer.appendAsFollower(batches, config, nowMillis);
     }
 
     @Override

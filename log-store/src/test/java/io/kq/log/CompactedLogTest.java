@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -223,21 +224,26 @@ class CompactedLogTest {
     void followerTakesThePartOfALeadersEmptyBatchThatItLacks() {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
-            log.appendAsFollower(Batches.stamped(0, 3, KeyedBatches.of("a=1", "a=2")), NOW);
-            log.appendAsFollower(BatchBytes.of(BatchFilter.placeholder(0, 9, 3)), NOW);
+            log.appendAsFollower(
+                    List.of(Batches.stamped(0, 3, KeyedBatches.of("a=1", "a=2"))), NOW);
+            log.appendAsFollower(List.of(BatchBytes.of(BatchFilter.placeholder(0, 9, 3))), NOW);
             assertThat(log.logEndOffset()).isEqualTo(10);
             assertThat(KeyedBatches.records(log)).containsOnlyKeys(0L, 1L);
             assertThatThrownBy(
                             () ->
                                     log.appendAsFollower(
-                                            Batches.stamped(11, 3, KeyedBatches.of("b=1")), NOW))
+                                            List.of(Batches.stamped(11, 3, KeyedBatches.of("b=1"))),
+                                            NOW))
                     .isInstanceOf(RejectedException.class);
             assertThatThrownBy(
                             () ->
                                     log.appendAsFollower(
-                                            BatchBytes.of(BatchFilter.placeholder(0, 9, 3)), NOW))
+                                            List.of(
+                                                    BatchBytes.of(
+                                                            BatchFilter.placeholder(0, 9, 3))),
+                                            NOW))
                     .isInstanceOf(RejectedException.class);
-            log.appendAsFollower(Batches.stamped(10, 3, KeyedBatches.of("b=1")), NOW);
+            log.appendAsFollower(List.of(Batches.stamped(10, 3, KeyedBatches.of("b=1"))), NOW);
             assertThat(log.logEndOffset()).isEqualTo(11);
         }
     }

@@ -11,6 +11,7 @@ import io.kq.log.io.LogFiles;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,7 +94,9 @@ class DiskReserveOfLogsTest {
         try (TestStore test = store(files)) {
             PartitionLog log = test.open();
             assertThatThrownBy(
-                            () -> log.appendAsFollower(Batches.stamped(0, 0, Batches.of("a")), NOW))
+                            () ->
+                                    log.appendAsFollower(
+                                            List.of(Batches.stamped(0, 0, Batches.of("a"))), NOW))
                     .isInstanceOfSatisfying(
                             RejectedException.class,
                             e -> assertThat(e.code()).isEqualTo(ErrorCode.DISK_FULL));

@@ -22,6 +22,7 @@ final class FailingLogFiles implements LogFiles {
     boolean truncateFails;
     boolean forceFails;
     int forces;
+    int writes;
 
     @Override
     public LogFile create(Path file) throws IOException {
@@ -78,6 +79,7 @@ final class FailingLogFiles implements LogFiles {
 
         @Override
         public void write(ByteBuffer[] parts, long position) throws IOException {
+            writes++;
             long at = position;
             for (ByteBuffer part : parts) {
                 int taken = (int) Math.min(part.remaining(), bytesLeft);

@@ -12,6 +12,7 @@ import io.kq.protocol.RejectedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,8 +25,10 @@ class FollowerLogTest {
     void keepsOffsetsEpochsAndSequencesOfItsLeader() {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
-            log.appendAsFollower(Batches.stamped(0, 3, Batches.idempotent(8, 0, 0, "a", "b")), NOW);
-            log.appendAsFollower(Batches.stamped(2, 5, Batches.idempotent(8, 0, 2, "c")), NOW);
+            log.appendAsFollower(
+                    List.of(Batches.stamped(0, 3, Batches.idempotent(8, 0, 0, "a", "b"))), NOW);
+            log.appendAsFollower(
+                    List.of(Batches.stamped(2, 5, Batches.idempotent(8, 0, 2, "c"))), NOW);
             assertThat(log.logEndOffset()).isEqualTo(3);
             assertThat(log.lastLeaderEpoch()).isEqualTo(5);
             assertThat(log.append(Batches.idempotent(8, 0, 0, "a", "b"), 6, NOW).duplicate())
@@ -37,16 +40,22 @@ class FollowerLogTest {
     void refusesWhatDoesNotFollowItsEnd() {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
-            log.appendAsFollower(Batches.stamped(0, 3, Batches.of("a")), NOW);
+            log.appendAsFollower(List.of(Batches.stamped(0, 3, Batches.of("a"))), NOW);
             refused(
                     ErrorCode.OFFSET_OUT_OF_RANGE,
-                    () -> log.appendAsFollower(Batches.stamped(2, 3, Batches.of("c")), NOW));
+                    () ->
+                            log.appendAsFollower(
+                                    List.of(Batches.stamped(2, 3, Batches.of("c"))), NOW));
             refused(
                     ErrorCode.OFFSET_OUT_OF_RANGE,
-                    () -> log.appendAsFollower(Batches.stamped(0, 3, Batches.of("a")), NOW));
+                    () ->
+                            log.appendAsFollower(
+                                    List.of(Batches.stamped(0, 3, Batches.of("a"))), NOW));
             refused(
                     ErrorCode.FENCED_LEADER_EPOCH,
-                    () -> log.appendAsFollower(Batches.stamped(1, 2, Batches.of("b")), NOW));
+                    () ->
+                            log.appendAsFollower(
+                                    List.of(Batches.stamped(1, 2, Batches.of("b"))), NOW));
             refused(ErrorCode.FENCED_LEADER_EPOCH, () -> log.append(Batches.of("b"), 2, NOW));
             assertThat(log.logEndOffset()).isEqualTo(1);
         }
@@ -59,7 +68,7 @@ class FollowerLogTest {
             test.runBackground();
             log.beginAt(1000);
             assertThat(log.durableEndOffset()).isEqualTo(1000);
-            log.appendAsFollower(Batches.stamped(1000, 3, Batches.of("a")), NOW);
+            log.appendAsFollower(List.of(Batches.stamped(1000, 3, Batches.of("a"))), NOW);
             assertThat(log.logStartOffset()).isEqualTo(1000);
             TestStore.copy(directory, crashed);
         }
@@ -117,7 +126,7 @@ class FollowerLogTest {
             PartitionLog log = test.open();
             log.beginAt(10);
             refused(ErrorCode.OFFSET_OUT_OF_RANGE, () -> log.beginAt(9));
-            log.appendAsFollower(Batches.stamped(10, 3, Batches.of("a")), NOW);
+            log.appendAsFollower(List.of(Batches.stamped(10, 3, Batches.of("a"))), NOW);
             refused(ErrorCode.OFFSET_OUT_OF_RANGE, () -> log.beginAt(1000));
             assertThat(Batches.values(log, 10)).containsExactly("a");
         }

@@ -1,10 +1,9 @@
 package io.kq.broker.partition;
 
-import io.kq.broker.partition.ack.AckListener;
 import io.kq.broker.partition.ack.AckQueue;
 import io.kq.broker.partition.ack.Acks;
 import io.kq.broker.partition.ack.DurabilityWatch;
-import io.kq.broker.partition.ack.WaitingAck;
+import io.kq.broker.partition.ack.Offer;
 import io.kq.broker.partition.core.leader.Admission;
 import io.kq.broker.partition.core.leader.FollowerProgress;
 import io.kq.broker.partition.core.leader.IsrProposal;
@@ -26,7 +25,6 @@ import io.kq.metadata.decision.IsrProposal.Member;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
-import io.kq.protocol.record.BatchBytes;
 import io.kq.runtime.Alarm;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
@@ -129,42 +127,30 @@ public final class PartitionLeader implements PartitionRoute {
     }
 
     /**
-     * Appends a batch on behalf of a producer, on the receiving event loop. What the append sets
-     * free is answered before this returns, and woken when the turn ends.
+     * Appends the first of a producer's batches, and those that can go in the same write, on the
+     * receiving event loop. What that sets free is answered at once, and woken when the turn ends.
      *
-     * @param batch valid during the call only
-     * @param timeoutNanos how long {@code listener} may wait for its acknowledgement
-     * @param listener null if nobody waits ({@link Acks#NONE})
-     * @throws RejectedException NOT_LEADER, NOT_ENOUGH_REPLICAS, and what {@link
-     *     PartitionLog#append} refuses; nothing was appended and the listener is not called
+     * @param offers which all want the same acks within the same time
+     * @return how many were taken, at least one
+     * @throws RejectedException for the first: NOT_LEADER, NOT_ENOUGH_REPLICAS, and what {@link
+     *     PartitionLog#appendRun} refuses; for all if it is not definite. No listener is called
      */
-    public void append(
-            BatchBytes batch,
-            Acks wanted,
-            long timeoutNanos,
-            @Nullable AckListener listener,
-            Turn turn) {
-        long deadlineNanos = turn.nowNanos() + timeoutNanos;
+    public int append(List<Offer> offers, Turn turn) {
+        long deadlineNanos = turn.nowNanos() + offers.get(0).timeoutNanos();
+        List<AppendOutcome> done;
         boolean waits;
         lock.lock();
         try {
-            checkMayAppend(wanted);
-            AppendOutcome done = log.append(batch, leaderEpoch, turn.nowMillis());
-            if (listener != null) {
-                WaitingAck waiting =
-                        new WaitingAck(
-                                done.baseOffset(),
-                                done.nextOffset(),
-                                done.duplicate(),
-                                deadlineNanos,
-                                listener);
-                acks.add(wanted, waiting);
+            checkMayAppend(offers.get(0).wanted());
+            done = log.appendRun(Offer.batches(offers), leaderEpoch, turn.nowMillis());
+            for (int i = 0; i < done.size(); i++) {
+                offers.get(i).waitIn(acks, done.get(i), deadlineNanos);
             }
             stepLocked(new LeaderInput.Appended(log.logEndOffset()), turn);
             if (!followers.isEmpty()) {
                 turn.appended(this);
             }
-            if (done.duplicate()) {
+            if (done.get(0).duplicate()) {
                 releaseLocked(turn);
             }
             waits = !acks.isEmpty();
@@ -176,6 +162,7 @@ public final class PartitionLeader implements PartitionRoute {
         if (waits) {
             timer.arm(deadlineNanos, turn.nowNanos());
         }
+        return done.size();
     }
 
     private void checkMayAppend(Acks wanted) {

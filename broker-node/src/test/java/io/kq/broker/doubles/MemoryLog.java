@@ -55,6 +55,7 @@ public final class MemoryLog implements PartitionLog {
     private volatile Runnable epochsAsked = () -> {};
     private @Nullable ErrorCode appendFailure;
     private @Nullable ErrorCode cutFailure;
+    private boolean tearsRun;
 
     public MemoryLog(TopicIdPartition partition, LogConfig config, AtomicInteger openSlices) {
         this.partition = partition;
@@ -76,6 +77,11 @@ public final class MemoryLog implements PartitionLog {
     /** Appends are refused with this from now on; null: no more. */
     public synchronized void failAppends(@Nullable ErrorCode code) {
         appendFailure = code;
+    }
+
+    /** The next write of several batches fails halfway, and the disk with it. */
+    public synchronized void tearNextRun() {
+        tearsRun = true;
     }
 
     /** Cuts are refused with this from now on; null: no more. */
@@ -178,6 +184,31 @@ public final class MemoryLog implements PartitionLog {
     }
 
     @Override
+    public synchronized List<AppendOutcome> appendRun(
+            List<BatchBytes> run, int leaderEpoch, long nowMillis) {
+        if (tearsRun && run.size() > 1) {
+            tearsRun = false;
+            appendFailure = ErrorCode.STORAGE_FAULT;
+            throw new RejectedException(ErrorCode.STORAGE_FAULT, "torn").indefinite();
+        }
+        List<AppendOutcome> taken =
+                new ArrayList<>(List.of(append(run.get(0), leaderEpoch, nowMillis)));
+        while (taken.size() < run.size() && !taken.get(0).duplicate()) {
+            AppendOutcome next;
+            try {
+                next = append(run.get(taken.size()), leaderEpoch, nowMillis);
+            } catch (RejectedException offeredAgain) {
+                break;
+            }
+            if (next.duplicate()) {
+                break;
+            }
+            taken.add(next);
+        }
+        return taken;
+    }
+
+    @Override
     public synchronized AppendOutcome append(BatchBytes batch, int leaderEpoch, long nowMillis) {
         if (appendFailure != null) {
             throw new RejectedException(appendFailure, "appends are refused");
@@ -233,7 +264,11 @@ public final class MemoryLog implements PartitionLog {
     }
 
     @Override
-    public synchronized AppendOutcome appendAsFollower(BatchBytes batch, long nowMillis) {
+    public synchronized void appendAsFollower(List<BatchBytes> pushed, long nowMillis) {
+        pushed.forEach(this::appendAsFollower);
+    }
+
+    private void appendAsFollower(BatchBytes batch) {
         if (appendFailure != null) {
             throw new RejectedException(appendFailure, "appends are refused");
         }
@@ -246,7 +281,6 @@ public final class MemoryLog implements PartitionLog {
                         ByteBuffer.allocate(batch.sizeBytes()).put(batch.toContiguous()).array());
         batches.add(stored);
         end = batch.header().nextOffset();
-        return new AppendOutcome(batch.header().baseOffset(), end, false);
     }
 
     @Override

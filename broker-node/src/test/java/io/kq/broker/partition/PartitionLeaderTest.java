@@ -8,6 +8,7 @@ import io.kq.broker.doubles.MemoryLog;
 import io.kq.broker.doubles.NoOtherNodes;
 import io.kq.broker.partition.ack.AckListener;
 import io.kq.broker.partition.ack.Acks;
+import io.kq.broker.partition.ack.Offer;
 import io.kq.broker.partition.core.leader.IsrView;
 import io.kq.broker.partition.core.leader.LeaderInput;
 import io.kq.broker.partition.core.leader.LeaderState;
@@ -115,7 +116,8 @@ class PartitionLeaderTest {
 
     private void append(String name, Acks acks) {
         turn.begin();
-        leader.append(Batches.opaque(10, 100), acks, TIMEOUT, named(name), turn);
+        leader.append(
+                List.of(new Offer(Batches.opaque(10, 100), acks, TIMEOUT, named(name))), turn);
         turn.end();
     }
 
@@ -140,8 +142,10 @@ class PartitionLeaderTest {
     void severalAppendsOfOneTurnWakeReadersOnce() {
         leader.addWatcher(watcher());
         turn.begin();
-        leader.append(Batches.opaque(10, 1), Acks.ALL, TIMEOUT, named("a"), turn);
-        leader.append(Batches.opaque(10, 1), Acks.ALL, TIMEOUT, named("b"), turn);
+        leader.append(
+                List.of(new Offer(Batches.opaque(10, 1), Acks.ALL, TIMEOUT, named("a"))), turn);
+        leader.append(
+                List.of(new Offer(Batches.opaque(10, 1), Acks.ALL, TIMEOUT, named("b"))), turn);
         turn.end();
         assertThat(seen).containsExactly("a@0", "b@10", "sent", "sent", "readable to 20");
     }
@@ -199,9 +203,15 @@ class PartitionLeaderTest {
     @Test
     void aDuplicateIsAcknowledgedWithItsFirstOffsetOnceThatIsCommitted() {
         turn.begin();
-        leader.append(Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"), turn);
-        leader.append(Batches.idempotent(3, 9, 3), Acks.ALL, TIMEOUT, named("b"), turn);
-        leader.append(Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"), turn);
+        leader.append(
+                List.of(new Offer(Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"))),
+                turn);
+        leader.append(
+                List.of(new Offer(Batches.idempotent(3, 9, 3), Acks.ALL, TIMEOUT, named("b"))),
+                turn);
+        leader.append(
+                List.of(new Offer(Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"))),
+                turn);
         turn.end();
         assertThat(seen).startsWith("a@0", "b@3", "a@0 again");
         assertThat(log.logEndOffset()).isEqualTo(6);
@@ -211,8 +221,12 @@ class PartitionLeaderTest {
     void aDuplicateOfWhatIsNotCommittedYetWaitsLikeTheFirst() {
         leader = leader(isr(0, List.of(1, 2), 1), false);
         turn.begin();
-        leader.append(Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"), turn);
-        leader.append(Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"), turn);
+        leader.append(
+                List.of(new Offer(Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"))),
+                turn);
+        leader.append(
+                List.of(new Offer(Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"))),
+                turn);
         turn.end();
         assertThat(seen).isEmpty();
         leader.isrChanged(isr(1, List.of(1), 1));
@@ -230,7 +244,7 @@ class PartitionLeaderTest {
     @Test
     void nobodyWaitsWithoutAcks() {
         turn.begin();
-        leader.append(Batches.opaque(10, 100), Acks.NONE, TIMEOUT, null, turn);
+        leader.append(List.of(new Offer(Batches.opaque(10, 100), Acks.NONE, TIMEOUT, null)), turn);
         turn.end();
         assertThat(seen).isEmpty();
         assertThat(leader.reads().readableEnd()).isEqualTo(10);
@@ -245,7 +259,13 @@ class PartitionLeaderTest {
                             RejectedException.class,
                             () ->
                                     leader.append(
-                                            Batches.opaque(1, 1), acks, TIMEOUT, named("a"), turn));
+                                            List.of(
+                                                    new Offer(
+                                                            Batches.opaque(1, 1),
+                                                            acks,
+                                                            TIMEOUT,
+                                                            named("a"))),
+                                            turn));
             assertThat(e.code()).isEqualTo(ErrorCode.NOT_ENOUGH_REPLICAS);
             assertThat(e.definite()).isTrue();
             assertThat(e.metadata()).containsEntry("isr", "1").containsEntry("min_isr", "2");
@@ -257,8 +277,11 @@ class PartitionLeaderTest {
     void anAcknowledgementThatDoesNotComeInTimeIsAnsweredAsUnknown() {
         leader = leader(isr(0, List.of(1, 2), 1), false);
         turn.begin();
-        leader.append(Batches.opaque(1, 1), Acks.ALL, TIMEOUT, named("late"), turn);
-        leader.append(Batches.opaque(1, 1), Acks.ALL, TIMEOUT / 2, named("soon"), turn);
+        leader.append(
+                List.of(new Offer(Batches.opaque(1, 1), Acks.ALL, TIMEOUT, named("late"))), turn);
+        leader.append(
+                List.of(new Offer(Batches.opaque(1, 1), Acks.ALL, TIMEOUT / 2, named("soon"))),
+                turn);
         turn.end();
         clock.advance(Duration.ofNanos(TIMEOUT / 2));
         loop.runDue();

@@ -10,6 +10,7 @@ import io.kq.broker.doubles.HandMadeMetadata;
 import io.kq.broker.doubles.MemoryLogStore;
 import io.kq.broker.doubles.NoOtherNodes;
 import io.kq.broker.partition.ack.Acks;
+import io.kq.broker.partition.ack.Offer;
 import io.kq.log.LogConfig;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.protocol.ErrorCode;
@@ -109,7 +110,7 @@ class PartitionRegistryTest {
         PartitionLeader first = leaderOf("t", 0);
         Turn turn = new Turn(Clock.system());
         turn.begin();
-        first.append(Batches.opaque(4, 10), Acks.NONE, 0, null, turn);
+        first.append(List.of(new Offer(Batches.opaque(4, 10), Acks.NONE, 0, null)), turn);
         turn.end();
         metadata.lead("t", 0, 2, List.of(1, 2));
         eventually("stepped down", () -> !first.isLeading());
@@ -143,7 +144,16 @@ class PartitionRegistryTest {
         PartitionLeader leader = leaderOf("t", 0);
         Turn turn = new Turn(Clock.system());
         turn.begin();
-        assertThatThrownBy(() -> leader.append(Batches.opaque(1, 100), Acks.NONE, 0, null, turn))
+        assertThatThrownBy(
+                        () ->
+                                leader.append(
+                                        List.of(
+                                                new Offer(
+                                                        Batches.opaque(1, 100),
+                                                        Acks.NONE,
+                                                        0,
+                                                        null)),
+                                        turn))
                 .hasMessage("too large");
         turn.end();
     }
@@ -155,7 +165,7 @@ class PartitionRegistryTest {
         PartitionLeader first = leaderOf("t", 0);
         Turn turn = new Turn(Clock.system());
         turn.begin();
-        first.append(Batches.opaque(4, 10), Acks.NONE, 0, null, turn);
+        first.append(List.of(new Offer(Batches.opaque(4, 10), Acks.NONE, 0, null)), turn);
         turn.end();
         metadata.delete("t");
         eventually("gone", () -> !first.isLeading() && store.partitions().isEmpty());
@@ -194,7 +204,8 @@ class PartitionRegistryTest {
         metadata.topic("t", Map.of(), 1);
         Turn turn = new Turn(Clock.system());
         turn.begin();
-        leaderOf("t", 0).append(Batches.opaque(4, 10), Acks.NONE, 0, null, turn);
+        leaderOf("t", 0)
+                .append(List.of(new Offer(Batches.opaque(4, 10), Acks.NONE, 0, null)), turn);
         turn.end();
         registry.close();
         registry = newProcess();

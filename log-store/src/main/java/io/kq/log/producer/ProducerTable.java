@@ -72,6 +72,14 @@ public final class ProducerTable {
         return judgeNext(header, known);
     }
 
+    /** Whether any table that has just taken {@code last} is certain to judge {@code next} new. */
+    public static boolean isNewAfter(RecordBatchHeader last, RecordBatchHeader next) {
+        return !next.isIdempotent()
+                || (next.producerId() == last.producerId()
+                        && next.producerEpoch() == last.producerEpoch()
+                        && next.baseSequence() == Sequence.after(last.lastSequence()));
+    }
+
     private static Optional<SequencedBatch> judgeNext(
             RecordBatchHeader header, ProducerState known) {
         int expected = Sequence.after(known.last().lastSequence());

@@ -1,5 +1,6 @@
 package io.kq.log.segment;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,15 @@ public final class RecentBytes {
 
     public RecentBytes(TailMemory memory) {
         this.memory = memory;
+    }
+
+    /** {@link #add(LogTail, StampedBatch)} for batches that follow each other. */
+    public void add(LogTail tail, List<StampedBatch> run) {
+        LogTail end = tail;
+        for (int i = 0; wanted && i < run.size(); i++) {
+            end = i == 0 ? tail : end.plus(run.get(i - 1).header());
+            add(end, run.get(i));
+        }
     }
 
     /** Takes a copy of a batch before it is written behind {@code tail}: writing uses it up. */
@@ -66,8 +76,8 @@ public final class RecentBytes {
         return older != null && older.holdFor(segmentBaseOffset, range) ? older : null;
     }
 
-    /** The log was cut: other batches will lie where these did. */
-    void clear() {
+    /** The log was cut, or a write failed: other batches will lie where these did. */
+    public void clear() {
         memory.end(before);
         memory.end(newest);
         newest = null;

@@ -6,8 +6,8 @@ import io.kq.log.io.SegmentFile;
 import io.kq.log.layout.SegmentName;
 import io.kq.protocol.record.RecordBatchHeader;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -95,29 +95,35 @@ public final class Segment {
     }
 
     /**
-     * Writes a batch at the end. If it throws, nothing was appended: what may have been written of
-     * it lies behind the end, and {@link #cutBack} removes it.
+     * Writes batches at the end, by one call of the kernel. If it throws, nothing was appended:
+     * what may have been written of them lies behind the end, and {@link #cutBack} removes it.
      */
-    public void append(ByteBuffer[] parts, RecordBatchHeader header, long nowMillis)
-            throws IOException {
+    public void append(List<StampedBatch> run, long nowMillis) throws IOException {
         long position = sizeBytes;
         LogFile open = file.pin();
         try {
-            open.write(parts, position);
+            open.write(StampedBatch.parts(run), position);
         } finally {
             file.unpin();
         }
         if (position == 0) {
             startedMillis = nowMillis;
         }
+        for (int i = 0; i < run.size(); i++) {
+            appended(run.get(i).header());
+        }
+    }
+
+    private void appended(RecordBatchHeader header) {
+        long end = sizeBytes + header.sizeBytes();
         RecentBatches batches = recent;
         if (batches != null) {
-            batches.add(header, position + header.sizeBytes());
+            batches.add(header, end);
         }
         if (newestTimestampMillis != UNKNOWN) {
             newestTimestampMillis = Math.max(newestTimestampMillis, header.maxTimestamp());
         }
-        sizeBytes = position + header.sizeBytes();
+        sizeBytes = end;
     }
 
     /** Largest timestamp of its records, -1 if none has one; empty: it has to be read. */

@@ -3,6 +3,9 @@ package io.kq.log.segment;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.record.RecordBatchHeader;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
@@ -62,7 +65,28 @@ public record StampedBatch(RecordBatchHeader header, ByteBuffer[] parts) {
 
     /** As another leader stamped it. */
     public static StampedBatch asSent(BatchBytes batch) {
-        return new StampedBatch(batch.header(), batch.stampedWith(batch.header()));
+        return new StampedBatch(batch.header(), batch.views());
+    }
+
+    /** Of all these together. */
+    public static int sizeBytes(List<StampedBatch> run) {
+        int bytes = 0;
+        for (int i = 0; i < run.size(); i++) {
+            bytes = Math.addExact(bytes, run.get(i).header().sizeBytes());
+        }
+        return bytes;
+    }
+
+    /** The bytes of all these, for one gathering write. */
+    static ByteBuffer[] parts(List<StampedBatch> run) {
+        if (run.size() == 1) {
+            return run.get(0).parts();
+        }
+        List<ByteBuffer> all = new ArrayList<>();
+        for (StampedBatch batch : run) {
+            Collections.addAll(all, batch.parts());
+        }
+        return all.toArray(new ByteBuffer[0]);
     }
 
     private static RecordBatchHeader timed(

@@ -28,11 +28,15 @@ public final class BatchBytes {
      * @throws IllegalArgumentException if they are fewer than a header
      */
     public static BatchBytes of(ByteBuffer... parts) {
+        return owning(duplicates(parts));
+    }
+
+    private static ByteBuffer[] duplicates(ByteBuffer[] parts) {
         ByteBuffer[] views = new ByteBuffer[parts.length];
         for (int i = 0; i < parts.length; i++) {
             views[i] = parts[i].duplicate();
         }
-        return owning(views);
+        return views;
     }
 
     /**
@@ -122,6 +126,11 @@ public final class BatchBytes {
             result[i + 1] = rest;
         }
         return result;
+    }
+
+    /** The batch as it came, in the owner's bytes, for one gathering write. */
+    public ByteBuffer[] views() {
+        return duplicates(parts);
     }
 
     /** A copy of all bytes in one heap buffer, for those who read the records. */

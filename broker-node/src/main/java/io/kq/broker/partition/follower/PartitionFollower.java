@@ -193,9 +193,10 @@ public final class PartitionFollower implements Follower {
         FollowerInput problem = null;
         long before = log.logEndOffset();
         try {
-            for (BatchBytes batch : batches) {
-                requireOfEpoch(batch, leaderEpoch);
-                log.appendAsFollower(batch, clock.epochMillis());
+            int own = countOfEpoch(batches, leaderEpoch);
+            log.appendAsFollower(batches.subList(0, own), clock.epochMillis());
+            if (own < batches.size()) {
+                throw ofLaterEpoch(batches.get(own), leaderEpoch);
             }
         } catch (RejectedException refused) {
             boolean disk =
@@ -223,15 +224,21 @@ public final class PartitionFollower implements Follower {
      * are on their way: what they hold then is the next leader's, and does not follow what was
      * pushed before.
      */
-    private static void requireOfEpoch(BatchBytes batch, int leaderEpoch) {
-        if (batch.header().leaderEpoch() > leaderEpoch) {
-            throw new RejectedException(
-                    ErrorCode.FENCED_LEADER_EPOCH,
-                    "the leader of epoch "
-                            + leaderEpoch
-                            + " pushed a batch of epoch "
-                            + batch.header().leaderEpoch());
+    private static int countOfEpoch(List<BatchBytes> batches, int leaderEpoch) {
+        int count = 0;
+        while (count < batches.size() && batches.get(count).header().leaderEpoch() <= leaderEpoch) {
+            count++;
         }
+        return count;
+    }
+
+    private static RejectedException ofLaterEpoch(BatchBytes batch, int leaderEpoch) {
+        return new RejectedException(
+                ErrorCode.FENCED_LEADER_EPOCH,
+                "the leader of epoch "
+                        + leaderEpoch
+                        + " pushed a batch of epoch "
+                        + batch.header().leaderEpoch());
     }
 
     /** Looks into its own history of epochs where the files' work runs. */

@@ -5,6 +5,7 @@ import io.kq.broker.partition.PartitionRoute;
 import io.kq.broker.partition.RemoteLeader;
 import io.kq.broker.partition.Turn;
 import io.kq.broker.partition.ack.Acks;
+import io.kq.broker.partition.ack.Offer;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
@@ -13,9 +14,12 @@ import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.rpc.ProduceFrame;
 import io.kq.v1.Records;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the batches of one call to their leaders: checks what only the edge can check, appends what
@@ -28,6 +32,8 @@ final class BatchIntake {
     private final Turn turn;
     private final Map<TopicPartition, ProduceLane> lanes = new HashMap<>();
     private final Map<Integer, ProduceForward> forwards = new HashMap<>();
+
+    private final Run run = new Run();
 
     // Appended here in this turn, and not told to the traffic yet.
     private int batches;
@@ -50,7 +56,7 @@ final class BatchIntake {
         return turn.nowNanos();
     }
 
-    /** Takes a batch; {@code pending} gets its outcome, perhaps before this returns. */
+    /** Takes a batch; {@code pending} gets its outcome. Its bytes must stay until {@link #end}. */
     void take(ProduceFrame.Entry entry, PendingBatch pending) {
         try {
             route(entry, pending);
@@ -103,20 +109,77 @@ final class BatchIntake {
             PartitionLeader leader) {
         Acks acks = acks(entry);
         pending.stand(lane);
-        BatchBytes batch = batch(entry);
-        leader.append(
-                batch,
-                acks,
-                TimeUnit.MILLISECONDS.toNanos(entry.timeoutMillis()),
-                acks == Acks.NONE ? null : pending,
-                turn);
+        long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(entry.timeoutMillis());
+        run.add(
+                leader,
+                new Offer(batch(entry), acks, timeoutNanos, acks == Acks.NONE ? null : pending),
+                pending);
+    }
+
+    /**
+     * Batches for one leader that stand next to each other in a request. They wait for the end of
+     * that, so that they reach the file by one write (ADR 37).
+     */
+    private final class Run {
+
+        /** Each refusal has all behind it offered again: that must stay cheap. */
+        private static final int BATCHES_MAX = 16;
+
+        private final List<Offer> offers = new ArrayList<>();
+        private final List<PendingBatch> pendings = new ArrayList<>();
+        private @Nullable PartitionLeader leader;
+
+        void add(PartitionLeader to, Offer offer, PendingBatch pending) {
+            if (to != leader || offers.size() == BATCHES_MAX || !offer.isLike(offers.get(0))) {
+                append();
+            }
+            leader = to;
+            offers.add(offer);
+            pendings.add(pending);
+        }
+
+        /** Leaves it empty. */
+        void append() {
+            PartitionLeader to = leader;
+            leader = null;
+            try {
+                int done = 0;
+                while (to != null && done < offers.size()) {
+                    done += appendFrom(done, to);
+                }
+            } finally {
+                offers.clear();
+                pendings.clear();
+            }
+        }
+
+        /** How many it has dealt with. */
+        private int appendFrom(int first, PartitionLeader to) {
+            int count;
+            try {
+                count = to.append(first == 0 ? offers : offers.subList(first, offers.size()), turn);
+            } catch (RejectedException reason) {
+                int end =
+                        reason.definite() ? first + 1 : pendings.size(); // a torn write of several
+                pendings.subList(first, end).forEach(pending -> pending.fail(reason));
+                return end - first;
+            }
+            for (int i = first; i < first + count; i++) {
+                appended(to, offers.get(i), pendings.get(i));
+            }
+            return count;
+        }
+    }
+
+    private void appended(PartitionLeader leader, Offer offer, PendingBatch pending) {
+        BatchBytes batch = offer.batch();
         batches++;
         records += batch.header().recordCount();
         bytes += batch.sizeBytes();
         rooms.traffic()
-                .topic(entry.topic())
+                .topic(leader.partition().topic())
                 .produced(batch.header().recordCount(), batch.sizeBytes());
-        if (acks == Acks.NONE) {
+        if (offer.wanted() == Acks.NONE) {
             pending.dismiss();
         }
     }
@@ -131,6 +194,7 @@ final class BatchIntake {
         if (!rooms.mayForward(origin)) {
             throw remote.notLeader();
         }
+        run.append();
         pending.stand(lane);
         ProduceForward forward = forwards.get(remote.nodeId());
         if (forward == null || !forward.add(entry, pending)) {
@@ -184,8 +248,16 @@ final class BatchIntake {
         return new RejectedException(ErrorCode.INVALID_ARGUMENT, what);
     }
 
-    /** Sends what was answered and passed on, and wakes readers. */
+    /** Appends what is left, sends what was answered and passed on, and wakes readers. */
     void end() {
+        try {
+            run.append();
+        } finally {
+            endTurn();
+        }
+    }
+
+    private void endTurn() {
         for (ProduceForward forward : forwards.values()) {
             forward.flush();
         }

@@ -236,9 +236,9 @@ final class LeaderStream {
             long bytes = 0;
             begin();
             try (frame) {
-                for (IncomingFrame.Part<ReplicaData> part : frame.parts()) {
-                    bytes += part.packedBytes();
-                    take(part);
+                for (Push push : Push.allOf(frame.parts())) {
+                    bytes += push.packedBytes();
+                    take(push);
                 }
             } finally {
                 taken(bytes);
@@ -246,8 +246,8 @@ final class LeaderStream {
             call.request(1);
         }
 
-        private void take(IncomingFrame.Part<ReplicaData> part) {
-            ReplicaData head = part.head();
+        private void take(Push push) {
+            ReplicaData head = push.head();
             Subscription subscription = find(head.getSubscriptionId());
             if (subscription == null) {
                 return;
@@ -268,7 +268,7 @@ final class LeaderStream {
                         head.getDivergence().getEpoch(),
                         head.getDivergence().getEndOffset());
             } else if (isFor(follower, head)) {
-                push(subscription, part);
+                push(subscription, push);
             } else {
                 LOGGER.error("A push for another partition partition={}", follower.partition());
                 unsubscribe(follower, subscription.generation());
@@ -276,12 +276,11 @@ final class LeaderStream {
             }
         }
 
-        private void push(Subscription subscription, IncomingFrame.Part<ReplicaData> part) {
-            ReplicaData head = part.head();
+        private void push(Subscription subscription, Push push) {
+            ReplicaData head = push.head();
             List<BatchBytes> batches;
             try {
-                requirePossible(head);
-                batches = BatchBytes.split(part.packedParts());
+                batches = push.batches();
             } catch (IllegalArgumentException problem) {
                 LOGGER.warn(
                         "Did not take what no leader can mean partition={} problem={}",
@@ -321,18 +320,6 @@ final class LeaderStream {
         byId.remove(gone.id());
         byFollower.remove(gone.follower(), gone);
         progress.remove(gone.id());
-    }
-
-    /** A follower gives up what its leader says is gone: only what was committed can be. */
-    private static void requirePossible(ReplicaData head) {
-        long start = head.getLogStartOffset();
-        if (start < 0 || start > head.getHighWatermark()) {
-            throw new IllegalArgumentException(
-                    "a log that starts at "
-                            + start
-                            + " and is committed up to "
-                            + head.getHighWatermark());
-        }
     }
 
     /** No checksum covers which partition bytes are of. */

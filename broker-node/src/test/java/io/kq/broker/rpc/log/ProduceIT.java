@@ -136,6 +136,53 @@ class ProduceIT {
     }
 
     @Test
+    void batchesOfOneRequestEachGetTheirOwnOutcome() {
+        UUID id = topic("t", Map.of("max.message.bytes", "1024"), 1);
+        ProduceClient client = client();
+        List<String> expected = new ArrayList<>();
+        long last = 0;
+        int offset = 0;
+        for (int i = 0; i < 40; i++) {
+            boolean tooLarge = i % 7 == 3;
+            Acks acks = i == 25 ? Acks.ACKS_NONE : Acks.ACKS_ALL;
+            String value = tooLarge ? "x".repeat(2000) : "v";
+            last =
+                    client.add(
+                            client.batch("t", 0)
+                                    .setAcks(acks)
+                                    .setPacked(ProduceClient.packed(CompressionCodec.NONE, value)));
+            String outcome = tooLarge ? "MESSAGE_TOO_LARGE" : Integer.toString(offset++);
+            if (acks != Acks.ACKS_NONE) {
+                expected.add(last + " " + outcome);
+            }
+        }
+        client.flush();
+        client.await(last);
+        assertThat(client.results)
+                .map(
+                        r ->
+                                r.getCorrelationId()
+                                        + " "
+                                        + (r.hasError()
+                                                ? r.getError().getReason()
+                                                : r.getBaseOffset()))
+                .isEqualTo(expected);
+        assertThat(log(id, 0).logEndOffset()).isEqualTo(offset);
+        assertThat(node.service.traffic().producedBatches()).isEqualTo(offset);
+    }
+
+    @Test
+    void noBatchOfATornWriteIsRefusedDefinitely() {
+        log(topic("t", Map.of(), 1), 0).tearNextRun();
+        ProduceClient client = client();
+        client.add(client.batch("t", 0).setPlain(ProduceClient.plain("a")));
+        client.await(client.send(client.batch("t", 0).setPlain(ProduceClient.plain("b"))));
+        assertThat(client.results)
+                .hasSize(2)
+                .allSatisfy(r -> assertRefused(r, "STORAGE_FAULT", false));
+    }
+
+    @Test
     void aRetryIsAnsweredWithTheOffsetsOfTheFirst() {
         UUID id = topic("t", Map.of(), 1);
         ProduceClient client = client();

@@ -8,6 +8,7 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.kq.broker.doubles.Batches;
 import io.kq.broker.partition.core.follower.FollowerEffect.Subscribe;
 import io.kq.broker.partition.follower.Follower;
 import io.kq.internal.v1.ReplicaData;
@@ -17,6 +18,7 @@ import io.kq.protocol.TopicPartition;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.rpc.TopicIds;
 import java.io.ByteArrayInputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,7 +31,7 @@ class LeaderStreamTest {
 
     private final SimulatedChannel channel = new SimulatedChannel();
     private final LeaderStream stream = LeaderStream.open(channel, 1, () -> 7, new AtomicLong());
-    private final Follower follower = new SimulatedFollower();
+    private final SimulatedFollower follower = new SimulatedFollower();
 
     /** Makes one call, which takes messages until it is cancelled, and tells nobody of its end. */
     private static final class SimulatedChannel extends Channel {
@@ -76,8 +78,11 @@ class LeaderStreamTest {
         }
     }
 
-    /** Is told nothing in these tests. */
+    /** Notes what it is told. */
     private static final class SimulatedFollower implements Follower {
+
+        private final List<String> told = new ArrayList<>();
+
         @Override
         public TopicPartition partition() {
             return new TopicPartition("t", 0);
@@ -94,13 +99,18 @@ class LeaderStreamTest {
                 int leaderEpoch,
                 long highWatermark,
                 long logStartOffset,
-                List<BatchBytes> batches) {}
+                List<BatchBytes> batches) {
+            List<Long> offsets = batches.stream().map(b -> b.header().baseOffset()).toList();
+            told.add("epoch " + leaderEpoch + " " + offsets + " committed " + highWatermark);
+        }
 
         @Override
         public void diverged(long generation, int leaderEpoch, int epoch, long endOffset) {}
 
         @Override
-        public void lost(long generation) {}
+        public void lost(long generation) {
+            told.add("lost");
+        }
     }
 
     @Test
@@ -124,6 +134,32 @@ class LeaderStreamTest {
                                         .setHighWatermark(10))
                         .build());
         assertThat(channel.sent).isEqualTo(1);
+    }
+
+    @Test
+    void piecesNextToEachOtherAreOnePushUnlessTheirEpochsDiffer() {
+        stream.subscribe(follower, new Subscribe(0, 1, 3, 10, 2));
+        ReplicaData.Builder end = piece(4, 13, 0).clearPacked();
+        end.getErrorBuilder().setReason("NOT_LEADER");
+        channel.leader.accept(
+                ReplicateResponse.newBuilder()
+                        .addData(piece(3, 10, 8))
+                        .addData(piece(3, 11, 9))
+                        .addData(piece(4, 12, 10))
+                        .addData(end)
+                        .build());
+        assertThat(follower.told)
+                .containsExactly(
+                        "epoch 3 [10, 11] committed 9", "epoch 4 [12] committed 10", "lost");
+    }
+
+    private ReplicaData.Builder piece(int leaderEpoch, long offset, long highWatermark) {
+        return ReplicaData.newBuilder()
+                .setSubscriptionId(1)
+                .setTopicId(TopicIds.toBytes(follower.id().topicId()))
+                .setLeaderEpoch(leaderEpoch)
+                .setHighWatermark(highWatermark)
+                .setPacked(ByteString.copyFrom(Batches.sent(offset, leaderEpoch, 1)));
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.partition.Turn;
 import io.kq.broker.partition.ack.Acks;
+import io.kq.broker.partition.ack.Offer;
 import io.kq.broker.replication.CatchUpPace;
 import io.kq.internal.v1.ReplicaProgress;
 import io.kq.internal.v1.ReplicaSubscription;
@@ -116,7 +117,7 @@ class LyingFollowerIT {
     private void append(int bytes) {
         Turn turn = new Turn(Clock.system());
         turn.begin();
-        leader().append(Batches.opaque(4, bytes), Acks.NONE, 0, null, turn);
+        leader().append(List.of(new Offer(Batches.opaque(4, bytes), Acks.NONE, 0, null)), turn);
         turn.end();
     }
 

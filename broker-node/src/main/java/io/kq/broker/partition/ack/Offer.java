@@ -1,0 +1,46 @@
+package io.kq.broker.partition.ack;
+
+import io.kq.log.PartitionLog.AppendOutcome;
+import io.kq.protocol.record.BatchBytes;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A producer's batch as it is put before its leader.
+ *
+ * @param batch valid as long as the request that brought it
+ * @param timeoutNanos how long {@code listener} may wait for its acknowledgement
+ * @param listener null if nobody waits ({@link Acks#NONE})
+ */
+public record Offer(
+        BatchBytes batch, Acks wanted, long timeoutNanos, @Nullable AckListener listener) {
+
+    /** Of all these. */
+    public static List<BatchBytes> batches(List<Offer> offers) {
+        List<BatchBytes> batches = new ArrayList<>(offers.size());
+        for (int i = 0; i < offers.size(); i++) {
+            batches.add(offers.get(i).batch());
+        }
+        return batches;
+    }
+
+    /** Whether it asks for the same as {@code other}. */
+    public boolean isLike(Offer other) {
+        return wanted == other.wanted && timeoutNanos == other.timeoutNanos;
+    }
+
+    /** It was taken: whoever waits for it stands in {@code queue}. */
+    public void waitIn(AckQueue queue, AppendOutcome done, long deadlineNanos) {
+        if (listener != null) {
+            queue.add(
+                    wanted,
+                    new WaitingAck(
+                            done.baseOffset(),
+                            done.nextOffset(),
+                            done.duplicate(),
+                            deadlineNanos,
+                            listener));
+        }
+    }
+}
