@@ -106,7 +106,7 @@ class RunsTest {
             throws IOException {
         try (TestStore test = new TestStore(directory, files)) {
             PartitionLog log = test.open();
-            files.bytesLeft = three().get(0).sizeBytes() + 30;
+            files.bytesLeft = three().get(0).sizeBytes() + 30L;
             files.truncateFails = true;
             RejectedException why =
                     catchThrowableOfType(
