@@ -5,10 +5,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -120,16 +122,19 @@ public final class Shell {
         }
     }
 
-    /** As the archive has them: with and without {@code .sh}. */
+    /**
+     * As the archive has them: with and without {@code .sh}. Each is replaced at one stroke, as
+     * tests in another process make and use the same.
+     */
     private static Path linksToKq() {
         Path names = KAFKA_LINKS.toAbsolutePath();
         try {
             Files.createDirectories(names);
             for (String name : KAFKA_NAMES) {
                 for (String link : List.of(name, name + ".sh")) {
-                    Path path = names.resolve(link);
-                    Files.deleteIfExists(path);
-                    Files.createSymbolicLink(path, Distribution.launcher());
+                    Path own = names.resolve("." + UUID.randomUUID());
+                    Files.createSymbolicLink(own, Distribution.launcher());
+                    Files.move(own, names.resolve(link), StandardCopyOption.ATOMIC_MOVE);
                 }
             }
         } catch (IOException e) {
