@@ -127,12 +127,12 @@ final class CrashModel {
     List<Batch> begunAt(long offset) {
         long end = endOffset();
         BatchBytes nothing = Batches.of("");
-        return with(new Batch(nothing, end, (int) (offset - end), epoch, 0, NOBODY, 0));
+        return with(List.of(new Batch(nothing, end, (int) (offset - end), epoch, 0, NOBODY, 0)));
     }
 
-    List<Batch> with(Batch next) {
+    List<Batch> with(List<Batch> next) {
         List<Batch> longer = new ArrayList<>(now);
-        longer.add(next);
+        longer.addAll(next);
         return List.copyOf(longer);
     }
 

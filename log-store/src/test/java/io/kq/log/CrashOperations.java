@@ -14,6 +14,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.record.CompressionCodec;
 import io.kq.runtime.RandomSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +35,7 @@ final class CrashOperations {
 
     private static final int PRODUCERS = 3;
     private static final int KEYS = 6;
+    private static final int RUN_MAX = 4;
 
     private final RandomSource random;
     private final CrashModel model;
@@ -42,7 +44,9 @@ final class CrashOperations {
 
     private final List<Row> rows =
             List.of(
-                    new Row(48, this::append),
+                    new Row(28, this::append),
+                    new Row(12, this::appendRun),
+                    new Row(8, this::appendAsFollower),
                     new Row(10, this::read),
                     new Row(6, this::flush),
                     new Row(10, this::waitUntilDurable),
@@ -73,6 +77,67 @@ final class CrashOperations {
     }
 
     private void append(TestStore test, PartitionLog log) {
+        lead(log, nextBatches(1));
+    }
+
+    private void appendRun(TestStore test, PartitionLog log) {
+        List<Batch> rest = nextBatches(2 + random.nextInt(RUN_MAX - 1));
+        while (!rest.isEmpty()) {
+            rest = rest.subList(lead(log, rest), rest.size());
+        }
+    }
+
+    /** How many of them the log took. */
+    private int lead(PartitionLog log, List<Batch> offered) {
+        List<Batch> all = model.with(offered);
+        model.becoming(all);
+        List<AppendOutcome> outcomes;
+        try {
+            outcomes =
+                    log.appendRun(offered.stream().map(Batch::sent).toList(), model.epoch(), NOW);
+        } catch (RejectedException refused) {
+            if (!disk.off() && refused.definite()) {
+                model.didNotBecome(all);
+            }
+            throw refused;
+        }
+        List<Batch> taken = offered.subList(0, outcomes.size());
+        assertThat(outcomes)
+                .isEqualTo(
+                        taken.stream()
+                                .map(b -> new AppendOutcome(b.baseOffset(), b.nextOffset(), false))
+                                .toList());
+        model.didNotBecome(all);
+        grewBy(taken);
+        return taken.size();
+    }
+
+    /** A follower that is refused has the first ones, or none; a crash may find more of them. */
+    private void appendAsFollower(TestStore test, PartitionLog log) {
+        List<Batch> pushed = nextBatches(1 + random.nextInt(RUN_MAX));
+        List<Batch> all = model.with(pushed);
+        model.becoming(all);
+        try {
+            log.appendAsFollower(pushed.stream().map(b -> BatchBytes.of(b.stored())).toList(), NOW);
+        } catch (RejectedException refused) {
+            model.didNotBecome(all);
+            grewBy(pushed.stream().filter(b -> b.nextOffset() <= log.logEndOffset()).toList());
+            if (disk.off() || !refused.definite()) {
+                model.becoming(all);
+            }
+            throw refused;
+        }
+        model.became(all);
+    }
+
+    private void grewBy(List<Batch> taken) {
+        List<Batch> next = model.with(taken);
+        model.becoming(next);
+        model.became(next);
+    }
+
+    /** Of one producer, to follow the log's end. */
+    private List<Batch> nextBatches(int count) {
         if (random.nextInt(20) == 0) {
             model.nextEpoch();
         }
@@ -81,6 +146,20 @@ final class CrashOperations {
         for (Batch batch : model.of(producer)) {
             sequence = batch.sequence() + batch.records();
         }
+        long offset = model.endOffset();
+        CrashTrace.say(
+                "append %s at %s, producer %s, sequence %s", count, offset, producer, sequence);
+        List<Batch> batches = new ArrayList<>();
+        while (batches.size() < count) {
+            Batch batch = anyBatch(offset, producer, sequence);
+            batches.add(batch);
+            offset = batch.nextOffset();
+            sequence += batch.records();
+        }
+        return batches;
+    }
+
+    private Batch anyBatch(long offset, long producer, int sequence) {
         String[] values = new String[1 + random.nextInt(3)];
         for (int i = 0; i < values.length; i++) {
             String value = "x".repeat(random.nextInt(i == 0 ? 700 : 20)) + random.nextLong();
@@ -91,30 +170,7 @@ final class CrashOperations {
                 BatchBytes.of(
                         KeyedBatches.builder(timestamp, values)
                                 .build(CompressionCodec.NONE, producer, (short) 0, sequence));
-        Batch batch =
-                new Batch(
-                        sent,
-                        model.endOffset(),
-                        values.length,
-                        model.epoch(),
-                        timestamp,
-                        producer,
-                        sequence);
-        List<Batch> next = model.with(batch);
-        model.becoming(next);
-        CrashTrace.say(
-                "append at %s, producer %s, sequence %s", batch.baseOffset(), producer, sequence);
-        try {
-            AppendOutcome outcome = log.append(sent, model.epoch(), NOW);
-            assertThat(outcome.duplicate()).isFalse();
-            assertThat(outcome.baseOffset()).isEqualTo(batch.baseOffset());
-            model.became(next);
-        } catch (RejectedException refused) {
-            if (!disk.off()) {
-                model.didNotBecome(next);
-            }
-            throw refused;
-        }
+        return new Batch(sent, offset, values.length, model.epoch(), timestamp, producer, sequence);
     }
 
     private void read(TestStore test, PartitionLog log) {

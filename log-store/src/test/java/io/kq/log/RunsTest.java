@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -116,6 +117,64 @@ class RunsTest {
         }
         try (TestStore test = new TestStore(crashed)) {
             assertThat(Batches.values(test.open(), 0)).containsExactly("a");
+        }
+    }
+
+    @Test
+    void everyLengthOfAFollowersTornRunLeavesNoTrace(@TempDir Path crashed) throws IOException {
+        List<BatchBytes> run = List.of(pushed(0, "a"), pushed(1, "b"), pushed(2, "c"));
+        try (TestStore test = new TestStore(directory, files)) {
+            PartitionLog log = test.open();
+            int size = run.stream().mapToInt(BatchBytes::sizeBytes).sum();
+            for (int written = 0; written < size; written++) {
+                files.bytesLeft = written;
+                assertThat(refusal(() -> log.appendAsFollower(run, NOW)))
+                        .isEqualTo(ErrorCode.DISK_FULL);
+                assertThat(log.logEndOffset()).isZero();
+                files.bytesLeft = Long.MAX_VALUE;
+                test.runBackground();
+            }
+            log.appendAsFollower(List.of(pushed(0, "z")), NOW);
+            TestStore.copy(directory, crashed);
+        }
+        try (TestStore test = new TestStore(crashed)) {
+            assertThat(Batches.values(test.open(), 0)).containsExactly("z");
+        }
+    }
+
+    @Test
+    void eachBatchOfARunGetsTheLogAppendTime() {
+        LogConfig stamping =
+                new LogConfig(
+                        2000,
+                        Duration.ofDays(7),
+                        100_000,
+                        LogConfig.Flush.OS,
+                        LogConfig.TimestampType.LOG_APPEND_TIME,
+                        false);
+        try (TestStore test = new TestStore(directory)) {
+            PartitionLog log = test.open(stamping);
+            assertThat(log.appendRun(three(), EPOCH, NOW + 7)).hasSize(3);
+            assertThat(Batches.batches(log.read(0, 4, 1000)))
+                    .hasSize(3)
+                    .map(BatchBytes::of)
+                    .allMatch(BatchBytes::crcMatches)
+                    .allMatch(batch -> batch.header().hasLogAppendTime())
+                    .allMatch(batch -> batch.header().maxTimestamp() == NOW + 7);
+        }
+    }
+
+    @Test
+    void runThatFindsAnOldSegmentBeginsTheNextOne() throws IOException {
+        try (TestStore test = new TestStore(directory)) {
+            PartitionLog log = test.open();
+            log.append(Batches.of("old"), EPOCH, NOW);
+            long later = NOW + TestStore.SMALL_SEGMENTS.segmentAge().toMillis() + 1;
+            assertThat(log.appendRun(three(), EPOCH, later)).hasSize(3);
+            assertThat(segments(directory).values())
+                    .map(segment -> BatchBytes.split(segment).size())
+                    .containsExactly(1, 3);
+            assertThat(Batches.values(log, 0)).containsExactly("old", "a", "b", "c", "d");
         }
     }
 

@@ -153,6 +153,18 @@ class LeaderStreamTest {
                         "epoch 3 [10, 11] committed 9", "epoch 4 [12] committed 10", "lost");
     }
 
+    @Test
+    void piecesWhoseLogsStartElsewhereAreTwoPushes() {
+        stream.subscribe(follower, new Subscribe(0, 1, 3, 10, 2));
+        channel.leader.accept(
+                ReplicateResponse.newBuilder()
+                        .addData(piece(3, 10, 8))
+                        .addData(piece(3, 11, 9).setLogStartOffset(5))
+                        .build());
+        assertThat(follower.told)
+                .containsExactly("epoch 3 [10] committed 8", "epoch 3 [11] committed 9");
+    }
+
     private ReplicaData.Builder piece(int leaderEpoch, long offset, long highWatermark) {
         return ReplicaData.newBuilder()
                 .setSubscriptionId(1)
