@@ -4,6 +4,7 @@ import io.kq.log.compaction.BatchLook;
 import io.kq.log.compaction.LookPace;
 import io.kq.log.producer.ProducerTable;
 import io.kq.log.segment.LogTail;
+import io.kq.log.segment.Run;
 import io.kq.log.segment.StampedBatch;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -12,8 +13,6 @@ import io.kq.protocol.record.BatchFilter;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.record.RecordReader;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * What a batch must be before it is let into a log, judged by its header and its CRC. Records are
@@ -75,75 +74,47 @@ final class AppendChecks {
     }
 
     /**
-     * The first of a client's batches, which was checked and judged, and those behind it that one
-     * write can put into the same segment. Where keys are looked at, each goes alone: that is
-     * paced.
+     * For a client's batches, of which the first was checked and judged. Where keys are looked at,
+     * each goes alone: that is paced.
      */
-    static List<StampedBatch> runFromClient(
-            List<BatchBytes> batches,
-            LogTail tail,
-            int leaderEpoch,
-            LogConfig config,
-            long nowMillis) {
-        List<StampedBatch> run = new ArrayList<>(batches.size());
-        long offset = tail.endOffset();
-        long end = tail.positionBytes();
-        for (int i = 0; i < batches.size(); i++) {
-            BatchBytes batch = batches.get(i);
-            end += batch.sizeBytes();
-            if (i > 0
-                    && (end > config.segmentBytes()
-                            || !joins(batches.get(i - 1), batch, config, nowMillis))) {
-                break;
-            }
-            run.add(
-                    config.timestampType() == LogConfig.TimestampType.LOG_APPEND_TIME
-                            ? StampedBatch.byLeaderAt(batch, offset, leaderEpoch, nowMillis)
-                            : StampedBatch.byLeader(batch, offset, leaderEpoch));
-            offset = run.get(i).header().nextOffset();
-        }
-        return run;
-    }
+    record ClientRules(int leaderEpoch, LogConfig config, long nowMillis) implements Run.Rules {
 
-    private static boolean joins(
-            BatchBytes last, BatchBytes next, LogConfig config, long nowMillis) {
-        if (config.compacted() || !ProducerTable.isNewAfter(last.header(), next.header())) {
-            return false;
+        @Override
+        public boolean joins(BatchBytes last, BatchBytes next) {
+            if (config.compacted() || !ProducerTable.isNewAfter(last.header(), next.header())) {
+                return false;
+            }
+            try {
+                checkAllButKeys(next, config, nowMillis);
+                return true;
+            } catch (RejectedException refused) {
+                return false; // It is told why when it is the first of the next run.
+            }
         }
-        try {
-            checkAllButKeys(next, config, nowMillis);
-            return true;
-        } catch (RejectedException refused) {
-            return false; // It is the first of the next run.
+
+        @Override
+        public StampedBatch stamp(BatchBytes batch, LogTail end) {
+            return config.timestampType() == LogConfig.TimestampType.LOG_APPEND_TIME
+                    ? StampedBatch.byLeaderAt(batch, end.endOffset(), leaderEpoch, nowMillis)
+                    : StampedBatch.byLeader(batch, end.endOffset(), leaderEpoch);
         }
     }
 
     /**
-     * The first of a leader's batches that one write can put behind {@code tail}: at least one, and
-     * more as long as they may follow and its segment has room.
-     *
-     * @throws RejectedException CORRUPT_BATCH, FENCED_LEADER_EPOCH, OFFSET_OUT_OF_RANGE: of the
-     *     first
+     * For a leader's batches, which keep their stamps. Refuses with CORRUPT_BATCH,
+     * FENCED_LEADER_EPOCH, OFFSET_OUT_OF_RANGE.
      */
-    static List<StampedBatch> runFromLeader(
-            List<BatchBytes> batches, LogTail tail, long segmentBytes) {
-        List<StampedBatch> run = new ArrayList<>(batches.size());
-        LogTail end = tail;
-        for (BatchBytes batch : batches) {
-            if (!run.isEmpty() && end.positionBytes() + batch.sizeBytes() > segmentBytes) {
-                break;
-            }
-            try {
-                run.add(following(end, batch));
-            } catch (RejectedException refused) {
-                if (run.isEmpty()) {
-                    throw refused;
-                }
-                break; // It is the first of the next run.
-            }
-            end = end.plus(run.get(run.size() - 1).header());
+    record LeaderRules() implements Run.Rules {
+
+        @Override
+        public boolean joins(BatchBytes last, BatchBytes next) {
+            return true;
         }
-        return run;
+
+        @Override
+        public StampedBatch stamp(BatchBytes batch, LogTail end) {
+            return following(end, batch);
+        }
     }
 
     private static StampedBatch following(LogTail tail, BatchBytes batch) {

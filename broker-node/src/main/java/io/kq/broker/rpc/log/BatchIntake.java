@@ -159,8 +159,9 @@ final class BatchIntake {
             try {
                 count = to.append(first == 0 ? offers : offers.subList(first, offers.size()), turn);
             } catch (RejectedException reason) {
-                int end =
-                        reason.definite() ? first + 1 : pendings.size(); // a torn write of several
+                // After a torn write any of them may be in the log. Offered again, they would meet
+                // a log that takes nothing, and be told for certain that they are not.
+                int end = reason.definite() ? first + 1 : pendings.size();
                 pendings.subList(first, end).forEach(pending -> pending.fail(reason));
                 return end - first;
             }
