@@ -158,7 +158,7 @@ show() { # the README's table, between its marks
 }
 
 chosen() { # of the rows on stdin
-  if [[ $quick && ! $pattern ]]; then grep -vE 'fsync|members|2,000|metadata|STOP'; else grep -E -- "${pattern:-.}"; fi
+  if [[ $quick && ! $pattern ]]; then grep -vE '^[^.]*(fsync|members|crowd|2000|metadata|STOP)'; else grep -E -- "${pattern:-.}"; fi
 }
 
 run_case() { # run_case CASE: in turn, as often as there are rounds
