@@ -158,7 +158,7 @@ show() { # the README's table, between its marks
 }
 
 chosen() { # of the rows on stdin
-  if [[ $quick && ! $pattern ]]; then grep -vE '^[^.]*(fsync|members|crowd|2000|metadata|STOP)'; else grep -E -- "${pattern:-.}"; fi
+  if [[ $quick && ! $pattern ]]; then grep -vE '^[^.]*(fsync|disk|3-100-|members|crowd|2000|metadata|STOP|fresh)'; else grep -E -- "${pattern:-.}"; fi
 }
 
 run_case() { # run_case CASE: in turn, as often as there are rounds
@@ -167,7 +167,7 @@ run_case() { # run_case CASE: in turn, as often as there are rounds
   IFS=- read -r -a words <<< "$case"
   if [[ " ${rows[*]} " == *" $case-fsync "* ]]; then synced=1; fi
   [[ $case =~ ^(start|idle|fresh)- ]] || clusters "${words[1]}" # those have nodes of their own
-  if [[ $case =~ ^(write|latency|paced)- ]]; then short=2; fi # more and shorter rounds are fairer where a machine's speed varies
+  if [[ ! $quick && $case =~ ^(write|latency|paced)- ]]; then short=2; fi # more and shorter rounds are fairer where a machine's speed varies
   rounds=$((short * ROUNDS))
   for ((round = 1; round <= rounds; round++)); do
     flush=''

@@ -5,7 +5,7 @@ case_idle() { # case_idle PRODUCT 1 PARTITIONS
   local before ticks seconds=$((SECONDS_EACH * 2)) node
   alone "$1" "$3"
   node=$(pids "$1")
-  if ((round == 1)); then sleep $((seconds * 4)); fi # what filling it left to do is no idling: writes go to the disk, compilers go on
+  if ((round == 1)) && [[ ! $quick ]]; then sleep $((seconds * 4)); fi # what filling it left to do is no idling: writes go to the disk, compilers go on
   before=$(ticks_of "$node")
   sleep "$seconds"
   ticks=$(($(ticks_of "$node") - before))
@@ -24,7 +24,7 @@ settle() { # until no node has work left from what was measured before it: at mo
 }
 
 case_topics() { # case_topics PRODUCT NODES ONE_BY_ONE AT_ONCE
-  if ((round == 1)); then turn "$1" topics warm-up- "$3" "$4"; fi # writes alone did not warm this
+  if ((round == 1)) && [[ ! $quick ]]; then turn "$1" topics warm-up- "$3" "$4"; fi # writes alone did not warm this
   settle
   turn "$1" topics "$round-" "$3" "$4"
   found "$1" "$told"
