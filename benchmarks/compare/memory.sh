@@ -19,7 +19,7 @@ full_memory() { # has nearly all memory hold clean pages of a file larger than i
   size=$(awk '/^MemTotal/ { print int($2 / 1024) }' /proc/meminfo)
   deleted
   sync -f "$work" # what the other product left to the disk is not this one's to wait for
-  [[ ! $quick ]] || return 0 # where it matters, it takes a quarter of a minute each time
+  [[ ! ${quick:-} ]] || return 0 # where it matters, it takes a quarter of a minute each time
   truncate -s "${size}M" "$file" # holes come into the page cache like anything else, and not from the disk
   for ((i = 0; i < size / piece; i++)); do
     (($(awk '/^MemFree/ { print int($2 / 1024) }' /proc/meminfo) > 600)) || return 0

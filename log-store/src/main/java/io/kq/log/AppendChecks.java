@@ -4,7 +4,7 @@ import io.kq.log.compaction.BatchLook;
 import io.kq.log.compaction.LookPace;
 import io.kq.log.producer.ProducerTable;
 import io.kq.log.segment.LogTail;
-import io.kq.log.segment.Run;
+import io.kq.log.segment.RunChoice;
 import io.kq.log.segment.StampedBatch;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -77,7 +77,8 @@ final class AppendChecks {
      * For a client's batches, of which the first was checked and judged. Where keys are looked at,
      * each goes alone: that is paced.
      */
-    record ClientRules(int leaderEpoch, LogConfig config, long nowMillis) implements Run.Rules {
+    record ClientRules(int leaderEpoch, LogConfig config, long nowMillis)
+            implements RunChoice.Rules {
 
         @Override
         public boolean joins(BatchBytes last, BatchBytes next) {
@@ -104,7 +105,7 @@ final class AppendChecks {
      * For a leader's batches, which keep their stamps. Refuses with CORRUPT_BATCH,
      * FENCED_LEADER_EPOCH, OFFSET_OUT_OF_RANGE.
      */
-    record LeaderRules() implements Run.Rules {
+    record LeaderRules() implements RunChoice.Rules {
 
         @Override
         public boolean joins(BatchBytes last, BatchBytes next) {

@@ -13,7 +13,7 @@ import io.kq.log.recovery.RecoveredLog;
 import io.kq.log.segment.LogContents;
 import io.kq.log.segment.LogTail;
 import io.kq.log.segment.RollPolicy;
-import io.kq.log.segment.Run;
+import io.kq.log.segment.RunChoice;
 import io.kq.log.segment.Segment;
 import io.kq.log.segment.SegmentList;
 import io.kq.log.segment.StampedBatch;
@@ -142,8 +142,8 @@ final class LogWriter {
                 SequencedBatch first = repeated.get();
                 return List.of(new AppendOutcome(first.baseOffset(), first.nextOffset(), true));
             }
-            Run.Rules rules = new AppendChecks.ClientRules(leaderEpoch, config, nowMillis);
-            List<StampedBatch> run = Run.of(batches, tail, config.segmentBytes(), rules);
+            RunChoice.Rules rules = new AppendChecks.ClientRules(leaderEpoch, config, nowMillis);
+            List<StampedBatch> run = RunChoice.of(batches, tail, config.segmentBytes(), rules);
             write(run, config, nowMillis);
             List<AppendOutcome> outcomes = new ArrayList<>(run.size());
             for (int i = 0; i < run.size(); i++) {
@@ -161,11 +161,11 @@ final class LogWriter {
         lock.lock();
         try {
             requireOpen();
-            Run.Rules rules = new AppendChecks.LeaderRules();
+            RunChoice.Rules rules = new AppendChecks.LeaderRules();
             List<BatchBytes> rest = batches;
             while (!rest.isEmpty()) {
                 List<StampedBatch> run =
-                        Run.of(rest, contents.tail(), config.segmentBytes(), rules);
+                        RunChoice.of(rest, contents.tail(), config.segmentBytes(), rules);
                 write(run, config, nowMillis);
                 rest = rest.subList(run.size(), rest.size());
             }

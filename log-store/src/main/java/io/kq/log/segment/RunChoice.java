@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Chooses the batches that one write puts into one segment (ADR 37). Pure. */
-public final class Run {
+public final class RunChoice {
 
     /** What differs between a client's batches and a leader's. */
     public interface Rules {
@@ -22,7 +22,7 @@ public final class Run {
         StampedBatch stamp(BatchBytes batch, LogTail end);
     }
 
-    private Run() {}
+    private RunChoice() {}
 
     /**
      * The first of {@code batches}, and those behind it for as long as the rules and the room in
