@@ -70,7 +70,7 @@ public final class Accumulator implements ClusterListener {
         this.settings = settings;
         this.view = ports.view();
         this.budget = new BufferBudget(settings.bufferBytesMax());
-        this.pool = new BuilderPool(settings.batchBytesMax());
+        this.pool = new BuilderPool(settings, ports.links().builders());
         this.sender =
                 new Sender(
                         loop,

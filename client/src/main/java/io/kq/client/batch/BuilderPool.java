@@ -1,9 +1,13 @@
 package io.kq.client.batch;
 
+import io.kq.protocol.record.CompressionCodec;
+import io.kq.protocol.record.DirectBuilders;
 import io.kq.protocol.record.RecordBatchBuilder;
+import io.kq.protocol.record.RecordBatchHeader;
 import java.util.concurrent.ArrayBlockingQueue;
+import org.jspecify.annotations.Nullable;
 
-/** Keeps the memory of full batches for the next ones. Any thread. */
+/** Finds memory for a batch, and keeps that of full batches for the next ones. Any thread. */
 final class BuilderPool {
 
     private static final int KEPT_MAX = 16;
@@ -15,23 +19,46 @@ final class BuilderPool {
     private final int fullBytes;
     private final ArrayBlockingQueue<RecordBatchBuilder> kept = new ArrayBlockingQueue<>(KEPT_MAX);
 
-    BuilderPool(int batchBytesMax) {
-        this.fullBytes = batchBytesMax;
+    /** Null: all batches are on the heap. */
+    private final @Nullable DirectBuilders direct;
+
+    BuilderPool(ProducerSettings settings, DirectBuilders direct) {
+        this.fullBytes = settings.batchBytesMax();
+        // Only an answer tells that a socket is done with a batch; and codecs read from the heap.
+        boolean suits =
+                settings.acks() != AckMode.NONE
+                        && settings.codec() == CompressionCodec.NONE
+                        && fullBytes <= direct.batchBytesMax();
+        this.direct = suits ? direct : null;
     }
 
-    /** A builder for a batch that is expected to have so many bytes. */
-    RecordBatchBuilder take(int expectedBytes) {
+    /**
+     * A builder for a batch that is expected to have so many bytes.
+     *
+     * @param firstRecordBytesMax which alone may be more than a full batch
+     */
+    RecordBatchBuilder take(int expectedBytes, long firstRecordBytesMax) {
         if (expectedBytes < fullBytes / 2) {
             return new RecordBatchBuilder(Math.max(SMALL_BYTES, expectedBytes));
         }
-        RecordBatchBuilder again = kept.poll();
-        return again == null ? new RecordBatchBuilder(fullBytes + SLACK_BYTES) : again;
+        RecordBatchBuilder builder = null;
+        if (direct != null
+                && expectedBytes >= direct.batchBytesMax() / 2
+                && RecordBatchHeader.SIZE_BYTES + firstRecordBytesMax <= direct.batchBytesMax()) {
+            builder = direct.take();
+        }
+        if (builder == null) {
+            builder = kept.poll();
+        }
+        return builder == null ? new RecordBatchBuilder(fullBytes + SLACK_BYTES) : builder;
     }
 
     /** Gives a builder back whose bytes nobody reads any more. */
     void give(RecordBatchBuilder builder) {
         int size = builder.sizeBytes();
-        if (size >= fullBytes / 2 && size <= fullBytes + SLACK_BYTES) {
+        if (direct != null && builder.isDirect()) {
+            direct.give(builder);
+        } else if (size >= fullBytes / 2 && size <= fullBytes + SLACK_BYTES) {
             builder.clear();
             boolean unused = kept.offer(builder);
         }

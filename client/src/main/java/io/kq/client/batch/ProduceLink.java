@@ -10,7 +10,10 @@ public interface ProduceLink {
     /** Whether the transport takes more now; {@link Listener#onReady} follows if not. */
     boolean isReady();
 
-    /** Sends one message. Only when ready: then the bytes are free again when this returns. */
+    /**
+     * Sends one message. Only when ready: then bytes on the heap are free again when this returns.
+     * Those outside it may be read until their batch is answered, also after {@link #close}.
+     */
     void send(List<OutgoingBatch> batches);
 
     /**

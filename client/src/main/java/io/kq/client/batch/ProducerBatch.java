@@ -104,6 +104,10 @@ final class ProducerBatch {
                             : builder.build(codec, writer.producerId(), writer.epoch(), sequence);
             bytes = built;
         } else if (!stamped && writer != null) {
+            if (built.isDirect()) { // A socket may still be reading the former attempt.
+                built = ByteBuffer.allocate(built.remaining()).put(built.duplicate()).flip();
+                bytes = built;
+            }
             RecordBatchBuilder.stampProducer(built, writer.producerId(), writer.epoch(), sequence);
         }
         stamped = true;
@@ -247,7 +251,7 @@ final class ProducerBatch {
     void acknowledge(int partition, long baseOffset, BufferBudget budget, BuilderPool pool) {
         int count = recordCount();
         SendCallback[] told = callbacks;
-        if (attempts == 1) {
+        if (attempts == 1) { // Of a former attempt nobody knows whether it has left.
             pool.give(builder);
         }
         budget.release(reservedBytes);

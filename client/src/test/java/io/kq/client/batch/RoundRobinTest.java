@@ -3,6 +3,7 @@ package io.kq.client.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.record.DirectBuilders;
 import io.kq.runtime.ManualClock;
 import java.util.Arrays;
 import java.util.List;
@@ -105,7 +106,7 @@ class RoundRobinTest {
     }
 
     private static BuilderPool pool() {
-        return new BuilderPool(BATCH_BYTES);
+        return new BuilderPool(SimulatedProducer.SETTINGS, new DirectBuilders(BATCH_BYTES, 0));
     }
 
     private static final class Silent implements SendCallback {

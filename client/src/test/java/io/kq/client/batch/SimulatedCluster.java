@@ -7,6 +7,7 @@ import io.kq.client.metadata.PartitionLeader;
 import io.kq.client.metadata.TopicView;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.record.DirectBuilders;
 import io.kq.runtime.ManualClock;
 import io.kq.runtime.ManualEventLoop;
 import io.kq.runtime.RandomSource;
@@ -188,6 +189,12 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
         return result;
     }
 
+    /** So few that batches of both kinds are under way, and memory is soon used again. */
+    @Override
+    public DirectBuilders builders() {
+        return new DirectBuilders(SimulatedProducer.SETTINGS.batchBytesMax(), 8192);
+    }
+
     @Override
     public ProduceLink open(NodeAddress node, ProduceLink.Listener listener) {
         int id = Integer.parseInt(node.host().substring(4));
@@ -276,6 +283,10 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
             largestMessageBytes = Math.max(largestMessageBytes, bytes);
             List<OutgoingBatch> copies = new ArrayList<>();
             for (OutgoingBatch each : batches) {
+                if (each.bytes().isDirect()) { // as late as a socket may read it
+                    copies.add(each);
+                    continue;
+                }
                 ByteBuffer copy = ByteBuffer.allocate(each.bytes().remaining());
                 copy.put(each.bytes().duplicate()).flip();
                 copies.add(

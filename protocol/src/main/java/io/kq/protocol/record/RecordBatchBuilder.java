@@ -1,5 +1,7 @@
 package io.kq.protocol.record;
 
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -8,9 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Packs records into one RecordBatch v2. Each record is written once, straight into one growing
- * array: no object per record. One owner at a time; not for several threads.
+ * array, or into the memory of one of {@link DirectBuilders}: no object per record. One owner at a
+ * time; not for several threads.
  *
- * <p>A built batch without compression shares the builder's array: do not {@link #clear} while the
+ * <p>A built batch without compression shares the builder's memory: do not {@link #clear} while the
  * batch is in use.
  */
 public final class RecordBatchBuilder {
@@ -26,7 +29,17 @@ public final class RecordBatchBuilder {
     private static final long NO_TIMESTAMP = -1;
     private static final int NO_LEADER_EPOCH = -1;
 
+    /** Outside the heap each write has its price: smaller pieces go there together. */
+    private static final int PIECE_BYTES_MIN = 256;
+
+    private static final int GATHERED_BYTES_MAX = 2048;
+
+    /** The batch's first bytes, up to its position. Null: all are in {@link #out}. */
+    private final @Nullable ByteBuffer direct;
+
+    /** The bytes behind those in {@link #direct}. */
     private final ByteAppender out;
+
     private int recordCount;
     private long baseTimestamp = NO_TIMESTAMP;
     private long maxTimestamp = NO_TIMESTAMP;
@@ -35,6 +48,16 @@ public final class RecordBatchBuilder {
      * @param capacityBytes memory taken at once; more is taken when needed
      */
     public RecordBatchBuilder(int capacityBytes) {
+        this(null, capacityBytes);
+    }
+
+    /** Builds batches in {@code direct}, and none that is larger. */
+    RecordBatchBuilder(ByteBuffer direct) {
+        this(direct, 2 * GATHERED_BYTES_MAX);
+    }
+
+    private RecordBatchBuilder(@Nullable ByteBuffer direct, int capacityBytes) {
+        this.direct = direct;
         this.out = new ByteAppender(Math.max(capacityBytes, RecordBatchHeader.SIZE_BYTES));
         clear();
     }
@@ -62,8 +85,8 @@ public final class RecordBatchBuilder {
      * Appends a record.
      *
      * @param timestampMillis since the epoch, or -1 for none
-     * @throws io.kq.protocol.RejectedException MESSAGE_TOO_LARGE if it would not fit into 2 GiB;
-     *     the batch is as before
+     * @throws RejectedException MESSAGE_TOO_LARGE if it would not fit into 2 GiB, or into a direct
+     *     builder's memory; the batch is as before
      */
     public void append(
             long timestampMillis,
@@ -76,7 +99,7 @@ public final class RecordBatchBuilder {
         long delta = recordCount == 0 ? 0 : timestampMillis - baseTimestamp;
         byte[][] headerKeys = headers.isEmpty() ? NO_KEYS : encodedKeys(headers);
         long bodySize = bodySize(delta, key, value, headers, headerKeys);
-        out.ensure(bodySize + Varint.INT_BYTES_MAX);
+        makeRoom(bodySize + Varint.INT_BYTES_MAX, 2 + 2 * headerKeys.length);
         out.putVarint((int) bodySize);
         out.putByte(0);
         out.putVarlong(delta);
@@ -85,8 +108,7 @@ public final class RecordBatchBuilder {
         putNullable(value);
         out.putVarint(headerKeys.length);
         for (int i = 0; i < headerKeys.length; i++) {
-            out.putVarint(headerKeys[i].length);
-            out.putBytes(headerKeys[i]);
+            putNullable(headerKeys[i]);
             putNullable(headers.get(i).value());
         }
         if (recordCount == 0) {
@@ -94,6 +116,31 @@ public final class RecordBatchBuilder {
         }
         maxTimestamp = Math.max(maxTimestamp, timestampMillis);
         recordCount++;
+    }
+
+    /** For a record of so many bytes, with so many keys and values. */
+    private void makeRoom(long bytes, int pieces) {
+        if (direct == null) {
+            out.ensure(bytes);
+            return;
+        }
+        if (out.size() + bytes > direct.remaining()) {
+            throw new RejectedException(
+                    ErrorCode.MESSAGE_TOO_LARGE,
+                    "this batch cannot have more than " + direct.capacity() + " bytes");
+        }
+        if (out.size() >= GATHERED_BYTES_MAX) {
+            moveTo(direct);
+        }
+        long smallBytesMax =
+                RECORD_OVERHEAD_BYTES_MAX
+                        + (long) pieces * (Varint.INT_BYTES_MAX + PIECE_BYTES_MIN);
+        out.ensure(Math.min(bytes, smallBytesMax));
+    }
+
+    private void moveTo(ByteBuffer memory) {
+        memory.put(out.array(), 0, out.size());
+        out.setSize(0);
     }
 
     private static final byte[][] NO_KEYS = {};
@@ -134,12 +181,21 @@ public final class RecordBatchBuilder {
     }
 
     private void putNullable(byte @Nullable [] bytes) {
+        out.putVarint(bytes == null ? -1 : bytes.length);
         if (bytes == null) {
-            out.putVarint(-1);
-        } else {
-            out.putVarint(bytes.length);
-            out.putBytes(bytes);
+            return;
         }
+        if (direct == null || bytes.length < PIECE_BYTES_MIN) {
+            out.putBytes(bytes);
+        } else {
+            moveTo(direct);
+            direct.put(bytes);
+        }
+    }
+
+    /** Whether it is one of {@link DirectBuilders}. */
+    public boolean isDirect() {
+        return direct != null;
     }
 
     public int recordCount() {
@@ -152,7 +208,7 @@ public final class RecordBatchBuilder {
 
     /** Size of the batch so far, header included, before compression. */
     public int sizeBytes() {
-        return out.size();
+        return direct == null ? out.size() : direct.position() + out.size();
     }
 
     /** Largest timestamp so far, -1 if there is none. */
@@ -175,26 +231,25 @@ public final class RecordBatchBuilder {
      *
      * @param producerId -1: not idempotent; then epoch and sequence are -1 too
      * @param baseSequence of the first record
-     * @throws IllegalStateException if there is no record
+     * @throws IllegalStateException if there is no record, or a direct builder is to compress
      */
     public ByteBuffer build(
             CompressionCodec codec, long producerId, short producerEpoch, int baseSequence) {
         if (recordCount == 0) {
             throw new IllegalStateException("a batch has at least one record");
         }
-        ByteAppender batch = out;
+        ByteBuffer buffer = plain();
         CompressionCodec used = CompressionCodec.NONE;
         if (codec != CompressionCodec.NONE) {
             ByteAppender smaller = compressed(codec);
             if (smaller.size() < out.size()) {
-                batch = smaller;
+                buffer = smaller.toBuffer();
                 used = codec;
             }
         }
-        ByteBuffer buffer = batch.toBuffer();
         new RecordBatchHeader(
                         0,
-                        batch.size() - RecordBatchHeader.LENGTH_OVERHEAD_BYTES,
+                        buffer.remaining() - RecordBatchHeader.LENGTH_OVERHEAD_BYTES,
                         NO_LEADER_EPOCH,
                         RecordBatchHeader.MAGIC,
                         0,
@@ -211,7 +266,18 @@ public final class RecordBatchBuilder {
         return buffer;
     }
 
+    private ByteBuffer plain() {
+        if (direct == null) {
+            return out.toBuffer();
+        }
+        moveTo(direct);
+        return direct.slice(0, direct.position());
+    }
+
     private ByteAppender compressed(CompressionCodec codec) {
+        if (direct != null) {
+            throw new IllegalStateException("a batch outside the heap is not compressed");
+        }
         ByteAppender target = new ByteAppender(out.size());
         target.setSize(RecordBatchHeader.SIZE_BYTES);
         int from = RecordBatchHeader.SIZE_BYTES;
@@ -246,6 +312,9 @@ public final class RecordBatchBuilder {
 
     /** Forgets all records and keeps the memory, for the next batch. */
     public void clear() {
+        if (direct != null) {
+            direct.clear();
+        }
         out.setSize(RecordBatchHeader.SIZE_BYTES);
         recordCount = 0;
         baseTimestamp = NO_TIMESTAMP;

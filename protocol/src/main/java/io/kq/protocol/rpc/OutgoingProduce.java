@@ -27,8 +27,9 @@ public record OutgoingProduce(List<Entry> entries) {
      *     empty
      * @param packed the remaining bytes of these buffers, in order, are one RecordBatch v2; their
      *     positions stay
+     * @param lent see {@link #lent(ProduceBatch, ByteBuffer)}
      */
-    public record Entry(ProduceBatch head, List<ByteBuffer> packed) {
+    public record Entry(ProduceBatch head, List<ByteBuffer> packed, boolean lent) {
 
         public Entry {
             packed = List.copyOf(packed);
@@ -39,12 +40,21 @@ public record OutgoingProduce(List<Entry> entries) {
 
         /** A packed batch. */
         public static Entry packed(ProduceBatch head, ByteBuffer... batch) {
-            return new Entry(head, List.of(batch));
+            return new Entry(head, List.of(batch), false);
+        }
+
+        /**
+         * A packed batch that the socket takes from where it is, if that is outside the heap. Such
+         * bytes must stay as they are until the batch is answered, however the call ends; and be
+         * memory that nobody but the collector frees.
+         */
+        public static Entry lent(ProduceBatch head, ByteBuffer batch) {
+            return new Entry(head, List.of(batch), batch.isDirect());
         }
 
         /** A batch in plain form. */
         public static Entry plain(ProduceBatch batch) {
-            return new Entry(batch, List.of());
+            return new Entry(batch, List.of(), false);
         }
     }
 
@@ -53,14 +63,14 @@ public record OutgoingProduce(List<Entry> entries) {
         List<OutboundStream.Item> items = new ArrayList<>(entries.size());
         for (Entry entry : entries) {
             OutboundStream.Payload packed =
-                    entry.packed().isEmpty() ? null : new Buffers(entry.packed());
+                    entry.packed().isEmpty() ? null : new Buffers(entry.packed(), entry.lent());
             items.add(new OutboundStream.Item(entry.head(), packed));
         }
         return new OutboundStream(items, () -> {});
     }
 
     /** The remaining bytes of some buffers; those on the heap are written without a detour. */
-    private record Buffers(List<ByteBuffer> parts) implements OutboundStream.Payload {
+    private record Buffers(List<ByteBuffer> parts, boolean lent) implements OutboundStream.Payload {
 
         @Override
         public int sizeBytes() {
@@ -84,7 +94,7 @@ public record OutgoingProduce(List<Entry> entries) {
 
         @Override
         public @Nullable ByteBuffer lend() {
-            return null;
+            return lent && parts.size() == 1 ? parts.get(0).duplicate() : null;
         }
 
         @Override

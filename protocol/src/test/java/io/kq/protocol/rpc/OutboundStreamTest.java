@@ -173,7 +173,8 @@ class OutboundStreamTest {
                     batch.hasPacked()
                             ? new OutgoingProduce.Entry(
                                     batch.toBuilder().clearPacked().build(),
-                                    buffers(batch.getPacked()))
+                                    buffers(batch.getPacked()),
+                                    false)
                             : OutgoingProduce.Entry.plain(batch));
         }
         return new OutgoingProduce(entries);
