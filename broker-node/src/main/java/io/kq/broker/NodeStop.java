@@ -19,7 +19,17 @@ record NodeStop(
     private static final Logger log = LoggerFactory.getLogger(NodeStop.class);
     private static final Duration LEAVE_BOUND = Duration.ofSeconds(5);
 
-    /** Waits until others lead what this node led. A lone node has nobody to wait for. */
+    /**
+     * After others lead, their clients have yet to hear of it and connect. Meanwhile this node
+     * still answers what is under way and says who leads; and closing, which is much work, does not
+     * take the processors of a machine that it shares with them (NATS' lame duck mode).
+     */
+    private static final Duration FAREWELL = Duration.ofMillis(300);
+
+    /**
+     * Waits until others lead what this node led, and a moment more. A lone node has nobody to wait
+     * for.
+     */
     void drain() {
         boolean alone =
                 metadata.image().allBrokers().stream()
@@ -27,7 +37,9 @@ record NodeStop(
         if (alone || lifecycle.brokerEpoch() < 0) {
             return;
         }
-        if (!within(drainTimeout, lifecycle.drain())) {
+        if (within(drainTimeout, lifecycle.drain())) {
+            within(FAREWELL, new CompletableFuture<>()); // nothing tells when clients have moved
+        } else {
             log.warn("Stopping although the drain has not ended drainTimeout={}", drainTimeout);
         }
     }
