@@ -247,7 +247,8 @@ public final class RecordBatchBuilder {
                 used = codec;
             }
         }
-        new RecordBatchHeader(
+        RecordBatchHeader header =
+                new RecordBatchHeader(
                         0,
                         buffer.remaining() - RecordBatchHeader.LENGTH_OVERHEAD_BYTES,
                         NO_LEADER_EPOCH,
@@ -260,8 +261,8 @@ public final class RecordBatchBuilder {
                         producerId,
                         producerEpoch,
                         baseSequence,
-                        recordCount)
-                .write(buffer, 0);
+                        recordCount);
+        buffer.put(0, header.toBytes());
         writeCrc(buffer);
         return buffer;
     }

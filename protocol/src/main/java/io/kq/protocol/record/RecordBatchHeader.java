@@ -97,6 +97,34 @@ public record RecordBatchHeader(
         buffer.putInt(position + RECORD_COUNT_POSITION, recordCount);
     }
 
+    /**
+     * The same bytes as {@link #write}, for memory outside the heap. There each of a buffer's puts
+     * is so much code that a new producer spent a second on compiling the thirteen.
+     */
+    byte[] toBytes() {
+        byte[] bytes = new byte[SIZE_BYTES];
+        put(bytes, BASE_OFFSET_POSITION, Long.BYTES, baseOffset);
+        put(bytes, LENGTH_POSITION, Integer.BYTES, lengthBytes);
+        put(bytes, LEADER_EPOCH_POSITION, Integer.BYTES, leaderEpoch);
+        put(bytes, MAGIC_POSITION, Byte.BYTES, magic);
+        put(bytes, CRC_POSITION, Integer.BYTES, crc);
+        put(bytes, ATTRIBUTES_POSITION, Short.BYTES, attributes);
+        put(bytes, LAST_OFFSET_DELTA_POSITION, Integer.BYTES, lastOffsetDelta);
+        put(bytes, BASE_TIMESTAMP_POSITION, Long.BYTES, baseTimestamp);
+        put(bytes, MAX_TIMESTAMP_POSITION, Long.BYTES, maxTimestamp);
+        put(bytes, PRODUCER_ID_POSITION, Long.BYTES, producerId);
+        put(bytes, PRODUCER_EPOCH_POSITION, Short.BYTES, producerEpoch);
+        put(bytes, BASE_SEQUENCE_POSITION, Integer.BYTES, baseSequence);
+        put(bytes, RECORD_COUNT_POSITION, Integer.BYTES, recordCount);
+        return bytes;
+    }
+
+    private static void put(byte[] bytes, int position, int count, long value) {
+        for (int i = 0; i < count; i++) {
+            bytes[position + i] = (byte) (value >>> (Byte.SIZE * (count - 1 - i)));
+        }
+    }
+
     /** The whole batch's size. */
     public int sizeBytes() {
         return lengthBytes + LENGTH_OVERHEAD_BYTES;
