@@ -34,7 +34,7 @@ public final class Collector<T> implements StreamObserver<T> {
         if (values.size() < count) {
             throw new AssertionError(failure.get());
         }
-        return values.subList(0, count);
+        return List.copyOf(values).subList(0, count); // a view would fail when the next one comes
     }
 
     /** The stream's failure, once it failed. */
