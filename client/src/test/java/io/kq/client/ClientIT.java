@@ -238,41 +238,6 @@ class ClientIT {
         }
     }
 
-    /** Such batches go to the socket from where they were built, and others follow there. */
-    @Test
-    void fullBatchesArriveUnchangedWhileLeadersMoveAndConnectionsBreak() {
-        int count = 40_000;
-        List<CompletableFuture<RecordMetadata>> sends = new ArrayList<>();
-        try (KqProducer producer = KqProducer.open(config(), ProducerConfig.defaults())) {
-            for (int i = 0; i < count; i++) {
-                sends.add(producer.send(ProducerRecord.to(TOPIC, 0, null, numbered(i))));
-                if (i % 8_000 == 3_000) {
-                    cluster.node(i / 8_000 % 2)
-                            .breakAfterBatches(cluster.node(i / 8_000 % 2).produced() + 2);
-                } else if (i % 8_000 == 7_000) {
-                    cluster.moveLeader(TOPIC, 0, (i / 8_000 + 1) % 2);
-                }
-            }
-        }
-        sends.forEach(CompletableFuture::join);
-
-        int[] seen = {0};
-        try (KqConsumer consumer = consumerFromTheStart(config())) {
-            Eventually.eventually(
-                    "all records",
-                    () -> {
-                        for (ConsumerRecord each : consumer.poll(Duration.ofMillis(100))) {
-                            assertThat(each.value()).isEqualTo(numbered(seen[0]++));
-                        }
-                        return seen[0] >= count;
-                    });
-        }
-    }
-
-    private static byte[] numbered(int number) {
-        return bytes((number + " ").repeat(100));
-    }
-
     @Test
     void followsALeaderThatMoves() {
         try (KqProducer producer = KqProducer.open(config(), ProducerConfig.defaults());

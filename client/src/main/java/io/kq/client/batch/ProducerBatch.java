@@ -32,7 +32,9 @@ final class ProducerBatch {
 
     private List<Runnable> endListeners = List.of();
     private boolean ended;
-    private int attempts;
+
+    /** Whether a socket may still read {@link #builder}: only an answer tells that it is done. */
+    private boolean maybeRead;
 
     /** Under which identity it is numbered; null: not yet, or without idempotence. */
     private @Nullable ProducerIdentity identity;
@@ -160,13 +162,13 @@ final class ProducerBatch {
     void sending(long newCorrelationId) {
         sent = true;
         correlationId = newCorrelationId;
-        attempts++;
     }
 
     /** The attempt is over; {@code definitelyNot}: the broker said that it did not take it. */
     void attemptEnded(boolean definitelyNot) {
         sent = false;
         unresolved |= !definitelyNot;
+        maybeRead |= !definitelyNot;
         if (afterGap) {
             unnumber();
         }
@@ -251,7 +253,7 @@ final class ProducerBatch {
     void acknowledge(int partition, long baseOffset, BufferBudget budget, BuilderPool pool) {
         int count = recordCount();
         SendCallback[] told = callbacks;
-        if (attempts == 1) { // Of a former attempt nobody knows whether it has left.
+        if (!maybeRead) {
             pool.give(builder);
         }
         budget.release(reservedBytes);

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class DirectBuilders {
 
     private final int batchBytesMax;
-    private final long countMax;
+    private final IntFunction<ByteBuffer> allocator;
+    private long countMax;
 
     /** The one that came back last goes first: a processor's cache may still have its memory. */
     private final ArrayDeque<RecordBatchBuilder> free = new ArrayDeque<>();
@@ -32,6 +34,11 @@ public final class DirectBuilders {
      * @param bytesMax of all builders together
      */
     public DirectBuilders(int batchBytesMax, long bytesMax) {
+        this(batchBytesMax, bytesMax, ByteBuffer::allocateDirect);
+    }
+
+    DirectBuilders(int batchBytesMax, long bytesMax, IntFunction<ByteBuffer> allocator) {
+        this.allocator = allocator;
         this.batchBytesMax = batchBytesMax;
         this.countMax = bytesMax / batchBytesMax;
     }
@@ -41,7 +48,10 @@ public final class DirectBuilders {
         return batchBytesMax;
     }
 
-    /** An empty builder, which does not compress; null if all are in use. */
+    /**
+     * An empty builder, which does not compress; null if all are in use, or the JVM has no memory
+     * for one more.
+     */
     public synchronized @Nullable RecordBatchBuilder take() {
         RecordBatchBuilder again = free.poll();
         if (again != null) {
@@ -53,7 +63,14 @@ public final class DirectBuilders {
         if (made.size() >= countMax) {
             return null;
         }
-        ByteBuffer memory = ByteBuffer.allocateDirect(batchBytesMax);
+        ByteBuffer memory;
+        try {
+            memory = allocator.apply(batchBytesMax);
+        } catch (OutOfMemoryError e) {
+            // The application has taken the rest. Each try would collect, and wait half a second.
+            countMax = made.size();
+            return null;
+        }
         made.add(new WeakReference<>(memory, collected));
         return new RecordBatchBuilder(memory);
     }

@@ -100,6 +100,11 @@ public record OutgoingProduce(List<Entry> entries) {
         @Override
         public void sent() {}
 
+        @Override
+        public boolean isInMemory() {
+            return true;
+        }
+
         private static void writeBy(byte[] scratch, ByteBuffer rest, OutputStream out)
                 throws IOException {
             while (rest.hasRemaining()) {

@@ -76,6 +76,24 @@ class DirectBuildersTest {
     }
 
     @Test
+    void aJvmWithoutMemoryOutsideTheHeapIsAskedOnce() {
+        int[] asked = {0};
+        DirectBuilders starved =
+                new DirectBuilders(
+                        BATCH_BYTES,
+                        10 * BATCH_BYTES,
+                        bytes -> {
+                            asked[0]++;
+                            throw new OutOfMemoryError("Cannot reserve " + bytes + " bytes");
+                        });
+
+        assertThat(starved.take()).isNull();
+        assertThat(starved.take()).isNull();
+
+        assertThat(asked[0]).isOne();
+    }
+
+    @Test
     void aBuilderThatIsNotGivenBackCountsAsLongAsSomebodyHasItsBatch() {
         ByteBuffer batch = batchOfALostBuilder();
 

@@ -65,6 +65,14 @@ public final class MessageBuffer extends CompositeByteBuf {
         addComponent(true, new LentMemory(alloc(), bytes, release));
     }
 
+    /** So many bytes are copied next, and others lent: no memory is taken for all that is left. */
+    public void expect(int count) {
+        int end = writerIndex() + Math.min(count, writableBytes());
+        if (end > capacity()) {
+            capacity(end + FIELDS_BYTES);
+        }
+    }
+
     /** gRPC begins another buffer when there is no room; memory for it is taken when needed. */
     @Override
     public int writableBytes() {
