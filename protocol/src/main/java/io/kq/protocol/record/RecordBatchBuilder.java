@@ -262,7 +262,7 @@ public final class RecordBatchBuilder {
                         producerEpoch,
                         baseSequence,
                         recordCount);
-        buffer.put(0, header.toBytes());
+        header.write(buffer, 0);
         writeCrc(buffer);
         return buffer;
     }

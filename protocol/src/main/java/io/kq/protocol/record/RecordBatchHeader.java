@@ -1,6 +1,7 @@
 package io.kq.protocol.record;
 
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.OptionalLong;
 
 /**
@@ -82,41 +83,32 @@ public record RecordBatchHeader(
 
     /** Writes this header at {@code position}; the buffer's own position stays. */
     public void write(ByteBuffer buffer, int position) {
-        buffer.putLong(position + BASE_OFFSET_POSITION, baseOffset);
-        buffer.putInt(position + LENGTH_POSITION, lengthBytes);
-        buffer.putInt(position + LEADER_EPOCH_POSITION, leaderEpoch);
-        buffer.put(position + MAGIC_POSITION, magic);
-        buffer.putInt(position + CRC_POSITION, crc);
-        buffer.putShort(position + ATTRIBUTES_POSITION, attributes);
-        buffer.putInt(position + LAST_OFFSET_DELTA_POSITION, lastOffsetDelta);
-        buffer.putLong(position + BASE_TIMESTAMP_POSITION, baseTimestamp);
-        buffer.putLong(position + MAX_TIMESTAMP_POSITION, maxTimestamp);
-        buffer.putLong(position + PRODUCER_ID_POSITION, producerId);
-        buffer.putShort(position + PRODUCER_EPOCH_POSITION, producerEpoch);
-        buffer.putInt(position + BASE_SEQUENCE_POSITION, baseSequence);
-        buffer.putInt(position + RECORD_COUNT_POSITION, recordCount);
+        Objects.checkFromIndexSize(position, SIZE_BYTES, buffer.limit());
+        if (buffer.hasArray()) {
+            write(buffer.array(), buffer.arrayOffset() + position);
+        } else {
+            // In one piece: outside the heap each put is so much code that a new producer spent
+            // a second on compiling thirteen.
+            byte[] bytes = new byte[SIZE_BYTES];
+            write(bytes, 0);
+            buffer.put(position, bytes);
+        }
     }
 
-    /**
-     * The same bytes as {@link #write}, for memory outside the heap. There each of a buffer's puts
-     * is so much code that a new producer spent a second on compiling the thirteen.
-     */
-    byte[] toBytes() {
-        byte[] bytes = new byte[SIZE_BYTES];
-        put(bytes, BASE_OFFSET_POSITION, Long.BYTES, baseOffset);
-        put(bytes, LENGTH_POSITION, Integer.BYTES, lengthBytes);
-        put(bytes, LEADER_EPOCH_POSITION, Integer.BYTES, leaderEpoch);
-        put(bytes, MAGIC_POSITION, Byte.BYTES, magic);
-        put(bytes, CRC_POSITION, Integer.BYTES, crc);
-        put(bytes, ATTRIBUTES_POSITION, Short.BYTES, attributes);
-        put(bytes, LAST_OFFSET_DELTA_POSITION, Integer.BYTES, lastOffsetDelta);
-        put(bytes, BASE_TIMESTAMP_POSITION, Long.BYTES, baseTimestamp);
-        put(bytes, MAX_TIMESTAMP_POSITION, Long.BYTES, maxTimestamp);
-        put(bytes, PRODUCER_ID_POSITION, Long.BYTES, producerId);
-        put(bytes, PRODUCER_EPOCH_POSITION, Short.BYTES, producerEpoch);
-        put(bytes, BASE_SEQUENCE_POSITION, Integer.BYTES, baseSequence);
-        put(bytes, RECORD_COUNT_POSITION, Integer.BYTES, recordCount);
-        return bytes;
+    private void write(byte[] bytes, int position) {
+        put(bytes, position + BASE_OFFSET_POSITION, Long.BYTES, baseOffset);
+        put(bytes, position + LENGTH_POSITION, Integer.BYTES, lengthBytes);
+        put(bytes, position + LEADER_EPOCH_POSITION, Integer.BYTES, leaderEpoch);
+        put(bytes, position + MAGIC_POSITION, Byte.BYTES, magic);
+        put(bytes, position + CRC_POSITION, Integer.BYTES, crc);
+        put(bytes, position + ATTRIBUTES_POSITION, Short.BYTES, attributes);
+        put(bytes, position + LAST_OFFSET_DELTA_POSITION, Integer.BYTES, lastOffsetDelta);
+        put(bytes, position + BASE_TIMESTAMP_POSITION, Long.BYTES, baseTimestamp);
+        put(bytes, position + MAX_TIMESTAMP_POSITION, Long.BYTES, maxTimestamp);
+        put(bytes, position + PRODUCER_ID_POSITION, Long.BYTES, producerId);
+        put(bytes, position + PRODUCER_EPOCH_POSITION, Short.BYTES, producerEpoch);
+        put(bytes, position + BASE_SEQUENCE_POSITION, Integer.BYTES, baseSequence);
+        put(bytes, position + RECORD_COUNT_POSITION, Integer.BYTES, recordCount);
     }
 
     private static void put(byte[] bytes, int position, int count, long value) {

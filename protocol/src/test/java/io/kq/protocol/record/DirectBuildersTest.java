@@ -64,6 +64,15 @@ class DirectBuildersTest {
     }
 
     @Test
+    void aBatchIsNotCompressed() {
+        RecordBatchBuilder builder = requireNonNull(builders.take());
+        builder.append(1, null, new byte[1000]);
+
+        assertThatThrownBy(() -> builder.build(CompressionCodec.ZSTD))
+                .isInstanceOf(IllegalStateException.class);
+    }
+
+    @Test
     void aRecordThatDoesNotFitLeavesTheBatchAsItWas() {
         RecordBatchBuilder builder = requireNonNull(builders.take());
         builder.append(1, null, new byte[1000]);
