@@ -158,7 +158,7 @@ show() { # the README's table, between its marks
 }
 
 chosen() { # of the rows on stdin
-  if [[ $quick && ! $pattern ]]; then grep -vE '^[^.]*(fsync|disk|3-100-|members|crowd|2000|metadata|STOP|fresh)'; else grep -E -- "${pattern:-.}"; fi
+  if [[ $quick && ! $pattern ]]; then grep -vE '^[^.]*(fsync|disk|3-100-|members|crowd|2000|metadata|STOP|3-TERM|fresh|topics|idle|paced)'; else grep -E -- "${pattern:-.}"; fi
 }
 
 run_case() { # run_case CASE: in turn, as often as there are rounds
