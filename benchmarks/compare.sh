@@ -3,7 +3,7 @@
 #
 #   benchmarks/compare.sh [--quick | --growth | --machine | --bound | --nats] [--rows PATTERN]
 #
-#   --quick     one short round, without the rows that take longest: less than 10 minutes
+#   --quick     one short round of the main rows: less than 10 minutes
 #   --growth    other rows, on how cost grows with partitions, topics, producers and nodes
 #   --machine   not beside Kafka, but beside a bare log with nothing but sockets, checksums and files
 #   --bound     that bare log beside Kafka: how much of a goal this machine allows
@@ -47,6 +47,9 @@ SECONDS_EACH=${SECONDS_EACH:-$([[ $quick ]] && echo 3 || echo 8)}
 WARM_UP=${WARM_UP:-$([[ $quick ]] && echo 2 || echo 15)}
 NODES_WARM_UP=${NODES_WARM_UP:-$([[ $quick ]] && echo 10 || echo 60)}
 READ_RECORDS=$([[ $quick ]] && echo 1000000 || echo 3000000) # in a topic that is read
+# These take about eight minutes. Who adds one times the run.
+QUICK_CASES=(write-1-1024-tuned write-1-100-tuned read-1-1024-cache command-1 start-1-6-TERM
+  write-3-1024-tuned write-3-1024-default latency-3 gap-3-KILL-other)
 HEAP=${HEAP:-1g} PORT_BASE=${PORT_BASE:-26200}
 results=$root/benchmarks/results/$kind$quick
 rows_file=$([[ $kind == compare ]] && echo rows.txt || echo "$kind.txt")
@@ -158,7 +161,7 @@ show() { # the README's table, between its marks
 }
 
 chosen() { # of the rows on stdin
-  if [[ $quick && ! $pattern ]]; then grep -vE '^[^.]*(fsync|disk|3-100-|members|crowd|2000|metadata|STOP|3-TERM|fresh|topics|idle|paced)'; else grep -E -- "${pattern:-.}"; fi
+  if [[ $quick && $kind == compare && ! $pattern ]]; then grep -E "^($(IFS='|' && echo "${QUICK_CASES[*]}"))\."; else grep -E -- "${pattern:-.}"; fi
 }
 
 run_case() { # run_case CASE: in turn, as often as there are rounds

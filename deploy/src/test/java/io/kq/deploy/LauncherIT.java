@@ -127,6 +127,18 @@ class LauncherIT {
     }
 
     @Test
+    void onlyANodeGetsAFixedThresholdForMallocAndItsUserMayChooseAnother() throws Exception {
+        Files.writeString(
+                java17.resolve("bin/java"), "#!/bin/sh\necho \"${MALLOC_MMAP_THRESHOLD_-none}\"\n");
+        Map<String, String> chosen =
+                Map.of("KQ_JAVA_HOME", java17.toString(), "MALLOC_MMAP_THRESHOLD_", "65536");
+
+        assertThat(kq("server", "start").lines()).containsExactly("8388608");
+        assertThat(kq(chosen, "server", "start").lines()).containsExactly("65536");
+        assertThat(kq("topics", "--list").lines()).containsExactly("none");
+    }
+
+    @Test
     void serverStartBecomesTheNode() throws Exception {
         Run run = kq("server", "start", "--config", "my file", "--override", "node.id=2");
 
