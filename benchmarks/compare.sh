@@ -131,7 +131,7 @@ settings() {
   cat << END
 # benchmarks/compare.sh, last run $(date -u +%FT%TZ) at kq $run, beside $("${other}_name")
 # $(nproc) processors, $(awk '/^MemTotal/ { printf "%.0f", $2 / 1048576 }' /proc/meminfo) GiB, Linux $(uname -r), Java $("$JAVA" -version 2>&1 | sed -n '1s/.*"\(.*\)".*/\1/p'), load $load when it began
-# $ROUNDS rounds (latencies, and writes without fsync: twice as many) of $SECONDS_EACH s after $WARM_UP s of warm-up (latencies, and writes to three nodes: twice that; once for each client), nodes warm after $NODES_WARM_UP s of writes; nodes $HEAP of heap, clients 512m; 6 partitions, 1 GiB segments, written to the
+# $ROUNDS rounds (latencies, topics, idling, and writes without fsync: twice as many) of $SECONDS_EACH s after $WARM_UP s of warm-up (latencies, and writes to three nodes: twice that; once for each client), nodes warm after $NODES_WARM_UP s of writes; nodes $HEAP of heap, clients 512m; 6 partitions, 1 GiB segments, written to the
 # page cache and not forced to disk (but kq with fsync where a row says so), acks=all, idempotent, 2 of 3 in sync; tuned: 256 KiB batches, 5 ms linger
 END
 }
@@ -170,7 +170,8 @@ run_case() { # run_case CASE: in turn, as often as there are rounds
   IFS=- read -r -a words <<< "$case"
   if [[ " ${rows[*]} " == *" $case-fsync "* ]]; then synced=1; fi
   [[ $case =~ ^(start|idle|fresh)- ]] || clusters "${words[1]}" # those have nodes of their own
-  if [[ ! $quick && $case =~ ^(write|latency|paced)- ]]; then short=2; fi # more and shorter rounds are fairer where a machine's speed varies
+  # More and shorter rounds are fairer where a machine's speed varies, or one pause of a collector or compiler is much of a figure.
+  if [[ ! $quick && $case =~ ^(write|latency|paced|topics|idle)- ]]; then short=2; fi
   rounds=$((short * ROUNDS))
   for ((round = 1; round <= rounds; round++)); do
     flush=''
