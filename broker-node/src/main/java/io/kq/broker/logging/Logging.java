@@ -82,7 +82,7 @@ public final class Logging {
         context.addListener(toJavaLogging);
 
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
-        root.addAppender(
+        Appender<ILoggingEvent> lines =
                 config.directory()
                         .map(
                                 directory ->
@@ -91,7 +91,9 @@ public final class Logging {
                                                 config.files(),
                                                 directory.resolve("kq"),
                                                 encoder(context, config)))
-                        .orElseGet(() -> standardError(context, config)));
+                        .orElseGet(() -> standardError(context, config));
+        lines.addFilter(new ClosingVoter());
+        root.addAppender(lines);
         root.setLevel(Level.WARN);
         Logger audit = context.getLogger(AUDIT);
         audit.setLevel(Level.INFO);

@@ -65,6 +65,31 @@ class LoggingTest {
     }
 
     @Test
+    void aMessageThatFindsAVoterClosingIsNoErrorButItsOtherFailuresAre() throws Exception {
+        Logger own = log(Format.TEXT, Files.USUAL);
+        Logger ratis = context.getLogger("org.apache.ratis.server.RaftServer$Division");
+
+        ratis.error("closing", refusalWhile("CLOSING"));
+        ratis.error("closed", refusalWhile("CLOSED"));
+        ratis.error("broken", refusalWhile("EXCEPTION"));
+        ratis.error("disk", new IOException("the file is CLOSED"));
+        own.error("own", refusalWhile("CLOSING"));
+
+        assertThat(lines())
+                .filteredOn(line -> line.contains(" ERROR "))
+                .map(line -> line.substring(line.lastIndexOf(' ') + 1))
+                .containsExactly("broken", "disk", "own");
+    }
+
+    /** By its name, which a new version of Ratis must still have. */
+    private static Throwable refusalWhile(String state) throws ReflectiveOperationException {
+        return Class.forName(ClosingVoter.REFUSAL)
+                .asSubclass(Throwable.class)
+                .getConstructor(String.class)
+                .newInstance("0@group-1 is not in [STARTING, RUNNING]: current state is " + state);
+    }
+
+    @Test
     void keepsSoManyFilesOfSuchASize() throws IOException {
         Logger log = log(Format.TEXT, new Files(5_000, 2));
         AtomicInteger number = new AtomicInteger();
