@@ -127,15 +127,22 @@ class LauncherIT {
     }
 
     @Test
-    void onlyANodeGetsAFixedThresholdForMallocAndItsUserMayChooseAnother() throws Exception {
+    void onlyANodeHasMallocKeepWhatItFreesAndItsUserMayChooseOtherwise() throws Exception {
         Files.writeString(
-                java17.resolve("bin/java"), "#!/bin/sh\necho \"${MALLOC_MMAP_THRESHOLD_-none}\"\n");
+                java17.resolve("bin/java"), "#!/bin/sh\nenv | grep ^MALLOC_ | cut -d _ -f 2-\n");
         Map<String, String> chosen =
-                Map.of("KQ_JAVA_HOME", java17.toString(), "MALLOC_MMAP_THRESHOLD_", "65536");
+                Map.of(
+                        "KQ_JAVA_HOME", java17.toString(),
+                        "MALLOC_MMAP_THRESHOLD_", "1",
+                        "MALLOC_TRIM_THRESHOLD_", "2",
+                        "MALLOC_ARENA_MAX", "3");
 
-        assertThat(kq("server", "start").lines()).containsExactly("8388608");
-        assertThat(kq(chosen, "server", "start").lines()).containsExactly("65536");
-        assertThat(kq("topics", "--list").lines()).containsExactly("none");
+        assertThat(kq("server", "start").lines())
+                .containsExactlyInAnyOrder(
+                        "MMAP_THRESHOLD_=8388608", "TRIM_THRESHOLD_=67108864", "ARENA_MAX=1");
+        assertThat(kq(chosen, "server", "start").lines())
+                .containsExactlyInAnyOrder("MMAP_THRESHOLD_=1", "TRIM_THRESHOLD_=2", "ARENA_MAX=3");
+        assertThat(kq("topics", "--list").lines()).isSubsetOf("ARENA_MAX=2");
     }
 
     @Test
