@@ -4,6 +4,7 @@ import io.kq.benchmark.compare.Administration;
 import io.kq.benchmark.compare.Measurement;
 import io.kq.benchmark.compare.Product;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.slf4j.LoggerFactory;
 
 /** Kafka through its own client, whose defaults are acks=all and idempotence. */
 public final class KafkaProduct implements Product {
@@ -26,7 +28,19 @@ public final class KafkaProduct implements Product {
     }
 
     public static void main(String[] args) throws IOException, InterruptedException {
+        logToStandardError();
         Measurement.run(new KafkaProduct(args[0]), args);
+    }
+
+    /**
+     * Standard output is for figures: a line of Kafka's there would be taken for one, and each
+     * later figure for the answer to another question. Log4j keeps the stream that it begins with.
+     */
+    private static void logToStandardError() {
+        PrintStream figures = System.out;
+        System.setOut(System.err);
+        LoggerFactory.getLogger(KafkaProduct.class);
+        System.setOut(figures);
     }
 
     @Override
