@@ -2,6 +2,7 @@
 # Nodes of both products on loopback. Each product has functions of its own, PRODUCT_configure ID COUNT and PRODUCT_node ID (which
 # becomes the node), and an address in boot[PRODUCT].
 ready=0
+FIGURES='^([[:alnum:]_-]+ (-?[0-9.]+|NaN|Infinity) ?)*$' # a measurement's answer
 port() { echo $((PORT_BASE + ($1 + 0) * 10 + ${2:-0})); }
 
 start_node() { # start_node PRODUCT ID
@@ -113,8 +114,12 @@ turn() { # turn PRODUCT NAME ARGUMENT...: as measure, by one process for all of 
     exec {ask[$product]}> "$pipe.asked" {hear[$product]}< "$pipe.told"
   fi
   echo "$*" >&"${ask[$product]}"
-  if read -r told <&"${hear[$product]}"; then return 0; fi
-  told="$* of $product: $(grep -m 1 -E '^Exception|^Caused by|rror' "$pipe.error" || tail -n 1 "$pipe.error")"
+  if read -r told <&"${hear[$product]}"; then
+    [[ ! $told =~ $FIGURES ]] || return 0
+    told="$* of $product answered with no figures: $told" # To go on would take each later answer for that to the next question.
+  else
+    told="$* of $product: $(grep -m 1 -E '^Exception|^Caused by|rror' "$pipe.error" || tail -n 1 "$pipe.error")"
+  fi
   if [[ $product != "$other" ]] || ((round == 1)); then refuse "$told" "look at its nodes, and whether the disk is full"; fi
   say "$told; the rounds before count" # A run of an hour is not lost with one of the other product's clients.
   told=''
