@@ -41,7 +41,8 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>If no address answers, a call fails with UNREACHABLE within the lesser of five seconds and the
  * request timeout; the message is {@code no broker answered.}, and each entry of the metadata is an
- * address and why, for example {@code 127.0.0.1:1} = {@code connection refused (3 tries, 4.0 s)}.
+ * address and why, for example {@code 127.0.0.1:1} = {@code connection refused (3 tries, 4.0 s)}. A
+ * process that is held up itself takes longer: each address gets its time to answer.
  */
 public interface KqAdmin extends AutoCloseable {
 

@@ -99,6 +99,7 @@ class UnreachableIT {
         assertThat(why.definite()).isTrue();
         assertThat(why.metadata().get(address))
                 .matches("connection refused \\(3 tries, [45]\\.\\d s\\)");
+        assertThat(why.toString()).contains(address + "=connection refused");
     }
 
     @Test

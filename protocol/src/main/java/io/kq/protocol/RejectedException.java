@@ -72,4 +72,11 @@ public final class RejectedException extends RuntimeException {
         String message = super.getMessage();
         return message == null ? code.name() : message;
     }
+
+    /** With the facts: in a log, or as the cause of another exception, this is all that is seen. */
+    @Override
+    @SuppressWarnings("OverrideThrowableToString") // the message is a sentence that commands print
+    public String toString() {
+        return metadata.isEmpty() ? super.toString() : super.toString() + " " + metadata;
+    }
 }

@@ -32,8 +32,11 @@ final class UnaryCall<Q, A> {
     private static final List<Duration> SEARCH_PAUSES =
             List.of(Duration.ofSeconds(1), Duration.ofSeconds(3));
 
-    /** After this a connection that is not ready for calls has failed. */
+    /** A connection that is not ready for calls has failed when it was waited for so long. */
     private static final Duration CONNECT_MAX = Duration.ofSeconds(2);
+
+    /** That wait is counted in such steps: a loop that is held up loses no more than one. */
+    private static final Duration CONNECT_STEP = Duration.ofMillis(100);
 
     private static final Duration REFUSED_PAUSE_MIN = Duration.ofMillis(50);
     private static final Duration REFUSED_PAUSE_MAX = Duration.ofSeconds(1);
@@ -59,6 +62,12 @@ final class UnaryCall<Q, A> {
      * not be missing to connect to the next one.
      */
     private Duration awaited = Duration.ZERO;
+
+    /**
+     * Time in which the loop could not have seen a connection become ready: it loaded classes, had
+     * no processor, or stood still. That says nothing of a node, and is not missing to the next.
+     */
+    private Duration heldUp = Duration.ZERO;
 
     /** The last refusal of a node; the reason to give when time is up. */
     private @Nullable RejectedException refusal;
@@ -122,7 +131,7 @@ final class UnaryCall<Q, A> {
     }
 
     private Duration connectMax() {
-        Duration share = searchLeft().dividedBy(round.size());
+        Duration share = searchLeft().plus(heldUp).dividedBy(round.size());
         return share.compareTo(CONNECT_MAX) < 0 ? share : CONNECT_MAX;
     }
 
@@ -131,6 +140,7 @@ final class UnaryCall<Q, A> {
             newRound();
             return;
         }
+        long beganNanos = calls.nanoTime();
         NodeAddress address = round.get(next++);
         ManagedChannel channel = calls.channels().channel(address);
         CallOptions options =
@@ -141,15 +151,12 @@ final class UnaryCall<Q, A> {
         call.request(2);
         call.sendMessage(request);
         call.halfClose();
-        calls.loop()
-                .schedule(
-                        connectMax(),
-                        () -> {
-                            if (!listener.over && !listener.isConnected()) {
-                                listener.silent = true;
-                                call.cancel("the connection is not ready", null);
-                            }
-                        });
+        heldUpSince(beganNanos);
+        listener.awaitConnection(connectMax());
+    }
+
+    private void heldUpSince(long nanos) {
+        heldUp = heldUp.plusNanos(Math.max(0, calls.nanoTime() - nanos));
     }
 
     private void failed(NodeAddress address, ManagedChannel channel, CallFailure failure) {
@@ -238,6 +245,28 @@ final class UnaryCall<Q, A> {
             this.address = address;
             this.channel = channel;
             this.call = call;
+        }
+
+        /** Cancels the call if it has no connection after {@code patience} of waiting. */
+        private void awaitConnection(Duration patience) {
+            if (over || isConnected()) {
+                return;
+            }
+            if (patience.isNegative() || patience.isZero()) {
+                silent = true;
+                call.cancel("the connection is not ready", null);
+                return;
+            }
+            Duration pause = patience.compareTo(CONNECT_STEP) < 0 ? patience : CONNECT_STEP;
+            long dueNanos = calls.nanoTime() + pause.toNanos();
+            later(
+                    pause,
+                    () -> {
+                        if (!over) {
+                            heldUpSince(dueNanos);
+                            awaitConnection(patience.minus(pause));
+                        }
+                    });
         }
 
         /** A call is given an address once it is on a connection that is ready. */
