@@ -19,6 +19,8 @@ public final class BatchScanner {
     /** Reads much per call: for whole files. */
     public static final int LONG_READ_BYTES = 128 << 10;
 
+    private static final int PAGE_BYTES = 4 << 10;
+
     private final LogBytes file;
     private final long limit;
     private final ByteBuffer buffer;
@@ -166,10 +168,23 @@ public final class BatchScanner {
 
     private boolean load(long at) throws IOException {
         buffer.clear();
-        buffer.limit((int) Math.min(buffer.capacity(), limit - at));
+        buffer.limit((int) (readEnd(at) - at));
         int count = file.read(buffer, at);
         buffer.flip();
         bufferPosition = at;
         return count > 0;
+    }
+
+    /**
+     * At the end of a page, where a header fits before it: a look at one header that reached into
+     * the next page would be a second request to the disk, and start the kernel's reading ahead.
+     */
+    private long readEnd(long at) {
+        long full = at + buffer.capacity();
+        if (full >= limit) {
+            return limit;
+        }
+        long pageEnd = full - full % PAGE_BYTES;
+        return pageEnd - at >= RecordBatchHeader.SIZE_BYTES ? pageEnd : full;
     }
 }

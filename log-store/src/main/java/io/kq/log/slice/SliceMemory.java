@@ -7,8 +7,8 @@ import io.kq.log.io.SegmentFile;
 import io.kq.log.segment.TailMemory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.LinkedBlockingDeque;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +22,7 @@ public final class SliceMemory {
     /** The one that was given back last is taken first: it is still in the processor's caches. */
     private final LinkedBlockingDeque<PieceMemory> free;
 
-    private final AtomicInteger unmade;
+    private int unmade;
     private final TailMemory tail;
 
     /**
@@ -36,7 +36,7 @@ public final class SliceMemory {
         this.disk = disk;
         int count = (int) Math.min(Integer.MAX_VALUE, bytesMax / PieceMemory.BYTES_MAX);
         this.free = new LinkedBlockingDeque<>(Math.max(1, count));
-        this.unmade = new AtomicInteger(count);
+        this.unmade = count;
         this.tail = new TailMemory(bytesMax);
     }
 
@@ -58,11 +58,21 @@ public final class SliceMemory {
             return null;
         }
         PieceMemory kept = free.pollFirst();
-        if (kept != null || unmade.getAndUpdate(left -> Math.max(0, left - 1)) == 0) {
+        return kept != null ? kept : makeMore();
+    }
+
+    /** One at a time: readers that begin together would each make some. */
+    private synchronized @Nullable PieceMemory makeMore() {
+        PieceMemory kept = free.pollFirst();
+        if (kept != null || unmade == 0) {
             return kept;
         }
+        int count = Math.min(unmade, PieceMemory.TOGETHER_MAX);
+        unmade -= count;
         try {
-            return new PieceMemory();
+            List<PieceMemory> made = PieceMemory.make(count);
+            free.addAll(made.subList(1, count));
+            return made.get(0);
         } catch (OutOfMemoryError e) {
             return null; // The JVM's bound for memory outside the heap: copies go on as ever.
         }
