@@ -14,11 +14,12 @@ import io.kq.client.admin.NewTopic;
 import io.kq.system.harness.Cluster;
 import io.kq.system.harness.NodeProcess;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +27,7 @@ class BusyNodeIT {
 
     @Test
     void aNodeLocksItsCodeInMemoryOnceItHasWrittenMuch(@TempDir Path directory) throws Exception {
-        assumeTrue(Files.exists(Path.of("/proc/self/io")));
+        assumeTrue(Files.exists(Path.of("/proc/self/io")) && mayLock());
         assumeFalse(Files.getFileStore(directory).type().equals("tmpfs"));
         try (Cluster cluster = Cluster.start(directory, 1);
                 KqAdmin admin = KqAdmin.open(ClientConfig.of(cluster.bootstrap()));
@@ -34,22 +35,33 @@ class BusyNodeIT {
                         KqProducer.open(
                                 ClientConfig.of(cluster.bootstrap()), ProducerConfig.defaults())) {
             admin.createTopic(new NewTopic("t", 1, 1, List.of(), Map.of(), false, false)).get();
-            assertThat(locksMemory(cluster.node(0))).isFalse();
+            assertThat(locksTheJvm(cluster.node(0))).isFalse();
 
             for (int i = 0; i < 140; i++) {
                 producer.send(ProducerRecord.of("t", new byte[500_000])).get();
             }
 
-            eventually("locked", () -> locksMemory(cluster.node(0)));
+            eventually("locked", () -> locksTheJvm(cluster.node(0)));
         }
     }
 
-    private static boolean locksMemory(NodeProcess node) {
-        try {
-            return Files.readAllLines(Path.of("/proc/" + node.pid() + "/status")).stream()
-                    .anyMatch(line -> line.matches("VmLck:\\s+[1-9].*"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    /** Whether the JVM's own instructions are locked; see VmFlags in proc_pid_smaps(5). */
+    private static boolean locksTheJvm(NodeProcess node) throws IOException {
+        String mappings = Files.readString(Path.of("/proc/" + node.pid() + "/smaps"));
+        Matcher jvm =
+                Pattern.compile("(?s) r-xp [^\\n]*libjvm\\.so\\n.*?VmFlags:([^\\n]*)")
+                        .matcher(mappings);
+        assertThat(jvm.find()).isTrue();
+        return jvm.group(1).contains(" lo ");
+    }
+
+    /** By CAP_IPC_LOCK, or by a limit of 100 MB and more. */
+    private static boolean mayLock() throws IOException {
+        String own =
+                Files.readString(Path.of("/proc/self/status"))
+                        + Files.readString(Path.of("/proc/self/limits"));
+        return Pattern.compile("CapEff:\\s\\w{12}[4-7c-f]|Max locked memory +(unlimited|\\d{9,})")
+                .matcher(own)
+                .find();
     }
 }

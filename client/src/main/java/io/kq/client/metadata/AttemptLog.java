@@ -4,6 +4,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -20,6 +21,11 @@ public final class AttemptLog {
                 address,
                 new Attempts(1, reason),
                 (before, now) -> new Attempts(before.count() + 1, now.reason()));
+    }
+
+    /** Whether each of these was tried in vain. */
+    boolean hasAll(List<NodeAddress> addresses) {
+        return byAddress.keySet().containsAll(addresses);
     }
 
     /** Forgets everything: a node answered. */

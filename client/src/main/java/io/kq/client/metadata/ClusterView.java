@@ -157,11 +157,19 @@ public final class ClusterView {
         }
         TopicWaiter waiter = new TopicWaiter(name, result, clock.nanoTime());
         waiters.add(waiter);
-        loop.schedule(within, () -> giveUp(waiter));
+        Patience.waitFor(loop, within, () -> !result.isDone(), () -> giveUp(waiter));
+        loop.schedule(within, () -> giveUpIfAllWereTried(waiter));
         if (interest.add(name)) {
             resubscribe();
         } else {
             lookUpMissing();
+        }
+    }
+
+    /** Then no node was overlooked because this process was held up, and the clock decides. */
+    private void giveUpIfAllWereTried(TopicWaiter waiter) {
+        if (failures.hasAll(candidates())) {
+            giveUp(waiter);
         }
     }
 
@@ -227,7 +235,7 @@ public final class ClusterView {
         Watch next = new Watch(address);
         watch = next;
         next.subscription = feed.watch(address, Set.copyOf(interest), next);
-        next.watchSilence();
+        next.awaitBeginning();
     }
 
     private void ended(Watch over, String reason) {
@@ -353,9 +361,13 @@ public final class ClusterView {
                 abandon("belongs to another cluster");
                 return;
             }
+            boolean first = !begun;
             begun = true;
             failures.clear();
             heard(next);
+            if (first) {
+                watchSilence();
+            }
         }
 
         @Override
@@ -417,17 +429,20 @@ public final class ClusterView {
             return SILENCE_MAX.minusNanos(clock.nanoTime() - heardNanos);
         }
 
+        private void awaitBeginning() {
+            Patience.waitFor(
+                    loop, beginMax(), () -> watch == this && !begun, () -> abandon("no answer"));
+        }
+
         private void watchSilence() {
             loop.schedule(
-                    begun ? untilSilent() : beginMax(),
+                    untilSilent(),
                     () -> {
                         if (watch != this) {
                             return;
                         }
                         long nowNanos = clock.nanoTime();
-                        if (!begun) {
-                            abandon("no answer");
-                        } else if (nowNanos - heardNanos >= SILENCE_MAX.toNanos()) {
+                        if (nowNanos - heardNanos >= SILENCE_MAX.toNanos()) {
                             abandon("fell silent");
                         } else if (nowNanos - freshNanos >= BEHIND_MAX.toNanos()) {
                             abandon("is behind the others");

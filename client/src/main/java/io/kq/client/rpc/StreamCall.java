@@ -7,6 +7,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.kq.client.metadata.NodeAddress;
+import io.kq.client.metadata.Patience;
 import java.time.Duration;
 
 /**
@@ -65,15 +66,17 @@ public final class StreamCall<Q, A> {
             Events<A> events) {
         StreamCall<Q, A> stream = new StreamCall<>(loop, channels, address, method, events);
         stream.call.start(stream.new Listener(), channels.headers(address));
-        loop.schedule(CONNECT_MAX, stream::checkConnected);
+        Patience.waitFor(loop, CONNECT_MAX, stream::isConnecting, stream::giveUp);
         return stream;
     }
 
-    private void checkConnected() {
-        if (!over && !wasReady) {
-            end(CallFailure.silent());
-            call.cancel("the connection is not ready", null);
-        }
+    private boolean isConnecting() {
+        return !over && !wasReady;
+    }
+
+    private void giveUp() {
+        end(CallFailure.silent());
+        call.cancel("the connection is not ready", null);
     }
 
     boolean isReady() {

@@ -9,6 +9,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.kq.client.metadata.AttemptLog;
 import io.kq.client.metadata.NodeAddress;
+import io.kq.client.metadata.Patience;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.time.Duration;
@@ -35,9 +36,6 @@ final class UnaryCall<Q, A> {
     /** A connection that is not ready for calls has failed when it was waited for so long. */
     private static final Duration CONNECT_MAX = Duration.ofSeconds(2);
 
-    /** That wait is counted in such steps: a loop that is held up loses no more than one. */
-    private static final Duration CONNECT_STEP = Duration.ofMillis(100);
-
     private static final Duration REFUSED_PAUSE_MIN = Duration.ofMillis(50);
     private static final Duration REFUSED_PAUSE_MAX = Duration.ofSeconds(1);
 
@@ -58,16 +56,10 @@ final class UnaryCall<Q, A> {
     private boolean maybeDone;
 
     /**
-     * Time in which a node was connected and did not answer: not a search, and what it took must
-     * not be missing to connect to the next one.
+     * Time of attempts that say nothing of whether a node is there, and so are no search: it was
+     * connected and did not answer, or this process was held up beyond the attempt's deadline.
      */
     private Duration awaited = Duration.ZERO;
-
-    /**
-     * Time in which the loop could not have seen a connection become ready: it loaded classes, had
-     * no processor, or stood still. That says nothing of a node, and is not missing to the next.
-     */
-    private Duration heldUp = Duration.ZERO;
 
     /** The last refusal of a node; the reason to give when time is up. */
     private @Nullable RejectedException refusal;
@@ -120,9 +112,13 @@ final class UnaryCall<Q, A> {
         return calls.timeout().minus(elapsed());
     }
 
+    private Duration searchMax() {
+        return SEARCH_MAX.compareTo(calls.timeout()) < 0 ? SEARCH_MAX : calls.timeout();
+    }
+
     private Duration searchLeft() {
-        Duration bound = SEARCH_MAX.compareTo(calls.timeout()) < 0 ? SEARCH_MAX : calls.timeout();
-        return bound.minus(elapsed()).plus(awaited);
+        Duration rest = searchMax().minus(elapsed()).plus(awaited);
+        return rest.compareTo(left()) < 0 ? rest : left();
     }
 
     /** Time for the answer of one attempt: leaves some for another node where there is one. */
@@ -130,8 +126,13 @@ final class UnaryCall<Q, A> {
         return round.size() == 1 ? left() : left().dividedBy(2);
     }
 
+    /**
+     * Only who is tried in vain once more shares what is left of the search: what this process took
+     * for itself, or a node for its refusals, is not missing to an address' first try.
+     */
     private Duration connectMax() {
-        Duration share = searchLeft().plus(heldUp).dividedBy(round.size());
+        boolean searchingAgain = emptyRounds > 0 && refusal == null;
+        Duration share = (searchingAgain ? searchLeft() : searchMax()).dividedBy(round.size());
         return share.compareTo(CONNECT_MAX) < 0 ? share : CONNECT_MAX;
     }
 
@@ -140,7 +141,6 @@ final class UnaryCall<Q, A> {
             newRound();
             return;
         }
-        long beganNanos = calls.nanoTime();
         NodeAddress address = round.get(next++);
         ManagedChannel channel = calls.channels().channel(address);
         CallOptions options =
@@ -151,12 +151,7 @@ final class UnaryCall<Q, A> {
         call.request(2);
         call.sendMessage(request);
         call.halfClose();
-        heldUpSince(beganNanos);
-        listener.awaitConnection(connectMax());
-    }
-
-    private void heldUpSince(long nanos) {
-        heldUp = heldUp.plusNanos(Math.max(0, calls.nanoTime() - nanos));
+        Patience.waitFor(calls.loop(), connectMax(), listener::isConnecting, listener::giveUp);
     }
 
     private void failed(NodeAddress address, ManagedChannel channel, CallFailure failure) {
@@ -247,26 +242,13 @@ final class UnaryCall<Q, A> {
             this.call = call;
         }
 
-        /** Cancels the call if it has no connection after {@code patience} of waiting. */
-        private void awaitConnection(Duration patience) {
-            if (over || isConnected()) {
-                return;
-            }
-            if (patience.isNegative() || patience.isZero()) {
-                silent = true;
-                call.cancel("the connection is not ready", null);
-                return;
-            }
-            Duration pause = patience.compareTo(CONNECT_STEP) < 0 ? patience : CONNECT_STEP;
-            long dueNanos = calls.nanoTime() + pause.toNanos();
-            later(
-                    pause,
-                    () -> {
-                        if (!over) {
-                            heldUpSince(dueNanos);
-                            awaitConnection(patience.minus(pause));
-                        }
-                    });
+        private boolean isConnecting() {
+            return !over && !isConnected();
+        }
+
+        private void giveUp() {
+            silent = true;
+            call.cancel("the connection is not ready", null);
         }
 
         /** A call is given an address once it is on a connection that is ready. */
@@ -289,7 +271,7 @@ final class UnaryCall<Q, A> {
             if (result.isDone()) {
                 return; // the client was closed
             }
-            if (isConnected()) {
+            if (isConnected() || status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
                 awaited = awaited.plusNanos(calls.nanoTime() - beganNanos);
             }
             A message = answer;

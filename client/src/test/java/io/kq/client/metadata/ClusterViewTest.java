@@ -76,6 +76,36 @@ class ClusterViewTest {
         assertThat(newest().node).isEqualTo(B);
     }
 
+    /** As a new process on a busy machine, whose loop loads classes for seconds. */
+    @Test
+    void timeInWhichItsOwnLoopStandsStillIsNotHeldAgainstANode() {
+        CompletableFuture<TopicView> topic = view.topic("u", Duration.ofSeconds(5));
+        loop.runDue();
+        Stream first = newest();
+
+        clock.advance(Duration.ofSeconds(6));
+        pass(1_000);
+
+        assertThat(first.cancelled).isFalse();
+        assertThat(topic).isNotDone();
+        pass(4_000);
+        assertThat(topic).isCompletedExceptionally();
+    }
+
+    @Test
+    void givesUpByTheClockOnceAllAddressesHaveFailed() {
+        CompletableFuture<TopicView> topic = view.topic("u", Duration.ofSeconds(5));
+        for (int address = 0; address < 2; address++) {
+            loop.runDue();
+            newest().listener.onEnded("connection refused");
+        }
+
+        clock.advance(Duration.ofSeconds(5));
+        loop.runDue();
+
+        assertThat(topic).isCompletedExceptionally();
+    }
+
     /** Where a container was, nobody may even refuse. */
     @Test
     void looksForAnotherNodeWithoutDelayWhenItsOwnIsGone() {

@@ -3,11 +3,13 @@ package io.kq.client.rpc;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.client.admin.TopicDescription;
 import io.kq.client.fake.FakeCluster;
 import io.kq.client.metadata.NodeAddress;
 import io.kq.client.rpc.login.Credentials;
 import io.kq.protocol.rpc.netty.TransportSettings;
 import io.kq.runtime.Clock;
+import io.kq.runtime.FreePorts;
 import io.kq.runtime.RandomSource;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -22,6 +24,9 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class UnaryCallIT {
+
+    private static final Duration HELD_UP = UnaryCall.SEARCH_MAX.plusSeconds(1);
+    private static final Duration LONG = Duration.ofSeconds(50);
 
     private final List<Throwable> bugs = new CopyOnWriteArrayList<>();
     private final ClientLoop loop =
@@ -40,22 +45,27 @@ class UnaryCallIT {
     /** As a new process on a busy machine, whose thread loads the classes of gRPC for seconds. */
     @Test
     void aClientThatIsHeldUpForAWholeSearchStillFindsTheNodeThatAnswers() throws Exception {
-        try (FakeCluster cluster = FakeCluster.start(2);
+        try (FakeCluster cluster = FakeCluster.start(4);
                 ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             cluster.createTopic("t", 1);
-            AdminCalls first = to(cluster.address(0));
-            AdminCalls second = to("127.0.0.1:" + silent.getLocalPort(), cluster.address(1));
-            CompletableFuture<List<CompletableFuture<?>>> begun = new CompletableFuture<>();
+            String refusing = "127.0.0.1:" + FreePorts.next();
+            List<AdminCalls> clients =
+                    List.of(
+                            to(LONG, cluster.address(0)),
+                            to(LONG, "127.0.0.1:" + silent.getLocalPort(), cluster.address(1)),
+                            to(LONG, refusing, cluster.address(2)),
+                            // Its first attempt has half of that, which is over when it goes on.
+                            to(HELD_UP.multipliedBy(2), cluster.address(3), refusing));
+            CompletableFuture<List<CompletableFuture<List<TopicDescription>>>> begun =
+                    new CompletableFuture<>();
 
             loop.submit(
                     () -> {
-                        begun.complete(List.of(first.listTopics(), second.listTopics()));
-                        standStill(UnaryCall.SEARCH_MAX);
+                        begun.complete(clients.stream().map(AdminCalls::listTopics).toList());
+                        standStill(HELD_UP);
                     });
 
-            for (CompletableFuture<?> topics : begun.join()) {
-                assertThat((List<?>) topics.join()).hasSize(1);
-            }
+            assertThat(begun.join()).allSatisfy(topics -> assertThat(topics.join()).hasSize(1));
         }
     }
 
@@ -64,11 +74,11 @@ class UnaryCallIT {
         new CompletableFuture<Void>().completeOnTimeout(null, time.toMillis(), MILLISECONDS).join();
     }
 
-    private AdminCalls to(String... addresses) {
+    private AdminCalls to(Duration timeout, String... addresses) {
         List<NodeAddress> nodes = NodeAddress.parseAll(List.of(addresses));
         NodeChannels channels = new NodeChannels(loop, "test", Optional.empty(), Credentials.NONE);
         return new AdminCalls(
-                new UnaryCalls(loop, channels, Clock.system(), () -> nodes, Duration.ofSeconds(50)),
+                new UnaryCalls(loop, channels, Clock.system(), () -> nodes, timeout),
                 RandomSource.secure());
     }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingDeque;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,14 +23,18 @@ public final class SliceMemory {
     /** The one that was given back last is taken first: it is still in the processor's caches. */
     private final LinkedBlockingDeque<PieceMemory> free;
 
+    private final ReentrantLock making = new ReentrantLock();
+
+    /** Guarded by {@link #making}. */
     private int unmade;
+
     private final TailMemory tail;
 
     /**
      * Nothing is made yet.
      *
-     * @param bytesMax of all memory; below 1 MiB there are none. As much again of what was appended
-     *     last
+     * @param bytesMax of all pieces, which take up to two thirds more; below 1 MiB there are none.
+     *     As much again of what was appended last
      * @param disk by which pieces are read
      */
     public SliceMemory(long bytesMax, DirectReads disk) {
@@ -52,7 +57,7 @@ public final class SliceMemory {
         return disk.read(file, open, memory, position, sizeBytes);
     }
 
-    /** Memory for so many bytes; null: the piece is too large, or all are in use. */
+    /** Memory for so many bytes; null: the piece is too large, or there is none just now. */
     @Nullable PieceMemory take(int sizeBytes) {
         if (sizeBytes > PieceMemory.BYTES_MAX) {
             return null;
@@ -61,20 +66,25 @@ public final class SliceMemory {
         return kept != null ? kept : makeMore();
     }
 
-    /** One at a time: readers that begin together would each make some. */
-    private synchronized @Nullable PieceMemory makeMore() {
-        PieceMemory kept = free.pollFirst();
-        if (kept != null || unmade == 0) {
-            return kept;
+    /** Who comes while another one makes some goes without: it may be an event loop. */
+    private @Nullable PieceMemory makeMore() {
+        if (!making.tryLock()) {
+            return null;
         }
-        int count = Math.min(unmade, PieceMemory.TOGETHER_MAX);
-        unmade -= count;
         try {
-            List<PieceMemory> made = PieceMemory.make(count);
-            free.addAll(made.subList(1, count));
+            PieceMemory kept = free.pollFirst();
+            if (kept != null || unmade == 0) {
+                return kept;
+            }
+            List<PieceMemory> made = PieceMemory.make(Math.min(unmade, PieceMemory.TOGETHER_MAX));
+            unmade -= made.size();
+            free.addAll(made.subList(1, made.size()));
             return made.get(0);
         } catch (OutOfMemoryError e) {
+            unmade--; // Each such try is slow, so they come to an end.
             return null; // The JVM's bound for memory outside the heap: copies go on as ever.
+        } finally {
+            making.unlock();
         }
     }
 
