@@ -1,12 +1,15 @@
 package io.kq.client.rpc;
 
+import static io.kq.runtime.Eventually.eventually;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.client.admin.NewTopic;
 import io.kq.client.admin.TopicDescription;
 import io.kq.client.fake.FakeCluster;
 import io.kq.client.metadata.NodeAddress;
 import io.kq.client.rpc.login.Credentials;
+import io.kq.protocol.ErrorCode;
 import io.kq.protocol.rpc.netty.TransportSettings;
 import io.kq.runtime.Clock;
 import io.kq.runtime.FreePorts;
@@ -14,7 +17,9 @@ import io.kq.runtime.RandomSource;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -66,6 +71,26 @@ class UnaryCallIT {
                     });
 
             assertThat(begun.join()).allSatisfy(topics -> assertThat(topics.join()).hasSize(1));
+        }
+    }
+
+    @Test
+    void aNodeThatComesUpAfterAWholeSearchOfRefusalsByAnotherIsStillReached() throws Exception {
+        try (FakeCluster cluster = FakeCluster.start(2)) {
+            AdminCalls client = to(LONG, cluster.address(0), cluster.address(1));
+            cluster.node(1).stop();
+            cluster.node(0)
+                    .refuseMutations(
+                            Collections.nCopies(100, ErrorCode.NOT_READY)
+                                    .toArray(ErrorCode[]::new));
+            var created =
+                    client.createTopic(new NewTopic("t", 1, 1, List.of(), Map.of(), false, false));
+
+            // The pauses before the sixth try are longer than a search.
+            eventually("refused six times", () -> cluster.node(0).mutations().size() >= 6);
+            cluster.node(1).start();
+
+            assertThat(created.join().created()).isTrue();
         }
     }
 
