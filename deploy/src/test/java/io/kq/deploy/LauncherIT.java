@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.deploy.Distribution.Run;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -225,6 +228,32 @@ class LauncherIT {
         assertThat(kq("--version").lines()).doesNotContain("--enable-native-access=ALL-UNNAMED");
     }
 
+    /** A command that opened others would run without the archive, and nothing would say so. */
+    @Test
+    void whereTheirArchiveIsLinkedAllCommandsOpenTheSameModules() throws Exception {
+        Map<String, String> java25 = Map.of("KQ_JAVA_HOME", java("25", "25.0.1").toString());
+        List<String> ofConsume = moduleOptions(kq(java25, "consume"));
+
+        assertThat(ofConsume).anyMatch(option -> option.startsWith("--add-opens="));
+        for (String name : List.of("topics", "perf", "kafka-console-consumer.sh")) {
+            assertThat(moduleOptions(kq(java25, name))).as(name).isEqualTo(ofConsume);
+        }
+        assertThat(moduleOptions(kq("topics"))).isEmpty();
+    }
+
+    @Test
+    void commandsHaveAPicocliThatAnArchiveCanLink() throws Exception {
+        List<String> jars =
+                classPath(kq("topics")).stream().filter(jar -> jar.contains("/picocli-")).toList();
+
+        assertThat(jars).hasSize(1);
+        try (ZipFile jar = new ZipFile(jars.get(0));
+                InputStream in = jar.getInputStream(jar.getEntry("picocli/CommandLine.class"))) {
+            short majorVersion = ByteBuffer.wrap(in.readNBytes(8)).getShort(6);
+            assertThat(majorVersion).as("of Java 17").isEqualTo((short) 61);
+        }
+    }
+
     /** Netty warns of this setting, as it does on a machine without a network card. */
     @Test
     void aLibrarysWarningsAreNotInTheOutputOfACommand() throws Exception {
@@ -319,6 +348,10 @@ class LauncherIT {
         command.add(Distribution.home().resolve("bin/kq").toString());
         command.addAll(List.of(arguments));
         return Distribution.run(new HashMap<>(environment), command);
+    }
+
+    private static List<String> moduleOptions(Run run) {
+        return run.lines().stream().filter(line -> line.matches("--(add|enable)-.*")).toList();
     }
 
     private static List<String> classPath(Run run) {
