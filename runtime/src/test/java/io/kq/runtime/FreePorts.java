@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.SplittableRandom;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 /**
  * Ports that nothing listens on, from below the ephemeral range: inside it a client that retries
@@ -23,20 +23,26 @@ public final class FreePorts {
 
     private static final int FIRST = KEPT.getLocalPort() + 1;
     private static final int LAST = FIRST + EACH - 1;
-    private static final AtomicInteger NEXT =
-            new AtomicInteger(new SplittableRandom().nextInt(FIRST, LAST));
+    private static int next = new SplittableRandom().nextInt(FIRST, LAST);
 
     private FreePorts() {}
 
     /** One that was not given out before, unless all were. */
     public static int next() {
-        for (int tries = 0; tries < LAST - FIRST; tries++) {
-            int port = NEXT.updateAndGet(p -> p + 1 >= LAST ? FIRST : p + 1);
-            if (isFree(port)) {
-                return port;
+        return row(1);
+    }
+
+    /** The first of so many that follow each other. */
+    public static synchronized int row(int count) {
+        for (int tries = 0; tries < EACH; tries++) {
+            int first = next + count > LAST ? FIRST : next;
+            next = first + count;
+            if (IntStream.range(first, next).allMatch(FreePorts::isFree)) {
+                return first;
             }
         }
-        throw new IllegalStateException("no free port between " + FIRST + " and " + LAST);
+        throw new IllegalStateException(
+                "no " + count + " free ports between " + FIRST + " and " + LAST);
     }
 
     private static ServerSocket takeRange() {

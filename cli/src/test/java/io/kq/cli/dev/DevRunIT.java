@@ -10,8 +10,6 @@ import io.kq.cli.shell.Terminal;
 import io.kq.runtime.Clock;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,8 +42,7 @@ class DevRunIT {
     @Test
     void saysWhereTheBrokersAreAndWhatToTry() throws Exception {
         int base = freeBase();
-        start(new DevRun.Wish(2, base, false, List.of(), NodeLauncher.LogLevel.info));
-        eventually("it is ready", () -> out.toString(UTF_8).contains("try:"));
+        startAndAwait(new DevRun.Wish(2, base, false, List.of(), NodeLauncher.LogLevel.info));
 
         assertThat(out.toString(UTF_8).replaceAll("in \\d+\\.\\d s", "in N s"))
                 .isEqualTo(
@@ -60,8 +57,7 @@ class DevRunIT {
 
     @Test
     void tellsScriptsWhichProcessesItStarted() throws Exception {
-        start(new DevRun.Wish(2, freeBase(), false, List.of(), NodeLauncher.LogLevel.info));
-        eventually("it is ready", () -> out.toString(UTF_8).contains("try:"));
+        startAndAwait(new DevRun.Wish(2, freeBase(), false, List.of(), NodeLauncher.LogLevel.info));
 
         Properties facts = new Properties();
         facts.load(Files.newBufferedReader(data().resolve(DevDirectory.MARK)));
@@ -86,8 +82,7 @@ class DevRunIT {
                     .hasMessageContaining("The data is of 3 brokers");
         }
 
-        start(new DevRun.Wish(1, base, true, List.of(), NodeLauncher.LogLevel.info));
-        eventually("it is ready", () -> out.toString(UTF_8).contains("try:"));
+        startAndAwait(new DevRun.Wish(1, base, true, List.of(), NodeLauncher.LogLevel.info));
 
         assertThat(err.toString(UTF_8)).contains("deleted the data of 1 node(s)");
         assertThat(data().resolve("node-2")).doesNotExist();
@@ -103,8 +98,8 @@ class DevRunIT {
         assertThat(nothing.state(java.util.Optional.empty())).isEqualTo(DevState.born(1, 9092));
     }
 
-    private void start(DevRun.Wish wish) {
-        run =
+    private void startAndAwait(DevRun.Wish wish) {
+        CompletableFuture<Void> started =
                 CompletableFuture.runAsync(
                         () -> {
                             try (DevDirectory directory = DevDirectory.open(data())) {
@@ -113,6 +108,13 @@ class DevRunIT {
                                 throw new IllegalStateException(e);
                             }
                         });
+        run = started;
+        eventually(
+                "it is ready",
+                () -> {
+                    assertThat(started).isNotDone();
+                    return out.toString(UTF_8).contains("try:");
+                });
     }
 
     private DevRun newRun() {
@@ -132,12 +134,8 @@ class DevRunIT {
         return temporary.resolve("data");
     }
 
-    /**
-     * A port with free ones above it; never the default one, where a developer's cluster may be.
-     */
-    private static int freeBase() throws Exception {
-        try (ServerSocket any = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return Math.min(any.getLocalPort(), 60_000);
-        }
+    /** Of two nodes. The system's own choice would be among the ports that connections take. */
+    private static int freeBase() {
+        return io.kq.runtime.FreePorts.row(20);
     }
 }

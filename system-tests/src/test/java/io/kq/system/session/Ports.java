@@ -1,8 +1,6 @@
 package io.kq.system.session;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.kq.runtime.FreePorts;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,25 +20,9 @@ public record Ports(int base) {
     private static final Pattern ADDRESS =
             Pattern.compile("(127\\.0\\.0\\.1|localhost):(\\d{4,5})\\b");
 
-    /** A range in which nothing listens; above those that {@code FreePorts} gives out. */
+    /** A range in which nothing listens, and that no other test gets. */
     public static Ports free() {
-        for (int base = 30_092; base < 32_600; base += COUNT) {
-            if (areFree(base)) {
-                return new Ports(base);
-            }
-        }
-        throw new IllegalStateException("no free range of ports");
-    }
-
-    private static boolean areFree(int base) {
-        for (int port = base; port < base + COUNT; port++) {
-            try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                probe.getLocalPort();
-            } catch (IOException taken) {
-                return false;
-            }
-        }
-        return true;
+        return new Ports(FreePorts.row(COUNT));
     }
 
     /** A text as a document has it, with the real ports. */
