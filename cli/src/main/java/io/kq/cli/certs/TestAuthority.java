@@ -166,6 +166,8 @@ final class TestAuthority {
     private void generate(String alias, List<String> more) throws IOException {
         List<String> line = new ArrayList<>();
         line.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+        // As for kq's own commands: the optimizing compiler would take more than half of its CPU.
+        line.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
         line.addAll(List.of("-genkeypair", "-alias", alias, "-keyalg", "EC"));
         line.addAll(List.of("-groupname", "secp256r1", "-storetype", "PKCS12"));
         line.addAll(List.of("-keystore", store().toString(), "-storepass", PASSWORD));
