@@ -14,6 +14,7 @@ import io.kq.runtime.RandomSource;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,6 +40,9 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
         static final Faults NONE = new Faults(0, 0, 0, 0, 0);
     }
 
+    /** Bytes that were given to a socket where they lie, and what they were then. */
+    private record Lent(ByteBuffer memory, ByteBuffer asSent) {}
+
     private final ManualClock clock;
     private final ManualEventLoop loop;
     private final RandomSource random;
@@ -47,6 +51,7 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
     private final List<Link> links = new ArrayList<>();
     private final List<MetadataFeed.Listener> watchers = new ArrayList<>();
     private final boolean[] down = new boolean[NODES];
+    private final Map<Long, Lent> unanswered = new HashMap<>();
     private Faults faults = Faults.NONE;
     private int version;
     private int epoch;
@@ -283,12 +288,13 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
             largestMessageBytes = Math.max(largestMessageBytes, bytes);
             List<OutgoingBatch> copies = new ArrayList<>();
             for (OutgoingBatch each : batches) {
+                ByteBuffer copy = ByteBuffer.allocate(each.bytes().remaining());
+                copy.put(each.bytes().duplicate()).flip();
                 if (each.bytes().isDirect()) { // as late as a socket may read it
+                    unanswered.put(each.correlationId(), new Lent(each.bytes().duplicate(), copy));
                     copies.add(each);
                     continue;
                 }
-                ByteBuffer copy = ByteBuffer.allocate(each.bytes().remaining());
-                copy.put(each.bytes().duplicate()).flip();
                 copies.add(
                         new OutgoingBatch(
                                 each.correlationId(),
@@ -348,6 +354,7 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
             inOrder(
                     () -> {
                         if (!over) {
+                            unanswered.remove(batch.correlationId());
                             answer.run();
                         }
                     });
@@ -401,6 +408,16 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
         private Runnable refusal(long id, RejectedException why) {
             return () -> listener.onRefused(id, why);
         }
+    }
+
+    /** The socket of a stream that was given up may go on reading for any length of time. */
+    void requireLentBytesUnchanged() {
+        unanswered.forEach(
+                (attempt, lent) -> {
+                    if (!lent.memory().equals(lent.asSent())) {
+                        throw new AssertionError("bytes of unanswered " + attempt + " changed");
+                    }
+                });
     }
 
     int largestMessageBytes() {

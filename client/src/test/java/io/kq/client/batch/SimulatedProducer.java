@@ -139,5 +139,6 @@ final class SimulatedProducer {
         if (!done.isDone()) {
             throw new AssertionError("not done within " + bound);
         }
+        cluster.requireLentBytesUnchanged();
     }
 }
