@@ -114,7 +114,7 @@ final class CrashOperations {
 
     /** A follower that is refused has the first ones, or none; a crash may find more of them. */
     private void appendAsFollower(TestStore test, PartitionLog log) {
-        List<Batch> pushed = nextBatches(1 + random.nextInt(RUN_MAX));
+        List<Batch> pushed = nextPush();
         List<Batch> all = model.with(pushed);
         model.becoming(all);
         try {
@@ -136,17 +136,38 @@ final class CrashOperations {
         model.became(next);
     }
 
+    /** What a follower gets at once may be of several producers, and of several leaders. */
+    private List<Batch> nextPush() {
+        List<Batch> pushed = new ArrayList<>(nextBatches(1 + random.nextInt(RUN_MAX)));
+        for (int parts = random.nextInt(3); parts > 0; parts--) {
+            if (random.nextInt(2) == 0) {
+                model.nextEpoch();
+            }
+            pushed.addAll(batchesBehind(pushed, 1 + random.nextInt(2)));
+        }
+        return pushed;
+    }
+
     /** Of one producer, to follow the log's end. */
     private List<Batch> nextBatches(int count) {
         if (random.nextInt(20) == 0) {
             model.nextEpoch();
         }
+        return batchesBehind(List.of(), count);
+    }
+
+    /** Of one producer, to follow the log's end and what is {@code coming} there. */
+    private List<Batch> batchesBehind(List<Batch> coming, int count) {
         long producer = 1L + random.nextInt(PRODUCERS);
         int sequence = 0;
         for (Batch batch : model.of(producer)) {
             sequence = batch.sequence() + batch.records();
         }
         long offset = model.endOffset();
+        for (Batch batch : coming) {
+            offset = batch.nextOffset();
+            sequence += batch.producerId() == producer ? batch.records() : 0;
+        }
         CrashTrace.say(
                 "append %s at %s, producer %s, sequence %s", count, offset, producer, sequence);
         List<Batch> batches = new ArrayList<>();
