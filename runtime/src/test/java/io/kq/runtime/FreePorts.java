@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /**
@@ -23,7 +24,8 @@ public final class FreePorts {
 
     private static final int FIRST = KEPT.getLocalPort() + 1;
     private static final int LAST = FIRST + EACH - 1;
-    private static int next = new SplittableRandom().nextInt(FIRST, LAST);
+    private static final AtomicInteger NEXT =
+            new AtomicInteger(new SplittableRandom().nextInt(FIRST, LAST));
 
     private FreePorts() {}
 
@@ -33,12 +35,11 @@ public final class FreePorts {
     }
 
     /** The first of so many that follow each other. */
-    public static synchronized int row(int count) {
+    public static int row(int count) {
         for (int tries = 0; tries < EACH; tries++) {
-            int first = next + count > LAST ? FIRST : next;
-            next = first + count;
-            if (IntStream.range(first, next).allMatch(FreePorts::isFree)) {
-                return first;
+            int end = NEXT.updateAndGet(p -> (p + count > LAST ? FIRST : p) + count);
+            if (IntStream.range(end - count, end).allMatch(FreePorts::isFree)) {
+                return end - count;
             }
         }
         throw new IllegalStateException(
