@@ -148,7 +148,8 @@
                 <javac srcdir="${picocli.directory}/sources" destdir="${picocli.directory}/classes" release="17" encoding="UTF-8" debug="true" nowarn="true" includeantruntime="false" createMissingPackageInfoClass="false" excludes="**/package-info.java">
                   <compilerarg value="-XDstringConcat=inline"/>
                 </javac>
-                <zip destfile="${dist.stage}/lib/${picocli.jar}" basedir="${picocli.directory}/classes" modificationtime="2000-01-01T00:00:00"/>
+                <!-- Ant takes a date of this form as local time, which is what it writes: the same bytes in each time zone. -->
+                <zip destfile="${dist.stage}/lib/${picocli.jar}" basedir="${picocli.directory}/classes" modificationtime="01/01/2000 12:00 PM"/>
                 <loadfile property="cli.classpath" srcFile="../cli/target/cli.classpath">
                   <filterchain><replacestring from="picocli-${picocli.version}.jar" to="${picocli.jar}"/></filterchain>
                 </loadfile>
