@@ -20,10 +20,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class ResidentCode {
     /** A node that has written less is spared the memory. */
-    private static final long WRITTEN_BYTES_MIN = 64 << 20;
+    private static final long WRITTEN_BYTES_MIN = 128 << 20;
 
     private static final int LOOK_EVERY_SECONDS = 5;
-    private static final String WRITTEN = "write_bytes: ";
     private static final Path SELF = Path.of("/proc/self");
     private static final int MADV_POPULATE_WRITE = 23;
     private static final Logger LOGGER = LoggerFactory.getLogger(ResidentCode.class);
@@ -43,7 +42,8 @@ public final class ResidentCode {
 
     private static void look(ScheduledExecutorService thread) {
         try {
-            if (writtenBytes() < WRITTEN_BYTES_MIN) {
+            if (WrittenBytes.in(Files.readString(SELF.resolve("io"), ISO_8859_1))
+                    < WRITTEN_BYTES_MIN) {
                 lookLater(thread);
                 return;
             }
@@ -52,15 +52,6 @@ public final class ResidentCode {
             LOGGER.info("Code may be paged out cause={}", e.toString());
         }
         thread.shutdown();
-    }
-
-    private static long writtenBytes() throws IOException {
-        for (String line : Files.readAllLines(SELF.resolve("io"), ISO_8859_1)) {
-            if (line.startsWith(WRITTEN)) {
-                return Long.parseLong(line.substring(WRITTEN.length()));
-            }
-        }
-        throw new IOException("the kernel does not count what a process writes");
     }
 
     private static void keep() throws IOException {
