@@ -1,6 +1,5 @@
 package io.kq.protocol;
 
-import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -26,7 +25,7 @@ public final class RejectedException extends RuntimeException {
         super(message, null, false, false);
         this.code = code;
         this.definite = definite;
-        this.metadata = Collections.unmodifiableMap(new TreeMap<>(metadata));
+        this.metadata = SortedCopy.of(metadata);
     }
 
     /**

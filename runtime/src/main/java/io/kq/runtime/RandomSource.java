@@ -33,6 +33,11 @@ public interface RandomSource {
             public long nextLong() {
                 return random.nextLong();
             }
+
+            @Override
+            public UUID nextUuid() {
+                return UUID.randomUUID(); // as secure, and one draw instead of four
+            }
         };
     }
 

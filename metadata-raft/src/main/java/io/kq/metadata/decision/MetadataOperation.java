@@ -4,15 +4,14 @@ import io.kq.metadata.image.CoordinationImage.Coordinator;
 import io.kq.metadata.record.VoterSet.Voter;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.SortedCopy;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.AclFilter;
 import io.kq.protocol.quota.QuotaEntity;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 
 /**
@@ -87,7 +86,7 @@ public sealed interface MetadataOperation<R> {
             implements MetadataOperation<TopicCreation> {
         public CreateTopic {
             assignments = assignments.stream().map(List::copyOf).toList();
-            configs = Collections.unmodifiableMap(new TreeMap<>(configs));
+            configs = SortedCopy.of(configs);
         }
 
         @Override
@@ -207,7 +206,7 @@ public sealed interface MetadataOperation<R> {
             String topic, Map<String, Optional<String>> changes, boolean validateOnly)
             implements MetadataOperation<UUID> {
         public AlterTopicConfigs {
-            changes = Collections.unmodifiableMap(new TreeMap<>(changes));
+            changes = SortedCopy.of(changes);
         }
 
         @Override
@@ -228,7 +227,7 @@ public sealed interface MetadataOperation<R> {
             int brokerId, Map<String, Optional<String>> changes, boolean validateOnly)
             implements MetadataOperation<Integer> {
         public AlterBrokerConfigs {
-            changes = Collections.unmodifiableMap(new TreeMap<>(changes));
+            changes = SortedCopy.of(changes);
         }
 
         @Override
@@ -415,7 +414,7 @@ public sealed interface MetadataOperation<R> {
             QuotaEntity entity, Map<String, Optional<Long>> changes, boolean validateOnly)
             implements MetadataOperation<Integer> {
         public AlterQuotas {
-            changes = Collections.unmodifiableMap(new TreeMap<>(changes));
+            changes = SortedCopy.of(changes);
         }
 
         @Override

@@ -1,10 +1,9 @@
 package io.kq.metadata.image;
 
+import io.kq.protocol.SortedCopy;
 import io.kq.protocol.config.TopicConfig;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
 
 /**
@@ -23,7 +22,7 @@ public record TopicImage(
 
     public TopicImage {
         partitions = List.copyOf(partitions);
-        configs = Collections.unmodifiableMap(new TreeMap<>(configs));
+        configs = SortedCopy.of(configs);
     }
 
     /** The smallest ISR that commits, of a partition with as many replicas as most have. */

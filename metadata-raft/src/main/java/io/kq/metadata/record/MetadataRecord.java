@@ -1,12 +1,11 @@
 package io.kq.metadata.record;
 
+import io.kq.protocol.SortedCopy;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.quota.QuotaEntity;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 
 /**
@@ -183,7 +182,7 @@ public sealed interface MetadataRecord {
             implements MetadataRecord {
         public TopicCreated {
             partitions = List.copyOf(partitions);
-            configs = Collections.unmodifiableMap(new TreeMap<>(configs));
+            configs = SortedCopy.of(configs);
         }
 
         @Override
