@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.security.Security;
 import java.time.Duration;
@@ -177,6 +178,7 @@ public final class BrokerMain {
 
     private static void start(
             NodeConfig config, Settings settings, Host host, PrintStream out, PrintStream err) {
+        prepareBeans();
         openLog(logging(config));
         log.info("Starting version={} settings={}", Version.text(), nonDefault(settings));
         if (config.listeners().insecure() && settings.find(NodeKeys.TLS_CERT).isEmpty()) {
@@ -225,6 +227,11 @@ public final class BrokerMain {
         ResidentCode.keepOnceBusy();
         // All threads of kq are daemons: the process lives as long as this one.
         stop.awaitEnd();
+    }
+
+    /** Ratis registers a bean when it starts, and the JVM's first one takes a tenth of a second. */
+    private static void prepareBeans() {
+        Threads.named("kq-beans").newThread(ManagementFactory::getPlatformMBeanServer).start();
     }
 
     /** A node that logs nowhere would be noticed only when its log is needed. */

@@ -25,6 +25,7 @@ import java.util.function.IntFunction;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -41,6 +42,11 @@ import org.slf4j.LoggerFactory;
 public final class RatisQuorum implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisQuorum.class);
+
+    static {
+        // Where nobody else asks for its meters, Ratis makes a JMX bean of each while it starts.
+        MetricRegistries.global().addReporterRegistration(meters -> {}, meters -> {});
+    }
 
     private final RaftServer server;
     private final RatisMachines machines;
