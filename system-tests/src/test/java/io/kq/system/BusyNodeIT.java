@@ -37,7 +37,7 @@ class BusyNodeIT {
             admin.createTopic(new NewTopic("t", 1, 1, List.of(), Map.of(), false, false)).get();
             assertThat(locksTheJvm(cluster.node(0))).isFalse();
 
-            for (int i = 0; i < 140; i++) {
+            for (int i = 0; i < 280; i++) {
                 producer.send(ProducerRecord.of("t", new byte[500_000])).get();
             }
 
