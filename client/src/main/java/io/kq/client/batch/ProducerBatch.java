@@ -7,7 +7,6 @@ import io.kq.protocol.record.RecordBatchBuilder;
 import io.kq.protocol.record.RecordReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,11 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class ProducerBatch {
 
     private static final int UNNUMBERED = -1;
-    private static final int CALLBACKS_MIN = 4;
 
     private final RecordBatchBuilder builder;
     private final long createdNanos;
-    private SendCallback[] callbacks = new SendCallback[CALLBACKS_MIN];
+    private final List<SendCallback> callbacks = new ArrayList<>();
     private long reservedBytes;
 
     private @Nullable ByteBuffer bytes;
@@ -72,12 +70,8 @@ final class ProducerBatch {
             List<BatchRecord.Header> headers,
             SendCallback callback,
             long reserved) {
-        int index = builder.recordCount();
         builder.append(timestampMillis, key, value, headers);
-        if (index == callbacks.length) {
-            callbacks = Arrays.copyOf(callbacks, index * 2);
-        }
-        callbacks[index] = callback;
+        callbacks.add(callback);
         reservedBytes += reserved;
     }
 
@@ -230,7 +224,7 @@ final class ProducerBatch {
                     records.key(),
                     records.value(),
                     records.headers(),
-                    callbacks[i],
+                    callbacks.get(i),
                     i == from ? reserved : 0);
         }
         return part;
@@ -252,13 +246,12 @@ final class ProducerBatch {
     /** Tells all; the memory is free again. */
     void acknowledge(int partition, long baseOffset, BufferBudget budget, BuilderPool pool) {
         int count = recordCount();
-        SendCallback[] told = callbacks;
         if (!maybeRead) {
             pool.give(builder);
         }
         budget.release(reservedBytes);
         for (int i = 0; i < count; i++) {
-            told[i].onAcknowledged(partition, baseOffset < 0 ? -1 : baseOffset + i);
+            callbacks.get(i).onAcknowledged(partition, baseOffset < 0 ? -1 : baseOffset + i);
         }
         end();
     }
@@ -267,7 +260,7 @@ final class ProducerBatch {
         budget.release(reservedBytes);
         int count = recordCount();
         for (int i = 0; i < count; i++) {
-            callbacks[i].onFailed(why);
+            callbacks.get(i).onFailed(why);
         }
         end();
     }

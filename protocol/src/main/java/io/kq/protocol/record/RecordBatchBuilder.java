@@ -29,6 +29,9 @@ public final class RecordBatchBuilder {
     private static final long NO_TIMESTAMP = -1;
     private static final int NO_LEADER_EPOCH = -1;
 
+    /** The varint -1. */
+    private static final int NULL_LENGTH = 1;
+
     /** Outside the heap each write has its price: smaller pieces go there together. */
     private static final int PIECE_BYTES_MIN = 256;
 
@@ -96,20 +99,44 @@ public final class RecordBatchBuilder {
         if (timestampMillis < NO_TIMESTAMP) {
             throw new IllegalArgumentException("timestamp is negative: " + timestampMillis);
         }
+        // In one piece, and each case of null apart: HotSpot copies a method of less than 325
+        // bytes into each caller, which had a new producer optimize this one up to nine times.
         long delta = recordCount == 0 ? 0 : timestampMillis - baseTimestamp;
         byte[][] headerKeys = headers.isEmpty() ? NO_KEYS : encodedKeys(headers);
-        long bodySize = bodySize(delta, key, value, headers, headerKeys);
+        long bodySize =
+                1
+                        + Varint.sizeOf(delta)
+                        + Varint.sizeOf(recordCount)
+                        + nullableSize(key)
+                        + nullableSize(value)
+                        + Varint.sizeOf(headerKeys.length);
+        for (int i = 0; i < headerKeys.length; i++) {
+            bodySize += nullableSize(headerKeys[i]) + nullableSize(headers.get(i).value());
+        }
         makeRoom(bodySize + Varint.INT_BYTES_MAX, 2 + 2 * headerKeys.length);
         out.putVarint((int) bodySize);
         out.putByte(0);
         out.putVarlong(delta);
         out.putVarint(recordCount);
-        putNullable(key);
-        putNullable(value);
+        if (key == null) {
+            out.putByte(NULL_LENGTH);
+        } else {
+            put(key);
+        }
+        if (value == null) {
+            out.putByte(NULL_LENGTH);
+        } else {
+            put(value);
+        }
         out.putVarint(headerKeys.length);
         for (int i = 0; i < headerKeys.length; i++) {
-            putNullable(headerKeys[i]);
-            putNullable(headers.get(i).value());
+            put(headerKeys[i]);
+            byte[] headerValue = headers.get(i).value();
+            if (headerValue == null) {
+                out.putByte(NULL_LENGTH);
+            } else {
+                put(headerValue);
+            }
         }
         if (recordCount == 0) {
             baseTimestamp = timestampMillis;
@@ -153,25 +180,6 @@ public final class RecordBatchBuilder {
         return keys;
     }
 
-    private long bodySize(
-            long timestampDelta,
-            byte @Nullable [] key,
-            byte @Nullable [] value,
-            List<BatchRecord.Header> headers,
-            byte[][] headerKeys) {
-        long size =
-                1
-                        + Varint.sizeOf(timestampDelta)
-                        + Varint.sizeOf(recordCount)
-                        + nullableSize(key)
-                        + nullableSize(value)
-                        + Varint.sizeOf(headerKeys.length);
-        for (int i = 0; i < headerKeys.length; i++) {
-            size += nullableSize(headerKeys[i]) + nullableSize(headers.get(i).value());
-        }
-        return size;
-    }
-
     private static long nullableSize(byte @Nullable [] bytes) {
         return bytes == null ? 1 : Varint.sizeOf(bytes.length) + (long) bytes.length;
     }
@@ -180,11 +188,8 @@ public final class RecordBatchBuilder {
         return bytes == null ? 0 : bytes.length;
     }
 
-    private void putNullable(byte @Nullable [] bytes) {
-        out.putVarint(bytes == null ? -1 : bytes.length);
-        if (bytes == null) {
-            return;
-        }
+    private void put(byte[] bytes) {
+        out.putVarint(bytes.length);
         if (direct == null || bytes.length < PIECE_BYTES_MIN) {
             out.putBytes(bytes);
         } else {
