@@ -1,6 +1,5 @@
 package io.kq.runtime;
 
-import java.security.SecureRandom;
 import java.util.SplittableRandom;
 import java.util.UUID;
 
@@ -22,23 +21,7 @@ public interface RandomSource {
 
     /** Unpredictable: for ids that must never be given twice. */
     static RandomSource secure() {
-        SecureRandom random = new SecureRandom();
-        return new RandomSource() {
-            @Override
-            public int nextInt(int bound) {
-                return random.nextInt(bound);
-            }
-
-            @Override
-            public long nextLong() {
-                return random.nextLong();
-            }
-
-            @Override
-            public UUID nextUuid() {
-                return UUID.randomUUID(); // as secure, and one draw instead of four
-            }
-        };
+        return new SecureSource();
     }
 
     /** The same sequence for the same seed, on every machine: for simulations and tests. */
