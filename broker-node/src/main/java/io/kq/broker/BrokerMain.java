@@ -10,7 +10,7 @@ import io.kq.broker.config.StartRefusedException;
 import io.kq.broker.logging.Logging;
 import io.kq.broker.logging.LoggingConfig;
 import io.kq.broker.logging.LoggingConfig.Format;
-import io.kq.broker.paging.ResidentCode;
+import io.kq.broker.paging.MemoryAdvice;
 import io.kq.broker.restore.ClusterRestore;
 import io.kq.broker.restore.DiskBackupFile;
 import io.kq.broker.restore.StoppedNode;
@@ -224,7 +224,7 @@ public final class BrokerMain {
                         + client);
         out.flush();
         TimeSlices.assign();
-        ResidentCode.keepOnceBusy();
+        MemoryAdvice.start();
         // All threads of kq are daemons: the process lives as long as this one.
         stop.awaitEnd();
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BusyNodeIT {
 
     @Test
-    void aNodeLocksItsCodeInMemoryOnceItHasWrittenMuch(@TempDir Path directory) throws Exception {
+    void aNodeLocksItsCodeInMemoryOnceItWritesMuch(@TempDir Path directory) throws Exception {
         assumeTrue(Files.exists(Path.of("/proc/self/io")) && mayLock());
         assumeFalse(Files.getFileStore(directory).type().equals("tmpfs"));
         try (Cluster cluster = Cluster.start(directory, 1);
@@ -37,11 +37,28 @@ class BusyNodeIT {
             admin.createTopic(new NewTopic("t", 1, 1, List.of(), Map.of(), false, false)).get();
             assertThat(locksTheJvm(cluster.node(0))).isFalse();
 
-            for (int i = 0; i < 280; i++) {
-                producer.send(ProducerRecord.of("t", new byte[500_000])).get();
-            }
+            eventually(
+                    "locked",
+                    () -> {
+                        for (int i = 0; i < 10; i++) {
+                            producer.send(ProducerRecord.of("t", new byte[500_000])).get();
+                        }
+                        return locksTheJvm(cluster.node(0));
+                    });
+        }
+    }
 
-            eventually("locked", () -> locksTheJvm(cluster.node(0)));
+    @Test
+    void aQuietNodeHasTheKernelLeaveTheHolesInItsHeapOpen(@TempDir Path directory)
+            throws Exception {
+        Path hugePages = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
+        assumeTrue(Files.exists(hugePages) && !Files.readString(hugePages).contains("[never]"));
+        assumeTrue(Files.exists(Path.of("/proc/self/io")));
+        try (Cluster cluster = Cluster.start(directory, 1)) {
+            Path mappings = Path.of("/proc/" + cluster.node(0).pid() + "/smaps");
+            Pattern noHugePages = Pattern.compile("\\[heap]\\n(?:(?!VmFlags).*\\n)*VmFlags:.* nh ");
+
+            eventually("advised", () -> noHugePages.matcher(Files.readString(mappings)).find());
         }
     }
 

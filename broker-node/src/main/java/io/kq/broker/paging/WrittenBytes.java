@@ -4,19 +4,25 @@ import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How much a process has written to files, as far as the kernel tells. */
-final class WrittenBytes {
-
-    private WrittenBytes() {}
+/**
+ * How much a process has written to files, as far as the kernel tells. Both counts say too much.
+ *
+ * @param passed with what went to sockets
+ * @param dirtied with all 2 MiB of a large page in which a byte has changed
+ */
+record WrittenBytes(long passed, long dirtied) {
 
     /**
-     * By the text of {@code /proc/PID/io}; see proc_pid_io(5). Both of its counts say too much: one
-     * has what went to sockets, the other all 2 MiB of a large page in which a byte has changed.
+     * By the text of {@code /proc/PID/io}; see proc_pid_io(5).
      *
      * @throws IOException the kernel does not count it
      */
-    static long in(String io) throws IOException {
-        return Math.min(count("wchar", io), count("write_bytes", io));
+    static WrittenBytes in(String io) throws IOException {
+        return new WrittenBytes(count("wchar", io), count("write_bytes", io));
+    }
+
+    long since(WrittenBytes before) {
+        return Math.min(passed - before.passed, dirtied - before.dirtied);
     }
 
     private static long count(String name, String io) throws IOException {

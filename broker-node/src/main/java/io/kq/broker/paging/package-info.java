@@ -1,6 +1,6 @@
 /**
  * What a node tells the kernel about its memory. Start with {@link
- * io.kq.broker.paging.ResidentCode}.
+ * io.kq.broker.paging.MemoryAdvice}.
  */
 @NullMarked
 package io.kq.broker.paging;
