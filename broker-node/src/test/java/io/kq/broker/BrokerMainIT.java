@@ -226,6 +226,18 @@ class BrokerMainIT {
         }
     }
 
+    @Test
+    void theOptimizingCompilerGivesWayToTheOtherThreads() {
+        assumeTrue(schedulerState(Path.of("/proc/self")).matches("(?s).*\nprio +: +120\n.*"));
+        try (ProcessNode node = alone("num.network.threads=1")) {
+            node.start("-XX:TieredStopAtLevel=4");
+            node.awaitReady();
+
+            eventually("nice 5", () -> threadsLike(node, "(?s)C2 Comp.*\nprio +: +125\n.*") > 0);
+            assertThat(threadsLike(node, "(?s)kq-io.*\nprio +: +125\n.*")).isZero();
+        }
+    }
+
     private static long threadsLike(ProcessNode node, String state) {
         try (Stream<Path> threads = Files.list(Path.of("/proc/" + node.pid() + "/task"))) {
             return threads.filter(thread -> schedulerState(thread).matches(state)).count();

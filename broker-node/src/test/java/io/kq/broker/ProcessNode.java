@@ -69,7 +69,7 @@ final class ProcessNode implements AutoCloseable {
                                 classPath(),
                                 "io.kq.broker.BrokerMain"));
         command.addAll(1, JvmOptions.ofThisJava());
-        command.addAll(1, List.of(jvmOptions));
+        command.addAll(command.indexOf("-cp"), List.of(jvmOptions));
         settings.forEach(setting -> command.addAll(List.of("--override", setting)));
         try {
             Files.createDirectories(home);

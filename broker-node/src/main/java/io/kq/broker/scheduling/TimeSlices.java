@@ -16,14 +16,19 @@ import org.slf4j.LoggerFactory;
 /**
  * Lets the threads that a record waits for interrupt those that nobody waits for. Since Linux 6.12
  * a thread that wakes takes the processor from one with a longer time slice; else it waits for the
- * next tick, up to 4 ms. Nobody's share of the CPU changes, so it needs no privilege (ADR 34).
+ * next tick, up to 4 ms. Nobody's share of the CPU grows, so it needs no privilege (ADR 34).
  */
 public final class TimeSlices {
-    static final Duration SHORT = Duration.ofNanos(400_000);
-    static final Duration LONG = Duration.ofMillis(5);
+    private record Turn(Duration slice, int nicerBy) {}
+
+    private static final Turn SHORT = new Turn(Duration.ofNanos(400_000), 0);
+    private static final Turn LONG = new Turn(Duration.ofMillis(5), 0);
+
+    /** A third of another thread's share, where there is not enough for both (ADR 42). */
+    private static final Turn YIELDING = new Turn(LONG.slice(), 5);
 
     /** By how a thread's name begins; the kernel has its first 15 bytes. */
-    private static final Map<String, Duration> SLICES =
+    private static final Map<String, Turn> TURNS =
             Map.of(
                     "kq-io-",
                     SHORT,
@@ -36,7 +41,7 @@ public final class TimeSlices {
                     "C1 Compiler",
                     LONG,
                     "C2 Compiler",
-                    LONG);
+                    YIELDING);
 
     private static final Path THREADS = Path.of("/proc/self/task");
     private static final Logger LOGGER = LoggerFactory.getLogger(TimeSlices.class);
@@ -55,17 +60,18 @@ public final class TimeSlices {
             CLibrary.link(ThreadAttributes.class);
             for (Path thread : threads) {
                 int id = Integer.parseInt(thread.getFileName().toString());
-                sliceOf(thread).ifPresent(slice -> ThreadAttributes.setSlice(id, slice));
+                turnOf(thread)
+                        .ifPresent(turn -> ThreadAttributes.set(id, turn.slice(), turn.nicerBy()));
             }
         } catch (IOException | DirectoryIteratorException e) {
             LOGGER.info("Threads keep their time slices cause={}", e.toString());
         }
     }
 
-    private static Optional<Duration> sliceOf(Path thread) {
+    private static Optional<Turn> turnOf(Path thread) {
         try {
             String name = Files.readString(thread.resolve("comm"), StandardCharsets.ISO_8859_1);
-            return SLICES.keySet().stream().filter(name::startsWith).findAny().map(SLICES::get);
+            return TURNS.keySet().stream().filter(name::startsWith).findAny().map(TURNS::get);
         } catch (IOException ended) {
             return Optional.empty();
         }
