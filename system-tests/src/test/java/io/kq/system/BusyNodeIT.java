@@ -49,8 +49,7 @@ class BusyNodeIT {
     }
 
     @Test
-    void aQuietNodeHasTheKernelLeaveTheHolesInItsHeapOpen(@TempDir Path directory)
-            throws Exception {
+    void aQuietNodeWantsNoHugePagesForTheCLibrarysHeap(@TempDir Path directory) throws Exception {
         Path hugePages = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
         assumeTrue(Files.exists(hugePages) && !Files.readString(hugePages).contains("[never]"));
         assumeTrue(Files.exists(Path.of("/proc/self/io")));

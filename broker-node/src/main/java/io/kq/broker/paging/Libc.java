@@ -4,7 +4,9 @@ package io.kq.broker.paging;
 final class Libc {
     static final int MADV_HUGEPAGE = 14;
     static final int MADV_NOHUGEPAGE = 15;
+    static final int MADV_COLD = 20;
     static final int MADV_POPULATE_WRITE = 23;
+    static final int MADV_COLLAPSE = 25;
 
     private Libc() {}
 

@@ -4,8 +4,8 @@ import java.util.Optional;
 
 /**
  * The C library's heap, for which {@code bin/kq} asks for huge pages. They make buffers cheap under
- * load. But the kernel also fills the holes in it to make them, up to 25 MiB each time the JVM has
- * given back what a compiler took.
+ * load. But more than half of a quiet node's are zeros that nobody has used yet, and the kernel
+ * fills the holes to make more, each time the JVM has given back what a compiler took.
  */
 record MallocHeap(long address) {
 
@@ -14,6 +14,8 @@ record MallocHeap(long address) {
 
     /** Pages are no larger than this on any machine that kq has libraries for. */
     private static final long PAGE_BYTES_MAX = 64 << 10;
+
+    private static final long HUGE_PAGE_BYTES = 2 << 20;
 
     /**
      * Empty where nobody asked for huge pages.
@@ -27,16 +29,30 @@ record MallocHeap(long address) {
             return Optional.empty();
         }
         long start = Long.parseLong(fields[START_FIELD]);
-        return Optional.of(new MallocHeap((start + PAGE_BYTES_MAX - 1) & -PAGE_BYTES_MAX));
+        return Optional.of(new MallocHeap(roundedUp(start, PAGE_BYTES_MAX)));
     }
 
-    /** For the heap as it is now: what it grows by asks for huge pages again. */
-    void leaveHolesOpen() {
+    /**
+     * For the heap as it is now: what it grows by asks for huge pages again. Advice about a part of
+     * one splits it, and since Linux 6.12 the parts that hold only zeros are then freed. No byte
+     * changes.
+     */
+    void takeSmallPages() {
         advise(Libc.MADV_NOHUGEPAGE);
+        long end = Libc.sbrk(0);
+        for (long at = roundedUp(address, HUGE_PAGE_BYTES); at < end; at += HUGE_PAGE_BYTES) {
+            Libc.madvise(at, 1, Libc.MADV_COLD);
+        }
     }
 
+    /** At once since Linux 6.1; before that the kernel gets to it within minutes. */
     void takeHugePages() {
         advise(Libc.MADV_HUGEPAGE);
+        advise(Libc.MADV_COLLAPSE);
+    }
+
+    private static long roundedUp(long address, long unitBytes) {
+        return (address + unitBytes - 1) & -unitBytes;
     }
 
     /** It may be trimmed meanwhile; the advice then holds for what is left. */

@@ -44,7 +44,7 @@ public final class MemoryAdvice {
 
     private static void stayQuiet(
             ScheduledExecutorService thread, Optional<MallocHeap> heap, WrittenBytes soFar) {
-        heap.ifPresent(MallocHeap::leaveHolesOpen);
+        heap.ifPresent(MallocHeap::takeSmallPages);
         Runnable look = () -> guarded(thread, () -> look(thread, heap, soFar));
         var unused = thread.schedule(look, LOOK_EVERY_SECONDS, TimeUnit.SECONDS);
     }
