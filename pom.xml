@@ -177,7 +177,8 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
-        <configuration><trimStackTrace>false</trimStackTrace><argLine>${test.jvm.options}</argLine></configuration>
+        <!-- These wait, or other processes do their work, from which the optimizing compiler would only take the processors. -->
+        <configuration><trimStackTrace>false</trimStackTrace><argLine>${test.jvm.options} -XX:TieredStopAtLevel=1</argLine></configuration>
         <executions>
           <execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution>
         </executions>

@@ -34,8 +34,6 @@
         <configuration>
           <!-- Much of what these tests do is to wait: for a node that starts, a member that is missed. -->
           <forkCount>2</forkCount>
-          <!-- The rest is done by other processes, from which the optimizing compiler would only take the processors. -->
-          <argLine>${test.jvm.options} -XX:TieredStopAtLevel=1</argLine>
           <!-- The same everywhere; the longest ones, of documents and groups, come early enough for both forks to end together. -->
           <runOrder>alphabetical</runOrder>
         </configuration>
