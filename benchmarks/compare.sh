@@ -130,7 +130,7 @@ found() { # found PRODUCT "FIGURE VALUE FIGURE VALUE ...": keeps them as samples
 settings() {
   cat << END
 # benchmarks/compare.sh, last run $(date -u +%FT%TZ) at kq $run, beside $("${other}_name")
-# $(nproc) processors, $(awk '/^MemTotal/ { printf "%.0f", $2 / 1048576 }' /proc/meminfo) GiB, Linux $(uname -r), Java $("$JAVA" -version 2>&1 | sed -n '1s/.*"\(.*\)".*/\1/p'), load $load when it began
+# $(nproc) processors, $(awk '/^MemTotal/ { printf "%.0f", $2 / 1048576 }' /proc/meminfo) GiB, Linux $(uname -r), Java $("$JAVA" -version 2>&1 | sed -n '1s/.*"\(.*\)".*/\1/p'), load $load when it began, memory $([[ ${holder:-} ]] || echo 'not ')kept full
 # $ROUNDS rounds (latencies, topics, idling, and writes without fsync: twice as many) of $SECONDS_EACH s after $WARM_UP s of warm-up (latencies, and writes to three nodes: twice that; once for each client), nodes warm after $NODES_WARM_UP s of writes; nodes $HEAP of heap, clients 512m; 6 partitions, 1 GiB segments, written to the
 # page cache and not forced to disk (but kq with fsync where a row says so), acks=all, idempotent, 2 of 3 in sync; tuned: 256 KiB batches, 5 ms linger
 END
@@ -164,6 +164,15 @@ chosen() { # of the rows on stdin
   if [[ $quick && $kind == compare && ! $pattern ]]; then grep -E "^($(IFS='|' && echo "${QUICK_CASES[*]}"))\."; else grep -E -- "${pattern:-.}"; fi
 }
 
+ticks() { awk 'NR == 1 { print $9, $2 + $3 + $4 + $5 + $6 + $7 + $8 + $9 }' /proc/stat; } # that a host took from this machine, and all
+
+take_turn() { # take_turn PRODUCT KIND ARGUMENT...: one round, and the per cent of the processors that a host took meanwhile
+  local before
+  before=$(ticks)
+  "case_$2" "$1" "${@:3}"
+  found "$1" "$(echo "$before $(ticks)" | awk '{ printf "stolen %.1f", 100 * ($3 - $1) / ($4 - $2 + 1) }')"
+}
+
 run_case() { # run_case CASE: in turn, as often as there are rounds
   local words product synced='' short=1 rounds
   case=$1
@@ -175,8 +184,8 @@ run_case() { # run_case CASE: in turn, as often as there are rounds
   rounds=$((short * ROUNDS))
   for ((round = 1; round <= rounds; round++)); do
     flush=''
-    for product in "$other" "$own"; do "case_${words[0]}" "$product" "${words[@]:1}"; done
-    if [[ $synced && ($case != write-* || $((round % 2)) == 1) ]]; then flush=fsync && "case_${words[0]}" kq "${words[@]:1}"; fi
+    for product in "$other" "$own"; do take_turn "$product" "${words[@]}"; done
+    if [[ $synced && ($case != write-* || $((round % 2)) == 1) ]]; then flush=fsync && take_turn kq "${words[@]}"; fi
   done
   keep
 }
@@ -189,6 +198,7 @@ main() {
   ((${#rows[@]} > 0)) || refuse "no row has $pattern" "look at benchmarks/compare/$rows_file"
   mapfile -t cases < <(printf '%s\n' "${rows[@]%-fsync}" | awk '!seen[$0]++')
   build
+  if [[ ! $quick ]]; then hold_memory "$JAVA" "${class_path[kq]}"; fi # where it matters, it takes up to a minute
   rm -rf "$logs" && mkdir "$logs"
   for each in "${cases[@]}"; do run_case "$each"; done
   cat "$results.md"

@@ -16,6 +16,8 @@ head -c 16M /dev/urandom > "$work/piece" # a virtual disk may skip zeros
 write() { while [[ -e $work/go ]]; do dd if="$work/piece" bs=256K status=none; done > "$1"; }
 written() { stat -c %s "$work"/*.log | awk -v now="$(date +%s.%N)" '{ bytes += $1 } END { printf "%s %.0f", now, bytes }'; }
 
+(cd "$root" && mvn -q -B -Dfast -DskipTests -pl benchmarks/jmh -am package)
+hold_memory java "$root/benchmarks/jmh/target/classes:$root/benchmarks/jmh/target/lib/*"
 (($# > 0)) || set -- 30 2 2 2
 for warm_up in "$@"; do
   full_memory
