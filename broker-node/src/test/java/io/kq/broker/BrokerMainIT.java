@@ -227,13 +227,14 @@ class BrokerMainIT {
     }
 
     @Test
-    void theOptimizingCompilerGivesWayToTheOtherThreads() {
+    void theOptimizingCompilerAndTheMakerOfLogsGiveWayToTheOtherThreads() {
         assumeTrue(schedulerState(Path.of("/proc/self")).matches("(?s).*\nprio +: +120\n.*"));
         try (ProcessNode node = alone("num.network.threads=1")) {
             node.start("-XX:TieredStopAtLevel=4");
             node.awaitReady();
 
             eventually("nice 5", () -> threadsLike(node, "(?s)C2 Comp.*\nprio +: +125\n.*") > 0);
+            eventually("nice 5", () -> threadsLike(node, "(?s)kq-new-l.*\nprio +: +125\n.*") > 0);
             assertThat(threadsLike(node, "(?s)kq-io.*\nprio +: +125\n.*")).isZero();
         }
     }

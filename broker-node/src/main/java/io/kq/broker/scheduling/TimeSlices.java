@@ -38,6 +38,8 @@ public final class TimeSlices {
                     LONG,
                     "kq-partition-f",
                     LONG,
+                    "kq-new-logs",
+                    YIELDING,
                     "C1 Compiler",
                     LONG,
                     "C2 Compiler",

@@ -17,7 +17,7 @@ public final class FileThreads implements Executor, AutoCloseable {
 
     private final ExecutorService threads = Threads.bounded("kq-partition-files", COUNT, QUEUE_MAX);
 
-    private final ExecutorService maker = Threads.bounded("kq-partition-files-new", 1, QUEUE_MAX);
+    private final ExecutorService maker = Threads.bounded("kq-new-logs", 1, QUEUE_MAX);
 
     /** Starts them. */
     public FileThreads() {
