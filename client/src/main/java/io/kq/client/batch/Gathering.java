@@ -1,11 +1,11 @@
 package io.kq.client.batch;
 
 import java.time.Duration;
+import java.util.OptionalLong;
 
 /**
- * When does a batch go that is not full? Each message costs a cluster much more than a record, so
- * that records which come one after the other travel together; but nobody waits for what does not
- * come.
+ * When does a batch go? Each message costs a cluster much more than a record, so that records which
+ * come one after the other travel together; but nobody waits for what does not come.
  *
  * <ul>
  *   <li>A lone record goes at once, and so does a batch that nothing under way could be joined to.
@@ -14,11 +14,15 @@ import java.time.Duration;
  *   <li>Where records have come so densely that several would join within {@code linger}, a batch
  *       waits for them, up to that long. It ends as soon as nothing comes and nothing is answered:
  *       threads that each wait for their own record to be acknowledged send no other one before.
+ *   <li>Full batches of such records wait for the rest of their run, while the cluster has other
+ *       work of this producer (ADR 44).
  * </ul>
  *
  * <p>Knows no clock; stepped by the {@link Sender} on the loop.
  */
 final class Gathering {
+    /** Full batches of a partition that a node is to get, write and pass on at one go. */
+    static final int RUN_BATCHES = 4;
 
     /** A node with fewer unanswered messages than this is not busy. */
     private static final int BUSY_MESSAGES = 2;
@@ -111,6 +115,19 @@ final class Gathering {
             return nowNanos;
         }
         return nowNanos - Math.max(lingerNanos, GROW_MAX_NANOS);
+    }
+
+    /**
+     * Whether full batches wait for the rest of their run.
+     *
+     * @param sinceNanos when the first of them was begun; empty if the run is whole
+     * @param answerIsDue from any node; else the cluster would have nothing to do meanwhile
+     */
+    boolean waitsForRun(OptionalLong sinceNanos, boolean answerIsDue, long nowNanos) {
+        return dense
+                && answerIsDue
+                && sinceNanos.isPresent()
+                && nowNanos - sinceNanos.getAsLong() < GROW_MAX_NANOS;
     }
 
     /**

@@ -19,8 +19,8 @@ final class PartitionQueue {
         /** Nothing: it will look here anyway. */
         QUIETLY,
         /**
-         * A batch is full, and none waits before it: it could be sent although others are in
-         * flight.
+         * A batch is full, and none waits before it or it ends the first run: that could be sent
+         * although others are in flight.
          */
         FILLED,
         /** The queue was at rest: the loop does not know of it. */
@@ -37,6 +37,9 @@ final class PartitionQueue {
 
     /** Of {@link #full}, for those who look without the lock. */
     private volatile int fullCount;
+
+    /** Full batches of the run that is being filled; 0 between two runs. */
+    private int runBatches;
 
     /** Size at which a batch is full. */
     private int batchBytesMax;
@@ -81,7 +84,7 @@ final class PartitionQueue {
         if (closed) {
             return Appended.REFUSED;
         }
-        boolean wasBehind = isBehind();
+        int waited = fullCount;
         ProducerBatch batch = open;
         if (batch != null && batch.sizeBytes() + sizeBytesMax > batchBytesMax) {
             fill(batch);
@@ -100,12 +103,14 @@ final class PartitionQueue {
             active = true;
             return Appended.WOKEN;
         }
-        return isBehind() && !wasBehind ? Appended.FILLED : Appended.QUIETLY;
+        boolean due = waited == 0 || (runBatches == 0 && waited < Gathering.RUN_BATCHES);
+        return fullCount > waited && due ? Appended.FILLED : Appended.QUIETLY;
     }
 
     private void fill(ProducerBatch batch) {
         full.add(batch);
         fullCount = full.size();
+        runBatches = (runBatches + 1) % Gathering.RUN_BATCHES;
         expectedBytes = batch.sizeBytes();
         open = null;
     }
@@ -115,9 +120,16 @@ final class PartitionQueue {
         return fullCount > 0;
     }
 
-    /** Whether a batch is being filled; without the lock, so perhaps a moment old. */
-    boolean hasOpen() {
-        return open != null;
+    /** Whether a batch or a run is being filled; without the lock, so perhaps a moment old. */
+    boolean isFilling() {
+        return open != null || runBatches > 0;
+    }
+
+    /** When the oldest full batch was begun, if its run is still being filled. On the loop. */
+    synchronized OptionalLong growingSinceNanos() {
+        return full.isEmpty() || full.size() > runBatches
+                ? OptionalLong.empty()
+                : OptionalLong.of(full.element().createdNanos());
     }
 
     /**
@@ -131,6 +143,7 @@ final class PartitionQueue {
         if (next == null && open != null && open.createdNanos() - createdBeforeNanos <= 0) {
             next = open;
             open = null;
+            runBatches = 0;
             expectedBytes = next.sizeBytes();
         }
         return next;
@@ -156,6 +169,7 @@ final class PartitionQueue {
         if (open != null) {
             fill(open);
         }
+        runBatches = 0;
         return new ArrayList<>(full);
     }
 

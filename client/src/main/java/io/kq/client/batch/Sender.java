@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * Moves batches from the queues of the partitions to the streams of the nodes that lead them. On
  * the loop, except {@link #wake}.
  *
- * <p>When a batch goes that is not full is up to {@link Gathering}.
+ * <p>When a batch goes is up to {@link Gathering}.
  */
 final class Sender implements ClusterListener {
 
@@ -211,7 +211,7 @@ final class Sender implements ClusterListener {
         if (node == null) {
             return;
         }
-        while (node.isReady(nowNanos)) {
+        while (node.isReady(nowNanos) && !waitsForRun(partition.queue(), nowNanos)) {
             long partialBeforeNanos =
                     gathering.partialBeforeNanos(
                             partition.isSettled(), node.unansweredMessages(), nowNanos);
@@ -224,17 +224,23 @@ final class Sender implements ClusterListener {
         }
     }
 
+    private boolean waitsForRun(PartitionQueue queue, long nowNanos) {
+        return queue.isBehind()
+                && gathering.waitsForRun(queue.growingSinceNanos(), isAnswerDue(), nowNanos);
+    }
+
     /** Whether what is sent now is all that a node has to answer. With acks=0 nobody knows. */
     private boolean isAlone() {
-        if (settings.acks() == AckMode.NONE) {
-            return false;
-        }
+        return settings.acks() != AckMode.NONE && !isAnswerDue();
+    }
+
+    private boolean isAnswerDue() {
         for (NodeSender node : nodes.values()) {
             if (node.unansweredMessages() > 0) {
-                return false;
+                return true;
             }
         }
-        return true;
+        return false;
     }
 
     private @Nullable NodeSender nodeFor(int nodeId) {

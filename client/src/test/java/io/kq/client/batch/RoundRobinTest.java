@@ -28,13 +28,26 @@ class RoundRobinTest {
     private final int[] records = new int[PARTITIONS];
 
     @Test
-    void whatComesFasterThanItLeavesIsSpreadBatchByBatch() {
+    void whatComesFasterThanItLeavesIsSpreadRunByRun() {
         send(20_000);
 
         int batch = BATCH_BYTES / VALUE.length;
         int most = Arrays.stream(records).max().orElseThrow();
         int least = Arrays.stream(records).min().orElseThrow();
-        assertThat(most - least).as(Arrays.toString(records)).isLessThanOrEqualTo(2 * batch);
+        assertThat(most - least)
+                .as(Arrays.toString(records))
+                .isLessThanOrEqualTo((Gathering.RUN_BATCHES + 1) * batch);
+    }
+
+    @Test
+    void aFastWriterFillsAWholeRunBeforeItGoesOn() {
+        send(20_000);
+        Arrays.stream(queues).forEach(PartitionQueue::seal);
+        Arrays.fill(records, 0);
+
+        send((Gathering.RUN_BATCHES - 1) * BATCH_BYTES / VALUE.length);
+
+        assertThat(Arrays.stream(records).filter(count -> count > 0)).hasSize(1);
     }
 
     @Test
@@ -90,7 +103,7 @@ class RoundRobinTest {
         ProducerBatch full = Objects.requireNonNull(queue.poll(Long.MIN_VALUE));
         assertThat(full.recordCount()).isEqualTo(count);
         assertThat(full.sizeBytes()).isLessThanOrEqualTo(BATCH_BYTES);
-        assertThat(queue.hasOpen()).isFalse();
+        assertThat(queue.oldestNanos()).isEmpty();
     }
 
     private void send(int count) {

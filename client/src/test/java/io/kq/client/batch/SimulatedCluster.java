@@ -60,6 +60,7 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
     private int bytesPerSecond = Integer.MAX_VALUE;
     private int streams;
     private int largestMessageBytes;
+    private final List<Integer> batchesByMessage = new ArrayList<>();
     private boolean silent;
     private boolean deleted;
     private boolean hidden;
@@ -286,6 +287,7 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
             }
             int bytes = batches.stream().mapToInt(b -> b.bytes().remaining() + HEAD_BYTES).sum();
             largestMessageBytes = Math.max(largestMessageBytes, bytes);
+            batchesByMessage.add(batches.size());
             List<OutgoingBatch> copies = new ArrayList<>();
             for (OutgoingBatch each : batches) {
                 ByteBuffer copy = ByteBuffer.allocate(each.bytes().remaining());
@@ -418,6 +420,18 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
                         throw new AssertionError("bytes of unanswered " + attempt + " changed");
                     }
                 });
+    }
+
+    /** The streams that are open bring nothing for so long. */
+    void stall(Duration time) {
+        links.forEach(link -> link.dueNanos = clock.nanoTime() + time.toNanos());
+    }
+
+    /** How many batches each message had, since this was last asked. */
+    List<Integer> takeBatchesByMessage() {
+        List<Integer> counts = List.copyOf(batchesByMessage);
+        batchesByMessage.clear();
+        return counts;
     }
 
     int largestMessageBytes() {
