@@ -130,7 +130,7 @@ found() { # found PRODUCT "FIGURE VALUE FIGURE VALUE ...": keeps them as samples
 settings() {
   cat << END
 # benchmarks/compare.sh, last run $(date -u +%FT%TZ) at kq $run, beside $("${other}_name")
-# $(nproc) processors, $(awk '/^MemTotal/ { printf "%.0f", $2 / 1048576 }' /proc/meminfo) GiB, Linux $(uname -r), Java $("$JAVA" -version 2>&1 | sed -n '1s/.*"\(.*\)".*/\1/p'), load $load when it began, memory $([[ ${holder:-} ]] || echo 'not ')kept full
+# $(nproc) processors, $(awk '/^MemTotal/ { printf "%.0f", $2 / 1048576 }' /proc/meminfo) GiB, Linux $(uname -r), Java $("$JAVA" -version 2>&1 | sed -n '1s/.*"\(.*\)".*/\1/p'), load $load when it began, memory $(kill -0 "${holder:-none}" 2> /dev/null || echo 'not ')kept full
 # $ROUNDS rounds (latencies, topics, idling, and writes without fsync: twice as many) of $SECONDS_EACH s after $WARM_UP s of warm-up (latencies, and writes to three nodes: twice that; once for each client), nodes warm after $NODES_WARM_UP s of writes; nodes $HEAP of heap, clients 512m; 6 partitions, 1 GiB segments, written to the
 # page cache and not forced to disk (but kq with fsync where a row says so), acks=all, idempotent, 2 of 3 in sync; tuned: 256 KiB batches, 5 ms linger
 END

@@ -75,6 +75,7 @@ case_read() { # case_read PRODUCT NODES RECORD_BYTES cache|disk
     find "$work/$1"-*/data -name '*.log' -exec dd if={} iflag=nocache count=0 status=none \;
     full_memory
   else # A kernel may drop pages that have been idle for a minute.
+    full_memory
     find "$work/$1"-*/data -name '*.log' -exec cat {} + > /dev/null
   fi
   mapfile -t nodes < <(pids "$1")
