@@ -59,6 +59,9 @@ final class Gathering {
     private long countedRecords;
     private boolean dense;
 
+    /** Whether full batches were told to wait in this turn. */
+    private boolean runWaits;
+
     private long usedBytes;
     private long usedSinceNanos;
 
@@ -78,6 +81,7 @@ final class Gathering {
      *     goes
      */
     void look(long bytes, long nowNanos) {
+        runWaits = false;
         if (bytes != usedBytes) {
             usedBytes = bytes;
             usedSinceNanos = nowNanos;
@@ -108,8 +112,7 @@ final class Gathering {
      */
     long partialBeforeNanos(boolean settled, int unansweredMessages, long nowNanos) {
         if (dense) {
-            boolean quiet = nowNanos - usedSinceNanos >= quietNanos;
-            return quiet ? nowNanos : nowNanos - lingerNanos;
+            return isQuiet(nowNanos) ? nowNanos : nowNanos - lingerNanos;
         }
         if (settled && unansweredMessages < BUSY_MESSAGES) {
             return nowNanos;
@@ -124,14 +127,32 @@ final class Gathering {
      * @param answerIsDue from any node; else the cluster would have nothing to do meanwhile
      */
     boolean waitsForRun(OptionalLong sinceNanos, boolean answerIsDue, long nowNanos) {
-        return dense
-                && answerIsDue
-                && sinceNanos.isPresent()
-                && nowNanos - sinceNanos.getAsLong() < GROW_MAX_NANOS;
+        boolean young =
+                sinceNanos.isPresent() && nowNanos - sinceNanos.getAsLong() < GROW_MAX_NANOS;
+        boolean waits = young && answerIsDue && dense && !isQuiet(nowNanos);
+        runWaits |= waits;
+        return waits;
+    }
+
+    private boolean isQuiet(long nowNanos) {
+        return nowNanos - usedSinceNanos >= quietNanos;
     }
 
     /**
-     * When to look again, while anything waits.
+     * When to look again after this turn. Full batches wait for answers, not for time, unless they
+     * wait for their run.
+     *
+     * @param behind whether full batches wait in all {@code partitions}
+     * @param waitedNanos as for {@link #backedOff}
+     */
+    Duration nextLook(int partitions, boolean behind, long waitedNanos) {
+        return runWaits
+                ? tick(partitions)
+                : backedOff(behind ? TICK_MAX : tick(partitions), waitedNanos);
+    }
+
+    /**
+     * Time between two looks at batches that may still grow.
      *
      * @param partitions that are looked at
      */

@@ -41,6 +41,9 @@ final class PartitionQueue {
     /** Full batches of the run that is being filled; 0 between two runs. */
     private int runBatches;
 
+    /** Whether the last record made a run whole. It may itself have begun the next one. */
+    private boolean runEnded;
+
     /** Size at which a batch is full. */
     private int batchBytesMax;
 
@@ -85,6 +88,7 @@ final class PartitionQueue {
             return Appended.REFUSED;
         }
         int waited = fullCount;
+        runEnded = false;
         ProducerBatch batch = open;
         if (batch != null && batch.sizeBytes() + sizeBytesMax > batchBytesMax) {
             fill(batch);
@@ -103,7 +107,7 @@ final class PartitionQueue {
             active = true;
             return Appended.WOKEN;
         }
-        boolean due = waited == 0 || (runBatches == 0 && waited < Gathering.RUN_BATCHES);
+        boolean due = waited == 0 || (runEnded && waited < Gathering.RUN_BATCHES);
         return fullCount > waited && due ? Appended.FILLED : Appended.QUIETLY;
     }
 
@@ -111,6 +115,7 @@ final class PartitionQueue {
         full.add(batch);
         fullCount = full.size();
         runBatches = (runBatches + 1) % Gathering.RUN_BATCHES;
+        runEnded |= runBatches == 0;
         expectedBytes = batch.sizeBytes();
         open = null;
     }
@@ -122,7 +127,7 @@ final class PartitionQueue {
 
     /** Whether a batch or a run is being filled; without the lock, so perhaps a moment old. */
     boolean isFilling() {
-        return open != null || runBatches > 0;
+        return !runEnded && (open != null || runBatches > 0);
     }
 
     /** When the oldest full batch was begun, if its run is still being filled. On the loop. */

@@ -329,16 +329,16 @@ final class Sender implements ClusterListener {
 
     // ---- time
 
-    /** While anything waits, its age is looked at. Full batches wait for answers, not for time. */
+    /** While anything waits, its age is looked at. */
     private void keepTicking(long nowNanos) {
         if (!active.isEmpty()) {
             boolean behind = active.stream().allMatch(partition -> partition.queue().isBehind());
-            Duration delay = behind ? Gathering.TICK_MAX : gathering.tick(active.size());
             long waitedNanos = isThrottled() ? 0 : Long.MAX_VALUE; // only a look sees that end
             for (PartitionSender partition : active) {
                 waitedNanos = Math.min(waitedNanos, partition.heldUpNanos(nowNanos));
             }
-            ticks.arm(nowNanos + Gathering.backedOff(delay, waitedNanos).toNanos(), nowNanos);
+            Duration delay = gathering.nextLook(active.size(), behind, waitedNanos);
+            ticks.arm(nowNanos + delay.toNanos(), nowNanos);
         }
     }
 

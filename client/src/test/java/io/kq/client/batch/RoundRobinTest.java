@@ -51,6 +51,21 @@ class RoundRobinTest {
     }
 
     @Test
+    void aStayEndsWithItsRunAlsoWhenEachBatchIsEndedByALargerRecord() {
+        PartitionQueue queue = queues[0];
+        byte[] large = new byte[BATCH_BYTES / 3];
+        for (int batch = 0; batch < Gathering.RUN_BATCHES; batch++) {
+            for (int i = 0; i < (batch == 0 ? 80 : 50); i++) {
+                var unused = append(queue);
+            }
+            assertThat(queue.isFilling()).isTrue();
+            var unused = queue.append(0, null, large, List.of(), new Silent(), large.length + 10);
+        }
+
+        assertThat(queue.isFilling()).isFalse();
+    }
+
+    @Test
     void aPartitionThatDoesNotKeepUpDoesNotHoldUpTheOthers() {
         int slow = 2;
         for (int round = 0; round < 1000; round++) {

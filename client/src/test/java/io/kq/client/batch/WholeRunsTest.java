@@ -23,13 +23,34 @@ class WholeRunsTest {
     }
 
     @Test
-    void aRunThatDoesNotFillGoesAlthoughNoAnswerComes() {
+    void aRunGoesAsItIsOnceNoMoreRecordsCome() {
+        hasWritten(20);
+        assertThat(messagesOf(2)).containsExactly(1);
+
+        producer.run(Duration.ofMillis(4)); // it is not too old yet
+
+        assertThat(producer.cluster.takeBatchesByMessage()).containsExactly(1);
+    }
+
+    @Test
+    void lateAnswersDoNotMakeARunWaitLonger() {
+        hasWritten(20);
+        assertThat(messagesOf(1)).containsExactly(1);
+        producer.run(Duration.ofMillis(40));
+        assertThat(messagesOf(1)).isEmpty();
+
+        producer.run(Duration.ofMillis(4));
+
+        assertThat(producer.cluster.takeBatchesByMessage()).containsExactly(1);
+    }
+
+    @Test
+    void aRunGoesWhenARecordHasNoRoomInItsLastBatch() {
         hasWritten(20);
         assertThat(messagesOf(3)).containsExactly(1);
+        producer.send(0, "v".repeat(150));
 
-        producer.run(Duration.ofMillis(10));
-
-        assertThat(producer.cluster.takeBatchesByMessage()).containsExactly(2);
+        assertThat(messagesOf(1)).containsExactly(3);
     }
 
     @Test
