@@ -46,8 +46,12 @@ public record Facts(
 
     /** Whether a node that counts as up answers neither this machine nor the others. */
     public boolean isGone(BrokerDescription node) {
-        return node.up()
-                && node.directories().isEmpty()
+        return node.up() && answersNobody(node);
+    }
+
+    /** Also one that is fenced: that can come seconds before its vote is missed. */
+    private boolean answersNobody(BrokerDescription node) {
+        return node.directories().isEmpty()
                 && addresses.stream()
                         .filter(address -> !address.answer().isKnown())
                         .anyMatch(address -> address.advertisedBy().orElse(-1) == node.id());
@@ -66,7 +70,7 @@ public record Facts(
     private Quorum withoutTheGone(Quorum told) {
         Set<Integer> gone =
                 nodes().stream()
-                        .filter(this::isGone)
+                        .filter(this::answersNobody)
                         .map(BrokerDescription::id)
                         .collect(Collectors.toSet());
         List<Voter> voters =

@@ -69,6 +69,14 @@ class ChecksTest {
     }
 
     @Test
+    void aVoterThatWasFencedBeforeRaftMissesItMakesNoMajority() {
+        sample.down(1).voter(1, true, 0);
+        sample.node(2, true, false, Duration.ofHours(1), 4).silent(2, "connection refused");
+        assertThat(sample.problems())
+                .anyMatch(problem -> problem.contains("no metadata leader: 1 of 3 voters"));
+    }
+
+    @Test
     void anElectionUnderWayIsToldFromALostQuorum() {
         assertThat(sample.leaderless().only().next().get(0)).startsWith("kq doctor (again");
     }
