@@ -54,6 +54,19 @@ class WholeRunsTest {
     }
 
     @Test
+    void aTrickleOfRecordsDoesNotKeepARunWaiting() {
+        hasWritten(20);
+        assertThat(messagesOf(2)).containsExactly(1);
+
+        for (int millis = 0; millis < 9; millis++) {
+            producer.send(0, "v");
+            producer.run(Duration.ofMillis(1));
+        }
+
+        assertThat(producer.cluster.takeBatchesByMessage()).containsExactly(1);
+    }
+
+    @Test
     void aFlushWaitsForNoRun() {
         hasWritten(20);
         assertThat(messagesOf(3)).containsExactly(1);

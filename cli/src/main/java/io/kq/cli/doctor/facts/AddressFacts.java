@@ -8,8 +8,8 @@ import java.util.OptionalLong;
 /**
  * An address that was tried from this machine.
  *
- * @param advertisedBy the node that tells clients to connect here; empty: no node that is up does,
- *     it was only given to begin with
+ * @param advertisedBy the node that tells clients to connect here; empty: no node does, it was only
+ *     given to begin with
  * @param answer who answered there
  * @param clockAhead how far the clock of who answered is ahead of this machine's at least, negative
  *     if behind; what the way there took is taken off. Zero also where it is not known
