@@ -24,14 +24,9 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Moves batches from the queues of the partitions to the streams of the nodes that lead them. On
@@ -41,8 +36,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Sender implements ClusterListener {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
-
     private static final Duration READ_PAUSE = Duration.ofMillis(1);
 
     /** A broker may wait for replicas as long as the request says; the way takes its time too. */
@@ -51,17 +44,12 @@ final class Sender implements ClusterListener {
     /** Nodes say it each second while it lasts. */
     private static final Duration THROTTLED = Duration.ofSeconds(5);
 
-    private static final Duration IDENTITY_PAUSE = Duration.ofMillis(100);
-
-    /** After a refusal that only somebody else can undo. */
-    private static final Duration REFUSED_PAUSE = Duration.ofSeconds(1);
-
     private final EventLoop loop;
     private final Clock clock;
     private final ProducerSettings settings;
     private final NodeRoutes routes;
     private final ProduceLinks links;
-    private final ProducerIds ids;
+    private final IdentitySupply identities;
     private final BufferBudget budget;
     private final BuilderPool pool;
     private final Gathering gathering;
@@ -83,8 +71,6 @@ final class Sender implements ClusterListener {
     /** When a node said the last time that this producer is over its quota. */
     private volatile long throttledNanos;
 
-    private @Nullable ProducerIdentity shared;
-    private boolean sharedAsked;
     private boolean closed;
     private long correlationIds;
 
@@ -101,7 +87,7 @@ final class Sender implements ClusterListener {
         this.settings = settings;
         this.routes = routes;
         this.links = links;
-        this.ids = ids;
+        this.identities = new IdentitySupply(loop, clock, ids, active, this::stir);
         this.budget = memory.budget();
         this.pool = memory.pool();
         this.ticks = new Alarm(loop, this::tick);
@@ -128,7 +114,7 @@ final class Sender implements ClusterListener {
             partitions.add(partition);
         }
         if (settings.idempotent()) {
-            askShared();
+            identities.askShared();
         }
     }
 
@@ -205,7 +191,7 @@ final class Sender implements ClusterListener {
             return;
         }
         if (partition.wantsIdentity()) {
-            giveIdentity(partition);
+            identities.giveTo(partition);
         }
         NodeSender node = nodeFor(partition.leader().nodeId());
         if (node == null) {
@@ -257,74 +243,6 @@ final class Sender implements ClusterListener {
         routes.connecting(address);
         node.open(links);
         return node;
-    }
-
-    // ---- identity
-
-    private void giveIdentity(PartitionSender partition) {
-        if (partition.identityIsSpent()) {
-            if (partition.askIdentity()) {
-                askFor(partition);
-            }
-        } else if (shared != null) {
-            partition.setIdentity(shared);
-        } else {
-            askShared();
-        }
-    }
-
-    private void askShared() {
-        if (sharedAsked || closed) {
-            return;
-        }
-        sharedAsked = true;
-        askIdentity(
-                identity -> shared = identity,
-                () -> {
-                    sharedAsked = false;
-                    askShared();
-                });
-    }
-
-    private void askFor(PartitionSender partition) {
-        if (!closed) {
-            askIdentity(partition::setIdentity, () -> askFor(partition));
-        }
-    }
-
-    /** Once asked, an identity comes sooner or later, or {@code again} is run after a pause. */
-    private void askIdentity(Consumer<ProducerIdentity> given, Runnable again) {
-        BiConsumer<@Nullable ProducerIdentity, @Nullable Throwable> answered =
-                (identity, failure) -> {
-                    if (identity != null) {
-                        given.accept(identity);
-                        stir();
-                    } else {
-                        LOG.debug("No producer id was given", failure);
-                        boolean refused = refuse(failure);
-                        loop.schedule(refused ? REFUSED_PAUSE : IDENTITY_PAUSE, again);
-                    }
-                };
-        var unused =
-                ids.next()
-                        .whenComplete(
-                                (identity, failure) ->
-                                        loop.submit(() -> answered.accept(identity, failure)));
-    }
-
-    /** Whoever may not write hears it at once, and not when records have waited for too long. */
-    private boolean refuse(@Nullable Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        if (!(cause instanceof RejectedException why) || !why.code().isAboutCaller()) {
-            return false;
-        }
-        long nowNanos = clock.nanoTime();
-        for (PartitionSender partition : List.copyOf(active)) {
-            if (partition.wantsIdentity()) {
-                partition.numbersRefused(why, nowNanos);
-            }
-        }
-        return true;
     }
 
     // ---- time
@@ -433,6 +351,7 @@ final class Sender implements ClusterListener {
             return;
         }
         closed = true;
+        identities.close();
         budget.close();
         List.copyOf(topics.keySet()).forEach(topic -> remove(topic, why));
         List.copyOf(nodes.values()).forEach(node -> node.close(why, true));
