@@ -16,6 +16,7 @@ import java.util.OptionalLong;
  *       threads that each wait for their own record to be acknowledged send no other one before.
  *   <li>Full batches of such records wait for the rest of their run, while the cluster has other
  *       work of this producer (ADR 44).
+ *   <li>A whole run waits until all of it may be in flight, where that leaves nobody idle (ADR 45).
  * </ul>
  *
  * <p>Knows no clock; stepped by the {@link Sender} on the loop.
@@ -23,6 +24,12 @@ import java.util.OptionalLong;
 final class Gathering {
     /** Full batches of a partition that a node is to get, write and pass on at one go. */
     static final int RUN_BATCHES = 4;
+
+    /** So many partitions keep a cluster busy with one run each. */
+    private static final int BUSY_PARTITIONS = 3;
+
+    /** Of smaller batches a window holds too little as it is. */
+    private static final int LARGE_BATCH_BYTES = 256 << 10;
 
     /** A node with fewer unanswered messages than this is not busy. */
     private static final int BUSY_MESSAGES = 2;
@@ -132,6 +139,17 @@ final class Gathering {
         boolean waits = young && answerIsDue && dense && !isQuiet(nowNanos);
         runWaits |= waits;
         return waits;
+    }
+
+    /**
+     * Whether a run waits for room for all of it. Else each answer lets as many batches go as it
+     * was for, and runs only ever get shorter (the silly window of RFC 813). It leaves a place of
+     * the window empty, which few partitions or small batches cannot spare.
+     *
+     * @param partitions whose full batches wait
+     */
+    static boolean keepsRunsWhole(int partitions, int batchBytesMax) {
+        return partitions >= BUSY_PARTITIONS && batchBytesMax >= LARGE_BATCH_BYTES;
     }
 
     private boolean isQuiet(long nowNanos) {

@@ -125,6 +125,11 @@ final class PartitionQueue {
         return fullCount > 0;
     }
 
+    /** How many they are, likewise. */
+    int fullCount() {
+        return fullCount;
+    }
+
     /** Whether a batch or a run is being filled; without the lock, so perhaps a moment old. */
     boolean isFilling() {
         return !runEnded && (open != null || runBatches > 0);

@@ -171,9 +171,10 @@ final class Sender implements ClusterListener {
             active.add(next);
         }
         gathering.look(budget.usedBytes(), nowNanos);
+        boolean wholeRuns = Gathering.keepsRunsWhole(behindCount(), settings.batchBytesMax());
         List<PartitionSender> resting = new ArrayList<>();
         for (PartitionSender partition : active) {
-            sendWhatMayGo(partition, nowNanos);
+            sendWhatMayGo(partition, wholeRuns, nowNanos);
             if (partition.isSettled()) {
                 resting.add(partition);
             }
@@ -186,7 +187,18 @@ final class Sender implements ClusterListener {
         }
     }
 
-    private void sendWhatMayGo(PartitionSender partition, long nowNanos) {
+    /** Partitions with full batches that wait, and a leader to take them. */
+    private int behindCount() {
+        int count = 0;
+        for (PartitionSender partition : active) {
+            if (partition.queue().isBehind() && partition.leader().isKnown()) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    private void sendWhatMayGo(PartitionSender partition, boolean wholeRuns, long nowNanos) {
         if (!partition.leader().isKnown()) {
             return;
         }
@@ -197,7 +209,8 @@ final class Sender implements ClusterListener {
         if (node == null) {
             return;
         }
-        while (node.isReady(nowNanos) && !waitsForRun(partition.queue(), nowNanos)) {
+        int left = wholeRuns && node.isNear() ? wholeRunOrNone(partition) : Integer.MAX_VALUE;
+        while (left-- > 0 && node.isReady(nowNanos) && !waitsForRun(partition.queue(), nowNanos)) {
             long partialBeforeNanos =
                     gathering.partialBeforeNanos(
                             partition.isSettled(), node.unansweredMessages(), nowNanos);
@@ -208,6 +221,14 @@ final class Sender implements ClusterListener {
             gathering.sent(batch.recordCount(), isAlone());
             node.add(partition, batch, correlationIds++, nowNanos);
         }
+    }
+
+    /** Batches that may go. Where that holds any back an answer is owed, which brings a turn. */
+    private static int wholeRunOrNone(PartitionSender partition) {
+        if (partition.queue().fullCount() < Gathering.RUN_BATCHES) {
+            return Integer.MAX_VALUE;
+        }
+        return partition.hasRoomFor(Gathering.RUN_BATCHES) ? Gathering.RUN_BATCHES : 0;
     }
 
     private boolean waitsForRun(PartitionQueue queue, long nowNanos) {

@@ -58,6 +58,7 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
     private long nextProducerId = 1000;
     private int messageBytesMax = Integer.MAX_VALUE;
     private int bytesPerSecond = Integer.MAX_VALUE;
+    private long distanceNanos;
     private int streams;
     private int largestMessageBytes;
     private final List<Integer> batchesByMessage = new ArrayList<>();
@@ -88,6 +89,11 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
     /** What each node reads of each stream, from now on. */
     void setQuota(int rate) {
         bytesPerSecond = rate;
+    }
+
+    /** Added to each way of a batch and its answer. */
+    void setDistance(Duration distance) {
+        distanceNanos = distance.toNanos();
     }
 
     /** No stream is ended any more by its node. */
@@ -330,7 +336,8 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
         /** Runs after a delay, after all that was scheduled here before. */
         private void inOrder(Runnable task) {
             long nowNanos = clock.nanoTime();
-            dueNanos = Math.max(dueNanos, nowNanos + random.nextInt(4) * 1_000_000L);
+            dueNanos =
+                    Math.max(dueNanos, nowNanos + distanceNanos + random.nextInt(4) * 1_000_000L);
             loop.schedule(Duration.ofNanos(dueNanos - nowNanos), task);
         }
 
