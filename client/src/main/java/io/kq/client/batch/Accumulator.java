@@ -1,5 +1,7 @@
 package io.kq.client.batch;
 
+import io.kq.client.batch.memory.BufferBudget;
+import io.kq.client.batch.memory.BuilderPool;
 import io.kq.client.metadata.ClusterListener;
 import io.kq.client.metadata.ClusterSnapshot;
 import io.kq.client.metadata.ClusterView;
@@ -70,7 +72,7 @@ public final class Accumulator implements ClusterListener {
         this.settings = settings;
         this.view = ports.view();
         this.budget = new BufferBudget(settings.bufferBytesMax());
-        this.pool = new BuilderPool(settings, ports.links().builders());
+        this.pool = settings.newPool(ports.links().builders());
         this.sender =
                 new Sender(
                         loop,

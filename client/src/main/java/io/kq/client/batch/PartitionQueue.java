@@ -1,5 +1,6 @@
 package io.kq.client.batch;
 
+import io.kq.client.batch.memory.BuilderPool;
 import io.kq.protocol.record.BatchRecord;
 import io.kq.runtime.Clock;
 import java.util.ArrayDeque;

@@ -1,5 +1,7 @@
 package io.kq.client.batch;
 
+import io.kq.client.batch.memory.BufferBudget;
+import io.kq.client.batch.memory.BuilderPool;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchRecord;
 import io.kq.protocol.record.CompressionCodec;

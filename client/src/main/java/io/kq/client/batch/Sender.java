@@ -1,5 +1,7 @@
 package io.kq.client.batch;
 
+import io.kq.client.batch.memory.BufferBudget;
+import io.kq.client.batch.memory.BuilderPool;
 import io.kq.client.metadata.ClusterListener;
 import io.kq.client.metadata.ClusterSnapshot;
 import io.kq.client.metadata.NodeAddress;

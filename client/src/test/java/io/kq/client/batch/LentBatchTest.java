@@ -3,6 +3,8 @@ package io.kq.client.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.client.batch.SimulatedProducer.Sent;
+import io.kq.client.batch.memory.BufferBudget;
+import io.kq.client.batch.memory.BuilderPool;
 import io.kq.protocol.record.CompressionCodec;
 import io.kq.protocol.record.DirectBuilders;
 import java.nio.ByteBuffer;
@@ -16,7 +18,7 @@ class LentBatchTest {
     private static final int FULL_BYTES = SETTINGS.batchBytesMax();
 
     private final DirectBuilders theOnlyOne = new DirectBuilders(FULL_BYTES, FULL_BYTES);
-    private final BuilderPool pool = new BuilderPool(SETTINGS, theOnlyOne);
+    private final BuilderPool pool = SETTINGS.newPool(theOnlyOne);
 
     @Test
     void memoryIsUsedAgainOnceEachAttemptWasAnswered() {
@@ -68,8 +70,7 @@ class LentBatchTest {
                         SETTINGS.requestTimeout(),
                         CompressionCodec.NONE);
 
-        assertThat(new BuilderPool(unanswered, theOnlyOne).take(FULL_BYTES, 1).isDirect())
-                .isFalse();
+        assertThat(unanswered.newPool(theOnlyOne).take(FULL_BYTES, 1).isDirect()).isFalse();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.kq.client.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.client.batch.memory.BuilderPool;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.DirectBuilders;
 import io.kq.runtime.ManualClock;
@@ -134,7 +135,7 @@ class RoundRobinTest {
     }
 
     private static BuilderPool pool() {
-        return new BuilderPool(SimulatedProducer.SETTINGS, new DirectBuilders(BATCH_BYTES, 0));
+        return SimulatedProducer.SETTINGS.newPool(new DirectBuilders(BATCH_BYTES, 0));
     }
 
     private static final class Silent implements SendCallback {

@@ -1,6 +1,5 @@
-package io.kq.client.batch;
+package io.kq.client.batch.memory;
 
-import io.kq.protocol.record.CompressionCodec;
 import io.kq.protocol.record.DirectBuilders;
 import io.kq.protocol.record.RecordBatchBuilder;
 import io.kq.protocol.record.RecordBatchHeader;
@@ -8,7 +7,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /** Finds memory for a batch, and keeps that of full batches for the next ones. Any thread. */
-final class BuilderPool {
+public final class BuilderPool {
 
     private static final int KEPT_MAX = 16;
     private static final int SMALL_BYTES = 512;
@@ -22,14 +21,15 @@ final class BuilderPool {
     /** Null: all batches are on the heap. */
     private final @Nullable DirectBuilders direct;
 
-    BuilderPool(ProducerSettings settings, DirectBuilders direct) {
-        this.fullBytes = settings.batchBytesMax();
-        // Only an answer tells that a socket is done with a batch; and codecs read from the heap.
-        boolean suits =
-                settings.acks() != AckMode.NONE
-                        && settings.codec() == CompressionCodec.NONE
-                        && fullBytes <= direct.batchBytesMax();
-        this.direct = suits ? direct : null;
+    /**
+     * Has no memory yet.
+     *
+     * @param fullBytes of a full batch
+     * @param direct memory outside the heap; null if batches must not lie there
+     */
+    public BuilderPool(int fullBytes, @Nullable DirectBuilders direct) {
+        this.fullBytes = fullBytes;
+        this.direct = direct != null && fullBytes <= direct.batchBytesMax() ? direct : null;
     }
 
     /**
@@ -37,7 +37,7 @@ final class BuilderPool {
      *
      * @param firstRecordBytesMax which alone may be more than a full batch
      */
-    RecordBatchBuilder take(int expectedBytes, long firstRecordBytesMax) {
+    public RecordBatchBuilder take(int expectedBytes, long firstRecordBytesMax) {
         if (expectedBytes < fullBytes / 2) {
             return new RecordBatchBuilder(Math.max(SMALL_BYTES, expectedBytes));
         }
@@ -54,7 +54,7 @@ final class BuilderPool {
     }
 
     /** Gives a builder back whose bytes nobody reads any more. */
-    void give(RecordBatchBuilder builder) {
+    public void give(RecordBatchBuilder builder) {
         int size = builder.sizeBytes();
         if (direct != null && builder.isDirect()) {
             direct.give(builder);

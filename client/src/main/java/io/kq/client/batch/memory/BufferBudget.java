@@ -1,4 +1,4 @@
-package io.kq.client.batch;
+package io.kq.client.batch.memory;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -7,7 +7,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** The bound of a producer's memory. Any thread. */
-final class BufferBudget {
+public final class BufferBudget {
 
     private final long bytesMax;
     private final AtomicLong usedBytes = new AtomicLong();
@@ -19,20 +19,20 @@ final class BufferBudget {
 
     private volatile boolean closed;
 
-    BufferBudget(long bytesMax) {
+    public BufferBudget(long bytesMax) {
         this.bytesMax = bytesMax;
     }
 
-    long bytesMax() {
+    public long bytesMax() {
         return bytesMax;
     }
 
-    long usedBytes() {
+    public long usedBytes() {
         return usedBytes.get();
     }
 
     /** Takes room if there is some and nobody waits for it. */
-    boolean tryTake(long bytes) {
+    public boolean tryTake(long bytes) {
         return waiting.get() == 0 && take(bytes);
     }
 
@@ -45,7 +45,7 @@ final class BufferBudget {
     }
 
     /** Takes room, waiting for it; false if none was free in time or the producer was closed. */
-    boolean takeWithin(long bytes, long waitNanos) throws InterruptedException {
+    public boolean takeWithin(long bytes, long waitNanos) throws InterruptedException {
         lock.lock();
         waiting.incrementAndGet();
         try {
@@ -65,7 +65,7 @@ final class BufferBudget {
         }
     }
 
-    void release(long bytes) {
+    public void release(long bytes) {
         usedBytes.addAndGet(-bytes);
         if (waiting.get() > 0) {
             signal();
@@ -73,7 +73,7 @@ final class BufferBudget {
     }
 
     /** Nobody waits any longer. */
-    void close() {
+    public void close() {
         closed = true;
         signal();
     }
