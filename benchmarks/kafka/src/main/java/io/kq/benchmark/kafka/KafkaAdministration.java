@@ -16,6 +16,7 @@ import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** The cluster of Kafka. */
@@ -46,7 +47,11 @@ final class KafkaAdministration implements Administration {
     }
 
     private void create(Collection<NewTopic> topics) {
-        await(admin.createTopics(topics).all());
+        try {
+            await(admin.createTopics(topics).all());
+        } catch (TopicExistsException made) {
+            // By a first try, which a controller did not answer before it lost the lead.
+        }
     }
 
     @Override
