@@ -74,6 +74,14 @@ class LentBatchTest {
     }
 
     @Test
+    void aBatchThatMayOutgrowDirectMemoryLiesOnTheHeap() {
+        BuilderPool larger = new BuilderPool(FULL_BYTES + 1, theOnlyOne);
+
+        assertThat(larger.take(FULL_BYTES, 1).isDirect()).isFalse();
+        assertThat(pool.take(FULL_BYTES, 1).isDirect()).isTrue();
+    }
+
+    @Test
     void aRecordThatFillsMoreThanABlockGoesToTheHeap() {
         assertThat(pool.take(FULL_BYTES, FULL_BYTES).isDirect()).isFalse();
     }

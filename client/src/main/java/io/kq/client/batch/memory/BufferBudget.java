@@ -65,6 +65,7 @@ public final class BufferBudget {
         }
     }
 
+    /** Gives back room that was taken, and wakes those who wait for some. */
     public void release(long bytes) {
         usedBytes.addAndGet(-bytes);
         if (waiting.get() > 0) {
