@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
 # kq beside Apache Kafka on this machine: the same measurements, in turn, each through the product's own Java client.
 #
-#   benchmarks/compare.sh [--quick | --growth | --machine | --bound | --nats] [--rows PATTERN]
+#   benchmarks/compare.sh [--quick | --fsync | --growth | --machine | --bound | --nats] [--rows PATTERN]
 #
 #   --quick     one short round of the main rows: less than 10 minutes
+#   --fsync     every row with flush=fsync on all of kq's nodes; a plain run has that for rates and latencies of writes
 #   --growth    other rows, on how cost grows with partitions, topics, producers and nodes
 #   --machine   not beside Kafka, but beside a bare log with nothing but sockets, checksums and files
 #   --bound     that bare log beside Kafka: how much of a goal this machine allows
@@ -33,12 +34,13 @@ quick='' pattern='' kind=compare own=kq other=kafka
 while (($# > 0)); do
   case $1 in
     --quick) quick=-quick ;;
+    --fsync) kind=fsync ;;
     --growth) kind=growth ;;
     --machine) kind=machine other=bare ;;
     --bound) kind=bound own=bare ;;
     --nats) kind=nats other=nats ;;
     --rows) pattern=${2:?--rows PATTERN} && shift ;;
-    *) refuse "what is $1?" "benchmarks/compare.sh [--quick | --growth | --machine | --bound | --nats] [--rows PATTERN]" ;;
+    *) refuse "what is $1?" "benchmarks/compare.sh [--quick | --fsync | --growth | --machine | --bound | --nats] [--rows PATTERN]" ;;
   esac
   shift
 done
@@ -52,7 +54,7 @@ QUICK_CASES=(write-1-1024-tuned write-1-100-tuned read-1-1024-cache command-1 st
   write-3-1024-tuned write-3-1024-default latency-3 gap-3-KILL-other)
 HEAP=${HEAP:-1g} PORT_BASE=${PORT_BASE:-26200}
 results=$root/benchmarks/results/$kind$quick
-rows_file=$([[ $kind == compare ]] && echo rows.txt || echo "$kind.txt")
+rows_file=$([[ $kind == compare || $kind == fsync ]] && echo rows.txt || echo "$kind.txt")
 work=$(mktemp -d "${TMPDIR:-/tmp}/kq-compare.XXXXXX")
 
 failed=()
@@ -132,7 +134,7 @@ settings() {
 # benchmarks/compare.sh, last run $(date -u +%FT%TZ) at kq $run, beside $("${other}_name")
 # $(nproc) processors, $(awk '/^MemTotal/ { printf "%.0f", $2 / 1048576 }' /proc/meminfo) GiB, Linux $(uname -r), Java $("$JAVA" -version 2>&1 | sed -n '1s/.*"\(.*\)".*/\1/p'), load $load when it began, memory $(kill -0 "${holder:-none}" 2> /dev/null || echo 'not ')kept full
 # $ROUNDS rounds (latencies, topics, idling, and writes without fsync: twice as many) of $SECONDS_EACH s after $WARM_UP s of warm-up (latencies, and writes to three nodes: twice that; once for each client), nodes warm after $NODES_WARM_UP s of writes; nodes $HEAP of heap, clients 512m; 6 partitions, 1 GiB segments, written to the
-# page cache and not forced to disk (but kq with fsync where a row says so), acks=all, idempotent, 2 of 3 in sync; tuned: 256 KiB batches, 5 ms linger
+# page cache and not forced to disk (but kq with fsync $([[ $kind == fsync ]] && echo 'in all rows' || echo 'where a row says so')), acks=all, idempotent, 2 of 3 in sync; tuned: 256 KiB batches, 5 ms linger
 END
 }
 
@@ -151,8 +153,14 @@ keep() { # merges the samples of this run into the kept ones, and makes the tabl
   if [[ ! $quick && $kind == compare ]]; then show; fi
 }
 
+rows_of() { # rows_of FILE. With fsync kq is to hold Kafka's own figure, and aims at what it holds without
+  if [[ $kind != fsync ]]; then cat "$parts/$1" && return; fi
+  awk -F '|' -v OFS='|' '!/^#|-fsync\./ { if ($5 ~ /[0-9]/) { $6 = $5; $5 = " 1x " } print }' "$parts/$1"
+}
+
 table() { # table ROWS [COLUMNS]
-  grep -v '^#' "$results.txt" | awk -v columns="${2:-}" -v own="$own" -v other="$other" -v rowsFile="$parts/$1" -f "$parts/report.awk" - "$parts/$1"
+  rows_of "$1" > "$work/rows"
+  grep -v '^#' "$results.txt" | awk -v columns="${2:-}" -v own="$own" -v other="$other" -v rowsFile="$work/rows" -f "$parts/report.awk" - "$work/rows"
 }
 
 show() { # the README's table, between its marks
@@ -194,7 +202,7 @@ main() {
   local rows cases each
   load=$(cut -d ' ' -f 1 /proc/loadavg)
   run=$(git -C "$root" rev-parse --short HEAD)
-  mapfile -t rows < <(grep -v '^#' "$parts/$rows_file" | chosen | sed 's/\..*//' | uniq)
+  mapfile -t rows < <(rows_of "$rows_file" | grep -v '^#' | chosen | sed 's/\..*//' | uniq)
   ((${#rows[@]} > 0)) || refuse "no row has $pattern" "look at benchmarks/compare/$rows_file"
   mapfile -t cases < <(printf '%s\n' "${rows[@]%-fsync}" | awk '!seen[$0]++')
   build

@@ -15,6 +15,7 @@ metadata.listener=127.0.0.1:$(port "$1" 1)
 node.listener=127.0.0.1:$(port "$1" 2)
 admin.listener=127.0.0.1:$(port "$1" 3)
 metadata.peers=$peers
+flush=$([[ $kind == fsync ]] && echo fsync || echo os)
 END
 }
 

@@ -14,8 +14,13 @@ warm_writes() { # warm_writes PRODUCT RECORD_BYTES BATCHING PER_SECOND SECONDS
   done
 }
 
+read_back() { # read_back PRODUCT TOPIC[,TOPIC...] FIGURES: in the first round: what was acknowledged is there, and no more than that
+  local records=${3##*records }
+  if ((round == 1)) && [[ $3 ]]; then turn "$1" read "$2" "$2" "${records%.*}"; fi
+}
+
 case_write() { # case_write PRODUCT NODES RECORD_BYTES BATCHING [PER_SECOND]
-  local topic=write$flush-$round nodes records
+  local topic=write$flush-$round nodes
   # Once, as it is the same process. Beside three busy nodes its compilers take twice as long: else a third of its CPU is theirs.
   if ((round == 1)) && [[ ! $flush ]]; then warm_writes "$1" "$3" "$4" "${5:-0}" $((WARM_UP * ($2 > 1 ? 2 : 1))); fi
   mapfile -t nodes < <(pids "$1")
@@ -23,32 +28,33 @@ case_write() { # case_write PRODUCT NODES RECORD_BYTES BATCHING [PER_SECOND]
   full_memory
   turn "$1" write "$topic" "$3" "$4" 1 "${5:-0}" 2 "$SECONDS_EACH" "${nodes[@]}"
   found "$1" "$told"
-  if ((round == 1)); then # What was acknowledged is there, and no more than that.
-    records=${told##*records }
-    turn "$1" read "$topic" "$topic" "${records%.*}"
-  fi
+  read_back "$1" "$topic" "$told"
   turn "$1" delete "$topic"
 }
 
 case_fresh() { # case_fresh PRODUCT NODES RECORD_BYTES BATCHING: in the first half minute after a start, as after each upgrade
-  local nodes
+  local nodes figures
   start_cluster "$1" "$2"
   mapfile -t nodes < <(pids "$1")
   measure "$1" create fresh 6 "$2" > /dev/null
   full_memory
-  found "$1" "$(measure "$1" write fresh "$3" "$4" 1 0 10 "$SECONDS_EACH" "${nodes[@]}")"
+  figures=$(measure "$1" write fresh "$3" "$4" 1 0 10 "$SECONDS_EACH" "${nodes[@]}") || true # `found` tells of it
+  found "$1" "$figures"
+  read_back "$1" fresh "$figures"
   end_cluster "$1"
 }
 
 case_paced() { case_write "$1" "$2" 1024 default 10000; }
 
 case_many() { # case_many PRODUCT NODES REPLICAS TOPICS PARTITIONS PRODUCERS PER_SECOND: so many partitions in each topic
-  local names nodes
+  local names nodes figures
   names=$(seq -s , -f "many-$round-%g" "$4")
   mapfile -t nodes < <(pids "$1")
   measure "$1" create "$names" "$5" "$3" > /dev/null
   full_memory
-  found "$1" "$(measure "$1" write "$names" 1024 default "$6" "$7" "$WARM_UP" "$SECONDS_EACH" "${nodes[@]}")"
+  figures=$(measure "$1" write "$names" 1024 default "$6" "$7" "$WARM_UP" "$SECONDS_EACH" "${nodes[@]}") || true # `found` tells of it
+  found "$1" "$figures"
+  read_back "$1" "$names" "$figures"
   measure "$1" delete "$names" > /dev/null
 }
 

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** kq through its own client. */
 public final class KqProduct implements Product {
@@ -59,11 +60,12 @@ public final class KqProduct implements Product {
     }
 
     @Override
-    public Reader reader(String topic, boolean fromStart) {
+    public Reader reader(String topics, boolean fromStart) {
         KqConsumer consumer = KqConsumer.open(client, ConsumerConfig.defaults());
         Position position = fromStart ? Position.EARLIEST : Position.LATEST;
         Map<TopicPartition, Position> positions =
-                consumer.partitionsOf(topic).stream()
+                Stream.of(topics.split(","))
+                        .flatMap(topic -> consumer.partitionsOf(topic).stream())
                         .collect(Collectors.toMap(Function.identity(), p -> position));
         consumer.assign(positions);
         return new KqRecords(consumer);

@@ -130,7 +130,7 @@ public final class Measurement {
         }
     }
 
-    /** WARM_UP_TOPIC TOPIC RECORDS NODE... */
+    /** WARM_UP_TOPIC TOPIC[,TOPIC...] RECORDS NODE... */
     private static Figures read(Product product, String[] args) {
         return new ReadLoad(product).run(args[0], args[1], Long.parseLong(args[2]), pids(args, 3));
     }

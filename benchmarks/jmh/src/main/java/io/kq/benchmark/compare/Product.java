@@ -17,8 +17,11 @@ public interface Product {
 
     Writer writer(Batching batching);
 
-    /** Reads all partitions of a topic. Returns once it is settled where each one begins. */
-    Reader reader(String topic, boolean fromStart);
+    /**
+     * Reads all partitions of topics, with commas between them. Returns once it is settled where
+     * each one begins.
+     */
+    Reader reader(String topics, boolean fromStart);
 
     /** A member of a consumer group that reads what is new, with the product's defaults. */
     Reader member(String topic, String group);
