@@ -1,6 +1,7 @@
 package io.kq.client;
 
 import io.kq.protocol.rpc.tls.TlsFiles;
+import io.kq.runtime.Waits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -11,12 +11,14 @@ import io.kq.client.rpc.NodeChannels;
 import io.kq.client.rpc.OffsetCalls;
 import io.kq.client.rpc.UnaryCalls;
 import io.kq.client.rpc.login.Credentials;
+import io.kq.protocol.RejectedException;
 import io.kq.runtime.Clock;
 import io.kq.runtime.RandomSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /**
@@ -120,7 +122,14 @@ final class ClusterAccess {
         if (!answer.isDone()) {
             requireOtherThread();
         }
-        return Waits.await(answer);
+        try {
+            return answer.join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof RejectedException refused) {
+                throw refused;
+            }
+            throw e;
+        }
     }
 
     /** Callbacks of one client may be on the loop of another one. */

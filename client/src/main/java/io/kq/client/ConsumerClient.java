@@ -12,6 +12,8 @@ import io.kq.protocol.TopicPartition;
 import io.kq.protocol.record.BatchRecord;
 import io.kq.protocol.record.RecordReader;
 import io.kq.runtime.Clock;
+import io.kq.runtime.Threads;
+import io.kq.runtime.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +23,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,9 +34,16 @@ final class ConsumerClient implements KqConsumer {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConsumerClient.class);
 
+    /** Of all readers of the process; there are none while nothing compressed is read. */
+    private static final Executor DECOMPRESSORS =
+            Threads.refusing("kq-decompress", Runtime.getRuntime().availableProcessors(), 2);
+
     private final ClusterAccess cluster;
     private final RecordPoller poller;
     private final AtomicBoolean closed = new AtomicBoolean();
+
+    /** Counts the polls: each ends the views of the one before. */
+    private long polls;
 
     ConsumerClient(ClientConfig client, ConsumerConfig config) {
         FetchSettings settings =
@@ -58,7 +69,8 @@ final class ConsumerClient implements KqConsumer {
                                         cluster.loop(),
                                         cluster.channels(),
                                         config.partitionBytesMax()),
-                                cluster.offsets()));
+                                cluster.offsets(),
+                                DECOMPRESSORS));
     }
 
     private void onBug(String where, Throwable bug) {
@@ -192,11 +204,25 @@ final class ConsumerClient implements KqConsumer {
     @Override
     public List<ConsumerRecord> poll(Duration timeout) {
         cluster.requireOtherThread();
+        polls++;
         List<ConsumerRecord> records = new ArrayList<>();
         poller.poll(
                 Waits.bounded("timeout", timeout),
                 (partition, record) -> records.add(copy(partition, record)));
         return records;
+    }
+
+    @Override
+    public List<RecordView> pollViews(Duration timeout) {
+        cluster.requireOtherThread();
+        long poll = ++polls;
+        BooleanSupplier valid = () -> polls == poll;
+        List<RecordView> views = new ArrayList<>();
+        poller.pollInPlace(
+                Waits.bounded("timeout", timeout),
+                (partition, record) ->
+                        views.add(new RecordView(partition, record, headers(record), valid)));
+        return views;
     }
 
     private static ConsumerRecord copy(TopicPartition partition, RecordReader record) {

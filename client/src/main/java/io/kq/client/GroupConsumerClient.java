@@ -16,6 +16,7 @@ import io.kq.protocol.TopicPartition;
 import io.kq.runtime.Clock;
 import io.kq.runtime.RandomSource;
 import io.kq.runtime.Threads;
+import io.kq.runtime.Waits;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -111,6 +113,15 @@ final class GroupConsumerClient implements KqGroupConsumer {
 
     @Override
     public List<ConsumerRecord> poll(Duration timeout) {
+        return poll(timeout, reader::poll);
+    }
+
+    @Override
+    public List<RecordView> pollViews(Duration timeout) {
+        return poll(timeout, reader::pollViews);
+    }
+
+    private <R> List<R> poll(Duration timeout, Function<Duration, List<R>> source) {
         long deadline = clock.nanoTime() + Waits.bounded("timeout", timeout).toNanos();
         while (true) {
             if (closed.get()) {
@@ -120,7 +131,7 @@ final class GroupConsumerClient implements KqGroupConsumer {
             follow();
             commitWhenDue();
             long left = Math.max(0, deadline - clock.nanoTime());
-            List<ConsumerRecord> records = own(read(Math.min(left, longestWait())));
+            List<R> records = own(read(source, Math.min(left, longestWait())));
             session.pulse().polled();
             boolean over = clock.nanoTime() - deadline >= 0 || wokenUp.getAndSet(false);
             if (!records.isEmpty() || over) {
@@ -130,7 +141,7 @@ final class GroupConsumerClient implements KqGroupConsumer {
     }
 
     /** What was fetched before this process stood still may have been given to others meanwhile. */
-    private List<ConsumerRecord> own(List<ConsumerRecord> records) {
+    private <R> List<R> own(List<R> records) {
         if (records.isEmpty() || !session.pulse().isDoubtful()) {
             return records;
         }
@@ -139,9 +150,9 @@ final class GroupConsumerClient implements KqGroupConsumer {
     }
 
     /** A topic that is gone is no failure: the group will share what there is. */
-    private List<ConsumerRecord> read(long nanos) {
+    private <R> List<R> read(Function<Duration, List<R>> source, long nanos) {
         try {
-            return reader.poll(Duration.ofNanos(nanos));
+            return source.apply(Duration.ofNanos(nanos));
         } catch (RejectedException e) {
             Set<TopicPartition> gone = new HashSet<>();
             for (TopicPartition partition : reading) {

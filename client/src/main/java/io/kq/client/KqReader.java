@@ -43,6 +43,13 @@ public interface KqReader extends AutoCloseable {
     List<ConsumerRecord> poll(Duration timeout);
 
     /**
+     * As {@link #poll}, but keys and values are not copied: they can be read until the next poll of
+     * either kind. For who parses records at once, or wants few of them. One call gives records of
+     * one partition.
+     */
+    List<RecordView> pollViews(Duration timeout);
+
+    /**
      * Assigned partitions that cannot be read now, and why: what {@link #poll} is silent about
      * while it goes on trying. Without those that it throws for. Any thread.
      */

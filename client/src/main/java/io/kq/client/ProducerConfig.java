@@ -1,5 +1,6 @@
 package io.kq.client;
 
+import io.kq.runtime.Waits;
 import java.time.Duration;
 
 /**

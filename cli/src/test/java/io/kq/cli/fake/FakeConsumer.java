@@ -2,6 +2,7 @@ package io.kq.cli.fake;
 
 import io.kq.client.ConsumerRecord;
 import io.kq.client.KqConsumer;
+import io.kq.client.RecordView;
 import io.kq.client.Stall;
 import io.kq.protocol.TopicPartition;
 import java.time.Duration;
@@ -100,6 +101,11 @@ final class FakeConsumer implements KqConsumer {
             awaitWakeup(timeout);
         }
         return records;
+    }
+
+    @Override
+    public List<RecordView> pollViews(Duration timeout) {
+        throw new UnsupportedOperationException("no command reads views");
     }
 
     private void awaitWakeup(Duration timeout) {

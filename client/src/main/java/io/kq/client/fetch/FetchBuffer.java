@@ -1,5 +1,6 @@
 package io.kq.client.fetch;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -39,6 +40,16 @@ final class FetchBuffer {
         lock.lock();
         try {
             return items.poll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** {@link FetchedBatches#peek} of the next item, if that has batches. */
+    @Nullable ByteBuffer peek() {
+        lock.lock();
+        try {
+            return items.peek() instanceof FetchItem.Batches next ? next.data().peek() : null;
         } finally {
             lock.unlock();
         }

@@ -1,6 +1,7 @@
 package io.kq.client.fetch;
 
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whole RecordBatches v2, one after the other, as they came: perhaps still in the transport's
@@ -15,6 +16,11 @@ public interface FetchedBatches {
 
     /** The bytes on the heap, in {@code memory} if they are not there yet. */
     ByteBuffer take(FetchMemory memory);
+
+    /** The very buffer that {@link #take} will give, if they are on the heap already. */
+    default @Nullable ByteBuffer peek() {
+        return null;
+    }
 
     /** Nobody wants them. */
     void drop();
@@ -34,6 +40,11 @@ public interface FetchedBatches {
 
             @Override
             public ByteBuffer take(FetchMemory memory) {
+                return bytes;
+            }
+
+            @Override
+            public ByteBuffer peek() {
                 return bytes;
             }
 

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +27,6 @@ public final class RecordPoller {
 
     /** Records of one poll: enough to make a poll cheap, few enough to come back soon. */
     private static final int RECORDS_MAX = 1000;
-
-    /** Bound of one batch when decompressed: many times what a broker takes. */
-    private static final int PLAIN_BYTES_MAX = 64 * 1024 * 1024;
 
     /** Given each record; the reader stands on it and moves on afterwards. */
     @FunctionalInterface
@@ -96,13 +94,14 @@ public final class RecordPoller {
     private FetchItem.@Nullable Batches current;
 
     /** What is left of the current one. */
-    private ByteBuffer bytes = ByteBuffer.allocate(0);
+    private final BatchCursor rest;
 
     private @Nullable RecordReader reader;
 
     public RecordPoller(EventLoop loop, Clock clock, FetchSettings settings, Ports ports) {
         this.loop = loop;
         this.clock = clock;
+        this.rest = new BatchCursor(ports.decompressors(), buffer::peek);
         this.stalls = new Stalls(clock);
         this.fetcher =
                 new Fetcher(
@@ -119,9 +118,14 @@ public final class RecordPoller {
      * The ports through which a consumer reaches the cluster.
      *
      * @param routes over the same view
+     * @param decompressors work ahead of the thread that polls; they may refuse, or be late
      */
     public record Ports(
-            ClusterView view, NodeRoutes routes, FetchLinks links, OffsetLookup offsets) {}
+            ClusterView view,
+            NodeRoutes routes,
+            FetchLinks links,
+            OffsetLookup offsets,
+            Executor decompressors) {}
 
     // ---- positions
 
@@ -260,6 +264,15 @@ public final class RecordPoller {
      *     were given; again each time, until it is sought, paused or no longer assigned
      */
     public void poll(Duration timeout, RecordVisitor visitor) {
+        poll(timeout, visitor, false);
+    }
+
+    /** The same, and the bytes of all records given stay where they are until the next poll. */
+    public void pollInPlace(Duration timeout, RecordVisitor visitor) {
+        poll(timeout, visitor, true);
+    }
+
+    private void poll(Duration timeout, RecordVisitor visitor, boolean inPlace) {
         long deadlineNanos = clock.nanoTime() + timeout.toNanos();
         int count = 0;
         while (count < RECORDS_MAX) {
@@ -277,6 +290,9 @@ public final class RecordPoller {
                 continue;
             }
             count += read(RECORDS_MAX - count, visitor);
+            if (inPlace && count > 0) {
+                return; // the next message would take the same memory
+            }
         }
     }
 
@@ -315,7 +331,7 @@ public final class RecordPoller {
                     old.from().giveBack(old.sizeBytes());
                 }
             } else if (item instanceof FetchItem.Batches batches) {
-                bytes = taken(batches, each);
+                rest.reset(taken(batches, each));
                 current = batches;
                 return true;
             } else if (item instanceof FetchItem.Jump jump) {
@@ -366,7 +382,7 @@ public final class RecordPoller {
                     count++;
                 }
             }
-            if (reader == null && !bytes.hasRemaining()) {
+            if (reader == null && !rest.hasNext()) {
                 each.position = Math.max(each.position, batches.nextOffset());
                 drop();
             }
@@ -385,10 +401,10 @@ public final class RecordPoller {
         while (true) {
             RecordReader open = reader;
             if (open == null) {
-                if (!bytes.hasRemaining()) {
+                if (!rest.hasNext()) {
                     return false;
                 }
-                open = RecordReader.openNext(bytes, PLAIN_BYTES_MAX);
+                open = rest.next();
                 each.isIn(open.header());
                 reader = open;
             }
@@ -400,7 +416,7 @@ public final class RecordPoller {
         }
     }
 
-    /** Their memory is used again: what the application has are copies. */
+    /** Their memory is used again when the next ones are taken. */
     private void drop() {
         FetchItem.Batches batches = current;
         current = null;

@@ -7,6 +7,7 @@ import io.kq.client.fetch.FetchedBatches;
 import io.kq.client.fetch.ReadPosition;
 import io.kq.client.metadata.NodeAddress;
 import io.kq.protocol.TopicPartition;
+import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.rpc.IncomingFrame;
 import io.kq.protocol.rpc.LogMethods;
 import io.kq.protocol.rpc.RejectionCodec;
@@ -152,7 +153,15 @@ public final class FetchStreams implements FetchLinks {
         static boolean isFor(IncomingFrame<FetchData> message) {
             return !message.isOnHeap()
                     && message.parts().size() == 1
-                    && message.parts().get(0).packedBytes() >= SIZE_BYTES_MIN;
+                    && message.parts().get(0).packedBytes() >= SIZE_BYTES_MIN
+                    && !beginsCompressed(message.parts().get(0));
+        }
+
+        /** Such a batch may be decompressed ahead, from the heap. */
+        private static boolean beginsCompressed(IncomingFrame.Part<FetchData> part) {
+            short attributes =
+                    (short) (part.packedInt(RecordBatchHeader.ATTRIBUTES_POSITION) >> Short.SIZE);
+            return RecordBatchHeader.isCompressed(attributes);
         }
 
         @Override

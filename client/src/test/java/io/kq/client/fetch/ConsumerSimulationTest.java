@@ -54,13 +54,9 @@ class ConsumerSimulationTest {
                             reads,
                             topic -> new CompletableFuture<>(),
                             List.of(SimulatedReads.address(0)));
-            poller =
-                    new RecordPoller(
-                            loop,
-                            clock,
-                            settings,
-                            new RecordPoller.Ports(
-                                    view, new NodeRoutes(view, clock), reads, reads));
+            NodeRoutes routes = new NodeRoutes(view, clock);
+            var ports = new RecordPoller.Ports(view, routes, reads, reads, Runnable::run);
+            poller = new RecordPoller(loop, clock, settings, ports);
             var known = view.topic(SimulatedReads.TOPIC, Duration.ofSeconds(5));
             run(50);
             assertThat(known).isCompleted();

@@ -137,6 +137,11 @@ public record RecordBatchHeader(
         return attributes & CODEC_MASK;
     }
 
+    /** Whether a batch with these attributes has a codec. */
+    public static boolean isCompressed(short attributes) {
+        return (attributes & CODEC_MASK) != 0;
+    }
+
     /** Whether it only stands for offsets of which no record is left. */
     public boolean isPlaceholder() {
         return recordCount == 0 && !isIdempotent() && !isControl();

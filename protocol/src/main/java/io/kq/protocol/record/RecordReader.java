@@ -253,6 +253,11 @@ public final class RecordReader {
         return copy(valueAt, valueLength);
     }
 
+    /** The current record's key and value, not copied. */
+    public RecordBytes bytes() {
+        return new RecordBytes(bytes, keyAt, keyLength, valueAt, valueLength);
+    }
+
     /** Number of the current record's headers. */
     public int headerCount() {
         return headerCount;
