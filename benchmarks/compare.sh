@@ -169,7 +169,7 @@ show() { # the README's table, between its marks
 }
 
 chosen() { # of the rows on stdin
-  if [[ $quick && $kind == compare && ! $pattern ]]; then grep -E "^($(IFS='|' && echo "${QUICK_CASES[*]}"))\."; else grep -E -- "${pattern:-.}"; fi
+  if [[ $quick && $rows_file == rows.txt && ! $pattern ]]; then grep -E "^($(IFS='|' && echo "${QUICK_CASES[*]}"))\."; else grep -E -- "${pattern:-.}"; fi
 }
 
 ticks() { awk 'NR == 1 { print $9, $2 + $3 + $4 + $5 + $6 + $7 + $8 + $9 }' /proc/stat; } # that a host took from this machine, and all
@@ -188,7 +188,7 @@ run_case() { # run_case CASE: in turn, as often as there are rounds
   if [[ " ${rows[*]} " == *" $case-fsync "* ]]; then synced=1; fi
   [[ $case =~ ^(start|idle|fresh)- ]] || clusters "${words[1]}" # those have nodes of their own
   # More and shorter rounds are fairer where a machine's speed varies, or one pause of a collector or compiler is much of a figure.
-  if [[ ! $quick && $case =~ ^(write|latency|paced|topics|idle)- ]]; then short=2; fi
+  if [[ ! $quick && $case =~ ^(write|latency|paced|topics|idle)- && $kind-$case != fsync-write-* ]]; then short=2; fi
   rounds=$((short * ROUNDS))
   for ((round = 1; round <= rounds; round++)); do
     flush=''

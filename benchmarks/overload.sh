@@ -25,12 +25,14 @@ rate=$(send "$records" -1 | awk '{ printf "%.0f", $4 }')
 echo "one producer, $rate records/s: $(memory)"
 
 producers=() SECONDS=0
+trap 'for job in $(jobs -pr); do pkill -9 -P "$job" || true; done; finish' EXIT
 for i in {1..10}; do
   send "$records" "$rate" >"$work/producer-$i" &
   producers+=($!)
 done
 while (($(jobs -pr | grep -cvx "$node") > 0)); do
   sleep 5
+  kill -0 "$node" 2>/dev/null || { echo 'error: the node has ended' && tail "$work"/{node,node.err,logs/kq.log} && exit 1; } >&2
   echo "ten producers, after $SECONDS s: $(memory)"
 done
 for producer in "${producers[@]}"; do wait "$producer"; done

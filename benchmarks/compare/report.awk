@@ -41,7 +41,7 @@ FILENAME != rowsFile { samples[$1, $2] = samples[$1, $2] " " $3; run[$1] = $4; n
   if (!(id in run)) next
   kq = median(id SUBSEP own); beside = median(id SUBSEP other)
   ratio = kq != "" && beside != "" && beside > 0 ? kq / beside : ""
-  reached = meets(field[6], field[4], kq, ratio) ? " aim" : meets(field[5], field[4], kq, ratio) ? " held" : " missed"
+  reached = !meets(field[5], field[4], kq, ratio) ? " missed" : meets(field[6], field[4], kq, ratio) ? " aim" : " held"
   if (goals == "") reached = ""
   row(field[2] ", " unit, number(kq), number(beside), ratio == "" ? "-" : sprintf("%.2fx", ratio),
     number(low[id, own]) "-" number(high[id, own]) "; " number(low[id, other]) "-" number(high[id, other]),
