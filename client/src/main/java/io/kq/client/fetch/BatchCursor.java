@@ -1,6 +1,5 @@
 package io.kq.client.fetch;
 
-import io.kq.protocol.record.CompressionCodec;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.record.RecordReader;
 import java.nio.ByteBuffer;
@@ -19,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 final class BatchCursor {
     /** Bound of one batch when decompressed: many times what a broker takes. */
     private static final int PLAIN_BYTES_MAX = 64 << 20;
-
-    /** A smaller batch is decompressed in about the time that it takes to wake a thread. */
-    private static final int AHEAD_BYTES_MIN = 16 << 10;
 
     private final Executor helpers;
     private final Supplier<@Nullable ByteBuffer> upcoming;
@@ -44,10 +40,17 @@ final class BatchCursor {
     void reset(ByteBuffer message) {
         // The same buffer as before is memory that is used again, for another message.
         if (ahead != null && (message != ahead.message() || message == bytes)) {
+            dropAhead();
+        }
+        bytes = message;
+    }
+
+    /** Frees what was opened ahead. */
+    void dropAhead() {
+        if (ahead != null) {
             ahead.task().cancel(false);
             ahead = null;
         }
-        bytes = message;
     }
 
     boolean hasNext() {
@@ -88,25 +91,21 @@ final class BatchCursor {
 
     private @Nullable Ahead begin(ByteBuffer message, int position) {
         int size = sizeAt(message, position);
-        if (size < AHEAD_BYTES_MIN
-                || !isSlow(RecordBatchHeader.read(message, position).codecId())) {
+        if (size == 0
+                || !FetchedBatches.isOpenedAhead(
+                        size, message.getShort(position + RecordBatchHeader.ATTRIBUTES_POSITION))) {
             return null;
         }
-        // A copy: after a seek this memory is overwritten while a helper may still be at work.
-        ByteBuffer own = ByteBuffer.allocate(size).put(0, message, position, size);
-        FutureTask<RecordReader> task =
-                new FutureTask<>(() -> RecordReader.open(own, PLAIN_BYTES_MAX));
         try {
+            // A copy: after a seek this memory is overwritten while a helper may still be at work.
+            ByteBuffer own = ByteBuffer.allocate(size).put(0, message, position, size);
+            FutureTask<RecordReader> task =
+                    new FutureTask<>(() -> RecordReader.open(own, PLAIN_BYTES_MAX));
             helpers.execute(task);
             return new Ahead(message, task);
-        } catch (RejectedExecutionException busy) {
+        } catch (RejectedExecutionException | OutOfMemoryError noThreadOrNoRoom) {
             return null;
         }
-    }
-
-    /** The others are read no faster with a helper (ADR 46). */
-    private static boolean isSlow(int codecId) {
-        return codecId == CompressionCodec.GZIP.id() || codecId == CompressionCodec.ZSTD.id();
     }
 
     private static @Nullable RecordReader result(FutureTask<RecordReader> task) {

@@ -1,5 +1,7 @@
 package io.kq.client.fetch;
 
+import io.kq.protocol.record.CompressionCodec;
+import io.kq.protocol.record.RecordBatchHeader;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -8,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * memory, which is free again once they are taken or dropped. Either is done once, by one owner.
  */
 public interface FetchedBatches {
+
+    /** A smaller batch is not worth waking a thread for. */
+    int AHEAD_BYTES_MIN = 16 << 10;
 
     int sizeBytes();
 
@@ -24,6 +29,13 @@ public interface FetchedBatches {
 
     /** Nobody wants them. */
     void drop();
+
+    /** Whether a helper decompresses such a batch; other codecs are slower with one (ADR 46). */
+    static boolean isOpenedAhead(int batchBytes, short attributes) {
+        int codec = RecordBatchHeader.codecIdOf(attributes);
+        return batchBytes >= AHEAD_BYTES_MIN
+                && (codec == CompressionCodec.GZIP.id() || codec == CompressionCodec.ZSTD.id());
+    }
 
     /** Data that is on the heap, from the buffer's position to its limit. */
     static FetchedBatches onHeap(ByteBuffer bytes) {

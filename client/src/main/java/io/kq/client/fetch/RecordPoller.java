@@ -98,6 +98,9 @@ public final class RecordPoller {
 
     private @Nullable RecordReader reader;
 
+    /** Records that the current poll has given. */
+    private int given;
+
     public RecordPoller(EventLoop loop, Clock clock, FetchSettings settings, Ports ports) {
         this.loop = loop;
         this.clock = clock;
@@ -272,12 +275,28 @@ public final class RecordPoller {
         poll(timeout, visitor, true);
     }
 
+    /**
+     * Positions are behind what was given: thrown away with an error, it would be committed unread.
+     */
     private void poll(Duration timeout, RecordVisitor visitor, boolean inPlace) {
+        given = 0;
+        try {
+            give(timeout, visitor, inPlace);
+        } catch (OutOfMemoryError e) {
+            if (reader != null) {
+                reader.rewind(); // it may stand on a record that was not given
+            }
+            if (given == 0) {
+                throw e;
+            }
+        }
+    }
+
+    private void give(Duration timeout, RecordVisitor visitor, boolean inPlace) {
         long deadlineNanos = clock.nanoTime() + timeout.toNanos();
-        int count = 0;
-        while (count < RECORDS_MAX) {
+        while (given < RECORDS_MAX) {
             if (current == null && !takeNext()) {
-                if (count > 0) {
+                if (given > 0) {
                     return;
                 }
                 throwFailure();
@@ -289,8 +308,8 @@ public final class RecordPoller {
                 }
                 continue;
             }
-            count += read(RECORDS_MAX - count, visitor);
-            if (inPlace && count > 0) {
+            read(visitor);
+            if (inPlace && given > 0) {
                 return; // the next message would take the same memory
             }
         }
@@ -345,6 +364,7 @@ public final class RecordPoller {
                 each.failure = located(failure.why(), each);
             }
         }
+        rest.dropAhead(); // of a message that nobody wanted any more
         return false;
     }
 
@@ -365,21 +385,20 @@ public final class RecordPoller {
     }
 
     /** Reads on in the current batches. */
-    private int read(int max, RecordVisitor visitor) {
+    private void read(RecordVisitor visitor) {
         FetchItem.Batches batches = current;
         Assigned each = batches == null ? null : assigned.get(batches.partition());
         if (batches == null || each == null || each.generation != batches.generation()) {
             drop();
-            return 0;
+            return;
         }
-        int count = 0;
         try {
-            while (count < max && moveToRecord(each)) {
+            while (given < RECORDS_MAX && moveToRecord(each)) {
                 RecordReader record = reader;
                 if (record != null && record.offset() >= each.position) {
                     visitor.onRecord(each.partition, record);
                     each.position = record.offset() + 1;
-                    count++;
+                    given++;
                 }
             }
             if (reader == null && !rest.hasNext()) {
@@ -393,7 +412,6 @@ public final class RecordPoller {
             loop.submit(() -> fetcher.stop(partition));
             drop();
         }
-        return count;
     }
 
     /** Moves to the next record of data; false at the end of the batches. */

@@ -154,14 +154,17 @@ public final class FetchStreams implements FetchLinks {
             return !message.isOnHeap()
                     && message.parts().size() == 1
                     && message.parts().get(0).packedBytes() >= SIZE_BYTES_MIN
-                    && !beginsCompressed(message.parts().get(0));
+                    && !isOpenedAhead(message.parts().get(0));
         }
 
-        /** Such a batch may be decompressed ahead, from the heap. */
-        private static boolean beginsCompressed(IncomingFrame.Part<FetchData> part) {
+        /** Of its first batch; that is done from the heap. */
+        private static boolean isOpenedAhead(IncomingFrame.Part<FetchData> part) {
             short attributes =
                     (short) (part.packedInt(RecordBatchHeader.ATTRIBUTES_POSITION) >> Short.SIZE);
-            return RecordBatchHeader.isCompressed(attributes);
+            return FetchedBatches.isOpenedAhead(
+                    RecordBatchHeader.LENGTH_OVERHEAD_BYTES
+                            + part.packedInt(RecordBatchHeader.LENGTH_POSITION),
+                    attributes);
         }
 
         @Override

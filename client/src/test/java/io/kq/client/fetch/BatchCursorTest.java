@@ -22,12 +22,14 @@ class BatchCursorTest {
     enum Helper implements Executor {
         PROMPT,
         NEVER,
-        BUSY;
+        BUSY,
+        UNBORN;
 
         @Override
         public void execute(Runnable task) {
             switch (this) {
                 case PROMPT -> task.run();
+                case UNBORN -> throw new OutOfMemoryError("unable to create native thread");
                 case NEVER -> {}
                 case BUSY -> throw new RejectedExecutionException();
             }

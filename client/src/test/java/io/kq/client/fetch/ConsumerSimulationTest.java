@@ -90,10 +90,12 @@ class ConsumerSimulationTest {
 
         /** Sometimes there is no memory for what has come: the next poll gives it all the same. */
         private void poll() {
+            long before = seen;
             try {
                 poller.poll(Duration.ZERO, this::see);
             } catch (OutOfMemoryError bySimulation) {
                 assertThat(bySimulation).hasMessage(LentBatches.NO_MEMORY);
+                assertThat(seen).as("records that are lost with the error").isEqualTo(before);
             }
         }
 

@@ -1,6 +1,7 @@
 package io.kq.client.fetch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.kq.client.metadata.ClusterView;
 import io.kq.client.metadata.NodeRoutes;
@@ -9,6 +10,7 @@ import io.kq.runtime.ManualClock;
 import io.kq.runtime.ManualEventLoop;
 import io.kq.runtime.RandomSource;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +79,23 @@ class UnpolledDataTest {
             run(600);
         }
         assertThat(reads.lentCount()).isLessThan(2 * atFirst);
+    }
+
+    @Test
+    void recordThatThereWasNoMemoryForComesWithTheNextPoll() {
+        assignAll();
+        List<String> offered = new ArrayList<>();
+        RecordPoller.RecordVisitor failsAtTheThird =
+                (partition, one) -> {
+                    offered.add(partition + "@" + one.offset());
+                    if (offered.size() == 3) {
+                        throw new OutOfMemoryError();
+                    }
+                };
+        assertThatCode(() -> poller.poll(Duration.ZERO, failsAtTheThird))
+                .doesNotThrowAnyException();
+        poller.poll(Duration.ZERO, failsAtTheThird);
+        assertThat(offered.get(3)).isEqualTo(offered.get(2));
     }
 
     @Test

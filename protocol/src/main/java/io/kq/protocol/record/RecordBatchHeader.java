@@ -134,12 +134,12 @@ public record RecordBatchHeader(
 
     /** Codec number: 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd. */
     public int codecId() {
-        return attributes & CODEC_MASK;
+        return codecIdOf(attributes);
     }
 
-    /** Whether a batch with these attributes has a codec. */
-    public static boolean isCompressed(short attributes) {
-        return (attributes & CODEC_MASK) != 0;
+    /** The same of a batch with these attributes. */
+    public static int codecIdOf(short attributes) {
+        return attributes & CODEC_MASK;
     }
 
     /** Whether it only stands for offsets of which no record is left. */
