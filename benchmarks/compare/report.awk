@@ -36,6 +36,7 @@ BEGIN {
 FILENAME != rowsFile { samples[$1, $2] = samples[$1, $2] " " $3; run[$1] = $4; next }
 /^#/ { next }
 {
+  sub(/ +$/, "") # else the last goal would not end in its x
   split($0, field, / *\| */)
   id = field[1]; unit = field[3]; goals = field[5] (field[6] == "" ? "" : " / " field[6])
   if (!(id in run)) next
