@@ -101,6 +101,9 @@ public final class RecordPoller {
     /** Records that the current poll has given. */
     private int given;
 
+    /** Throws what ended the last poll after it had given records. */
+    private @Nullable Runnable putOff;
+
     public RecordPoller(EventLoop loop, Clock clock, FetchSettings settings, Ports ports) {
         this.loop = loop;
         this.clock = clock;
@@ -279,15 +282,26 @@ public final class RecordPoller {
      * Positions are behind what was given: thrown away with an error, it would be committed unread.
      */
     private void poll(Duration timeout, RecordVisitor visitor, boolean inPlace) {
+        Runnable thrower = putOff;
+        putOff = null;
+        if (thrower != null) {
+            thrower.run();
+        }
         given = 0;
         try {
             give(timeout, visitor, inPlace);
-        } catch (OutOfMemoryError e) {
+        } catch (RuntimeException | Error e) {
             if (reader != null) {
                 reader.rewind(); // it may stand on a record that was not given
             }
             if (given == 0) {
                 throw e;
+            }
+            if (!(e instanceof OutOfMemoryError)) { // which may be over once these are let go
+                putOff =
+                        () -> {
+                            throw e;
+                        };
             }
         }
     }
@@ -368,11 +382,11 @@ public final class RecordPoller {
         return false;
     }
 
-    /** What there is no memory for is fetched again: nothing may be left out. */
+    /** What cannot be taken is fetched again: nothing may be left out. */
     private ByteBuffer taken(FetchItem.Batches batches, Assigned each) {
         try {
             return batches.data().take(memory);
-        } catch (OutOfMemoryError e) {
+        } catch (RuntimeException | Error e) {
             batches.from().giveBack(batches.sizeBytes());
             restart(each);
             throw e;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -96,6 +97,20 @@ class BatchCursorTest {
         upcoming.putLong(100, 0); // whoever opened it only now would fail
         cursor.reset(upcoming);
         assertGives(cursor, 2);
+    }
+
+    @Test
+    void callerThatIsInterruptedGetsEveryBatchAndStaysInterrupted() {
+        BatchCursor cursor = new BatchCursor(task -> new Thread(task).start(), () -> null);
+        int[] numbers = IntStream.range(0, 40).toArray();
+        cursor.reset(message(CompressionCodec.GZIP, numbers));
+
+        Thread.currentThread().interrupt();
+        try {
+            assertGives(cursor, numbers);
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
     }
 
     private static void assertGives(BatchCursor cursor, int... numbers) {

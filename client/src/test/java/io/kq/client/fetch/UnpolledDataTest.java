@@ -99,6 +99,27 @@ class UnpolledDataTest {
     }
 
     @Test
+    void errorInTheMiddleOfAPollComesAfterTheRecordsBeforeItAndSkipsNone() {
+        assignAll();
+        Error noCodec = new UnsatisfiedLinkError();
+        List<String> offered = new ArrayList<>();
+        RecordPoller.RecordVisitor failsAtTheThird =
+                (partition, one) -> {
+                    offered.add(partition + "@" + one.offset());
+                    if (offered.size() == 3) {
+                        throw noCodec;
+                    }
+                };
+
+        assertThatCode(() -> poller.poll(Duration.ZERO, failsAtTheThird))
+                .doesNotThrowAnyException();
+        assertThatCode(() -> poller.poll(Duration.ZERO, failsAtTheThird)).isSameAs(noCodec);
+        poller.poll(Duration.ZERO, failsAtTheThird);
+
+        assertThat(offered.get(3)).isEqualTo(offered.get(2));
+    }
+
+    @Test
     void isFollowedByTheRestOnceItIsPolled() {
         assignAll();
         reads.breakAll();
