@@ -58,10 +58,21 @@ case_many() { # case_many PRODUCT NODES REPLICAS TOPICS PARTITIONS PRODUCERS PER
   measure "$1" delete "$names" > /dev/null
 }
 
+# Large batches did not warm this. Both get the same time; where kq is measured with fsync too, half of its time is for that:
+# else its first such rounds are those in which its nodes compile that way.
+warm_latency() { # warm_latency PRODUCT NODES TOPIC
+  local setting=''
+  if [[ $synced && $1 == kq ]]; then setting=flush=fsync; fi
+  turn "$1" create warm-latency 1 "$2" ${setting:+"$setting"}
+  turn "$1" end-to-end warm-latency 1024 2000 0 "$WARM_UP"
+  turn "$1" delete warm-latency
+  turn "$1" end-to-end "$3" 1024 2000 0 "$WARM_UP"
+}
+
 case_latency() { # case_latency PRODUCT NODES
   local topic=latency$flush-$round
   turn "$1" create "$topic" 1 "$2" ${flush:+"flush=$flush"}
-  if ((round == 1)) && [[ ! $flush ]]; then turn "$1" end-to-end "$topic" 1024 2000 0 $((WARM_UP * 2)); fi # large batches did not warm this
+  if ((round == 1)) && [[ ! $flush ]]; then warm_latency "$1" "$2" "$topic"; fi
   full_memory
   turn "$1" end-to-end "$topic" 1024 500 2 "$SECONDS_EACH"
   found "$1" "$told"
