@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +50,7 @@ final class GroupConsumerClient implements KqGroupConsumer {
     private final ConsumerClient reader;
     private final GroupSession session;
     private final GroupStarts starts;
+    private final ReentrantLock giving = new ReentrantLock();
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /** Told by the application. */
@@ -131,7 +133,13 @@ final class GroupConsumerClient implements KqGroupConsumer {
             follow();
             commitWhenDue();
             long left = Math.max(0, deadline - clock.nanoTime());
-            List<R> records = own(read(source, Math.min(left, longestWait())));
+            List<R> records;
+            giving.lock();
+            try {
+                records = own(read(source, Math.min(left, longestWait())));
+            } finally {
+                giving.unlock();
+            }
             session.pulse().polled();
             boolean over = clock.nanoTime() - deadline >= 0 || wokenUp.getAndSet(false);
             if (!records.isEmpty() || over) {
@@ -470,8 +478,14 @@ final class GroupConsumerClient implements KqGroupConsumer {
 
     private void leave() {
         if (group.autoCommit().isPresent()) {
-            // Also while there is no coordinator: the next one may be at work within the time.
-            awaitBriefly(commitAsync(positions(reading)).exceptionally(failure -> null));
+            reader.wakeup();
+            giving.lock(); // after a callback, a poll may be moving the positions
+            try {
+                // Also while there is no coordinator: the next one may be at work within the time.
+                awaitBriefly(commitAsync(positions(reading)).exceptionally(failure -> null));
+            } finally {
+                giving.unlock();
+            }
         }
         awaitBriefly(session.leave());
         reader.close(session::close);

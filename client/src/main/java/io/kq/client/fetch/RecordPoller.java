@@ -10,7 +10,6 @@ import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.record.RecordReader;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -100,6 +99,9 @@ public final class RecordPoller {
 
     /** Records that the current poll has given. */
     private int given;
+
+    /** Whose item left the buffer and was lost to an error: what follows it must not be read. */
+    private @Nullable Assigned halfTaken;
 
     /** Throws what ended the last poll after it had given records. */
     private @Nullable Runnable putOff;
@@ -307,6 +309,7 @@ public final class RecordPoller {
     }
 
     private void give(Duration timeout, RecordVisitor visitor, boolean inPlace) {
+        fetchHalfTakenAgain();
         long deadlineNanos = clock.nanoTime() + timeout.toNanos();
         while (given < RECORDS_MAX) {
             if (current == null && !takeNext()) {
@@ -363,34 +366,42 @@ public final class RecordPoller {
                     old.data().drop();
                     old.from().giveBack(old.sizeBytes());
                 }
-            } else if (item instanceof FetchItem.Batches batches) {
-                rest.reset(taken(batches, each));
-                current = batches;
-                return true;
-            } else if (item instanceof FetchItem.Jump jump) {
-                jumps.merge(
-                        each.partition,
-                        new Jumped(each.position, jump.offset()),
-                        (first, last) -> new Jumped(first.from(), last.to()));
-                each.position = jump.offset();
-                each.epochEnd = Math.min(each.epochEnd, jump.offset());
-            } else if (item instanceof FetchItem.Failure failure) {
-                each.failure = located(failure.why(), each);
+            } else {
+                halfTaken = each;
+                take(item, each);
+                halfTaken = null;
+                if (current != null) {
+                    return true;
+                }
             }
         }
         rest.dropAhead(); // of a message that nobody wanted any more
         return false;
     }
 
-    /** What cannot be taken is fetched again: nothing may be left out. */
-    private ByteBuffer taken(FetchItem.Batches batches, Assigned each) {
-        try {
-            return batches.data().take(memory);
-        } catch (RuntimeException | Error e) {
-            batches.from().giveBack(batches.sizeBytes());
-            restart(each);
-            throw e;
+    private void take(FetchItem item, Assigned each) {
+        if (item instanceof FetchItem.Batches batches) {
+            current = batches;
+            rest.reset(batches.data().take(memory));
+        } else if (item instanceof FetchItem.Jump jump) {
+            jumps.merge(
+                    each.partition,
+                    new Jumped(each.position, jump.offset()),
+                    (first, last) -> new Jumped(first.from(), last.to()));
+            each.position = jump.offset();
+            each.epochEnd = Math.min(each.epochEnd, jump.offset());
+        } else if (item instanceof FetchItem.Failure failure) {
+            each.failure = located(failure.why(), each);
         }
+    }
+
+    /** Not in the error's handler, where memory may still be short; again until it is done. */
+    private void fetchHalfTakenAgain() {
+        Assigned each = halfTaken;
+        if (each != null && each.equals(assigned.get(each.partition))) {
+            restart(each);
+        }
+        halfTaken = null;
     }
 
     private static RejectedException located(RejectedException why, Assigned each) {
