@@ -16,7 +16,8 @@
 # The nodes' logs of the last run stay in benchmarks/jmh/target/compare-logs.
 # What each row means and what is fair about it: docs/internals/performance.md.
 #
-# Env: KQ_JAVA_HOME (the Java of both; else the newest JDK here), ROUNDS, SECONDS_EACH and WARM_UP (of throughput), NODES_WARM_UP (once for each cluster), HEAP (of each node, default 1g), PORT_BASE, TMPDIR (the disk).
+# Env: KQ_JAVA_HOME (the Java of both; else the newest JDK here), ROUNDS, SECONDS_EACH and WARM_UP (of throughput), NODES_WARM_UP (once for each cluster), HEAP (of each node, default 1g), PORT_BASE, TMPDIR (the disk),
+# KAFKA_SOCKET_BYTES (buffers of Kafka's sockets instead of its defaults; -1: as the kernel tunes them, like kq's).
 # shellcheck disable=SC2034 # the parts use them
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
@@ -135,6 +136,7 @@ settings() {
 # $(nproc) processors, $(awk '/^MemTotal/ { printf "%.0f", $2 / 1048576 }' /proc/meminfo) GiB, Linux $(uname -r), Java $("$JAVA" -version 2>&1 | sed -n '1s/.*"\(.*\)".*/\1/p'), load $load when it began, memory $(kill -0 "${holder:-none}" 2> /dev/null || echo 'not ')kept full
 # $ROUNDS rounds (latencies, topics, idling, and writes without fsync: twice as many) of $SECONDS_EACH s after $WARM_UP s of warm-up (latencies, and writes to three nodes: twice that; once for each client), nodes warm after $NODES_WARM_UP s of writes; nodes $HEAP of heap, clients 512m; 6 partitions, 1 GiB segments, written to the
 # page cache and not forced to disk (but kq with fsync $([[ $kind == fsync ]] && echo 'in all rows' || echo 'where a row says so')), acks=all, idempotent, 2 of 3 in sync; tuned: 256 KiB batches, 5 ms linger
+# Kafka's socket buffers: ${KAFKA_SOCKET_BYTES:-its defaults}, kq's: the kernel's; JVM options as each product's scripts set them, kq's with its archive of classes and huge pages
 END
 }
 

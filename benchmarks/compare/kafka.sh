@@ -29,6 +29,9 @@ transaction.state.log.min.isr=$in_sync
 log.segment.bytes=1073741824
 log.segment.delete.delay.ms=1000
 END
+  if [[ ${KAFKA_SOCKET_BYTES:-} ]]; then
+    printf "%s.buffer.bytes=$KAFKA_SOCKET_BYTES\n" socket.send socket.receive replica.socket.receive >> "$directory/server.properties"
+  fi
   cat > "$directory/log4j2.properties" << END
 rootLogger.level=INFO
 rootLogger.appenderRef.file.ref=file

@@ -44,7 +44,7 @@ case_fresh() { # case_fresh PRODUCT NODES RECORD_BYTES BATCHING: in the first ha
   end_cluster "$1"
 }
 
-case_paced() { case_write "$1" "$2" 1024 default 10000; }
+case_paced() { case_write "$1" "$2" 1024 "${3:-default}" 10000; } # case_paced PRODUCT NODES [BATCHING]
 
 case_many() { # case_many PRODUCT NODES REPLICAS TOPICS PARTITIONS PRODUCERS PER_SECOND: so many partitions in each topic
   local names nodes figures
@@ -58,8 +58,8 @@ case_many() { # case_many PRODUCT NODES REPLICAS TOPICS PARTITIONS PRODUCERS PER
   measure "$1" delete "$names" > /dev/null
 }
 
-# Large batches did not warm this. Both get the same time; where kq is measured with fsync too, half of its time is for that:
-# else its first such rounds are those in which its nodes compile that way.
+# Large batches did not warm this. Both get the same time; where kq is measured with fsync too, half of its time is for that,
+# which is other code.
 warm_latency() { # warm_latency PRODUCT NODES TOPIC
   local setting=''
   if [[ $synced && $1 == kq ]]; then setting=flush=fsync; fi

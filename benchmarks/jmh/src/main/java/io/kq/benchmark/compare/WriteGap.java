@@ -3,15 +3,19 @@ package io.kq.benchmark.compare;
 import io.kq.benchmark.compare.Product.Batching;
 import io.kq.benchmark.compare.Product.Writer;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 
 /**
  * How long a partition takes no writes when the node that leads it gets a signal: 200 records a
- * second, and the longest time without an acknowledgement from the signal on.
+ * second, and the longest time without an acknowledgement from the signal on. Then all is read
+ * back.
  */
 final class WriteGap {
 
@@ -19,7 +23,8 @@ final class WriteGap {
     private static final long WARM_UP_NANOS = 4_000_000_000L;
     private static final long LISTEN_MAX_NANOS = 90_000_000_000L;
     private static final long AFTERWARDS_MILLIS = 2_500;
-    private static final byte[] VALUE = new byte[100];
+    private static final int VALUE_BYTES = 100;
+    private static final Duration SILENCE = Duration.ofSeconds(1);
 
     private final String topic;
     private final AtomicLong signalled = new AtomicLong(Long.MAX_VALUE);
@@ -27,6 +32,9 @@ final class WriteGap {
     private final AtomicLong lastAck = new AtomicLong();
     private final AtomicLong gapMax = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
+
+    /** Each record has its number in it. */
+    private final AtomicLong sentCount = new AtomicLong();
 
     WriteGap(String topic) {
         this.topic = topic;
@@ -52,7 +60,38 @@ final class WriteGap {
         if (firstNew.get() == 0 || failed.get() > 0) {
             throw new IllegalStateException(failed.get() + " records failed, or all that followed");
         }
-        return new Figures().with("gap", gapMax.get() / 1e9).with("node", node);
+        // A frozen node takes connections: a new client would wait for its answers.
+        ProcessHandle.of(nodes.get(node))
+                .filter(frozen -> signal.equals("STOP"))
+                .ifPresent(ProcessHandle::destroyForcibly);
+        readBack(product);
+        return new Figures()
+                .with("intact", sentCount.doubleValue())
+                .with("gap", gapMax.get() / 1e9)
+                .with("node", node);
+    }
+
+    /** All were acknowledged: each is there once, in its place, and nothing follows. */
+    private void readBack(Product product) {
+        List<Long> read = new ArrayList<>();
+        long deadline = System.nanoTime() + LISTEN_MAX_NANOS;
+        try (Product.Reader reader = product.reader(topic, true)) {
+            int before;
+            do {
+                before = read.size();
+                reader.poll(
+                        SILENCE, (partition, value) -> read.add(ByteBuffer.wrap(value).getLong()));
+            } while ((read.size() > before || read.size() < sentCount.get())
+                    && System.nanoTime() < deadline);
+        }
+        if (!read.equals(LongStream.range(0, sentCount.get()).boxed().toList())) {
+            throw new IllegalStateException(
+                    "lost, doubled or reordered: "
+                            + sentCount
+                            + " acknowledged, "
+                            + read.size()
+                            + " read");
+        }
     }
 
     /** Creates the topic so that the node leads it. */
@@ -97,7 +136,9 @@ final class WriteGap {
         while (!stop.get()) {
             pace.next();
             long sent = System.nanoTime();
-            writer.send(topic, 0, VALUE, well -> ended(sent, well));
+            byte[] value =
+                    ByteBuffer.allocate(VALUE_BYTES).putLong(sentCount.getAndIncrement()).array();
+            writer.send(topic, 0, value, well -> ended(sent, well));
         }
     }
 

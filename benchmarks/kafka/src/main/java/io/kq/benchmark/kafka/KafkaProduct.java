@@ -44,10 +44,19 @@ public final class KafkaProduct implements Product {
         System.setOut(figures);
     }
 
+    private Map<String, Object> connection() {
+        Map<String, Object> config = new HashMap<>(Map.of("bootstrap.servers", bootstrap));
+        String bytes = System.getenv().getOrDefault("KAFKA_SOCKET_BYTES", "");
+        if (!bytes.isEmpty()) {
+            config.putAll(Map.of("send.buffer.bytes", bytes, "receive.buffer.bytes", bytes));
+        }
+        return config;
+    }
+
     @Override
     public Writer writer(Batching batching) {
         Map<String, Object> config = new HashMap<>();
-        config.put("bootstrap.servers", bootstrap);
+        config.putAll(connection());
         switch (batching) {
             case TUNED -> config.putAll(Map.of("batch.size", 256 * 1024, "linger.ms", 5));
             case PROMPT -> config.put("linger.ms", 0);
@@ -59,7 +68,7 @@ public final class KafkaProduct implements Product {
 
     private KafkaConsumer<byte[], byte[]> consumer(Map<String, Object> config) {
         Map<String, Object> all = new HashMap<>(config);
-        all.put("bootstrap.servers", bootstrap);
+        all.putAll(connection());
         ByteArrayDeserializer deserializer = new ByteArrayDeserializer();
         return new KafkaConsumer<>(all, deserializer, deserializer);
     }
