@@ -46,6 +46,7 @@ class ComparisonTableIT {
         "less | 0.4x | 0.1x, 40.1,  100, missed",
         "less | 0.4x | 0.1x, 40,    100, held",
         "less | 0.4x | 0.1x, 9,     100, aim",
+        "'less | 1x | 0.1x ', 9,    100, aim", // a ratio also when a space follows
         "less | 3 | 1.5,     3.1,   100, missed", // without an x the other does not matter
         "less | 3 | 1.5,     2,     1,   held",
         "less | 3 | 1.5,     '',    100, missed", // what was not measured meets no goal
