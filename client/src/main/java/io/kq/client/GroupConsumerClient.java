@@ -30,7 +30,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +49,6 @@ final class GroupConsumerClient implements KqGroupConsumer {
     private final ConsumerClient reader;
     private final GroupSession session;
     private final GroupStarts starts;
-    private final ReentrantLock giving = new ReentrantLock();
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /** Told by the application. */
@@ -133,13 +131,7 @@ final class GroupConsumerClient implements KqGroupConsumer {
             follow();
             commitWhenDue();
             long left = Math.max(0, deadline - clock.nanoTime());
-            List<R> records;
-            giving.lock();
-            try {
-                records = own(read(source, Math.min(left, longestWait())));
-            } finally {
-                giving.unlock();
-            }
+            List<R> records = own(read(source, Math.min(left, longestWait())));
             session.pulse().polled();
             boolean over = clock.nanoTime() - deadline >= 0 || wokenUp.getAndSet(false);
             if (!records.isEmpty() || over) {
@@ -469,24 +461,19 @@ final class GroupConsumerClient implements KqGroupConsumer {
             return;
         }
         if (reader.cluster().loop().isCurrent()) {
-            // In a callback, whose thread would have to do what this waits for.
+            // In a callback, whose thread would have to do what this waits for. No commit: the
+            // application may be in the middle of the records that it was given last.
             Threads.named("kq-close").newThread(this::leave).start();
-        } else {
-            leave();
+            return;
         }
+        if (group.autoCommit().isPresent()) {
+            // Also while there is no coordinator: the next one may be at work within the time.
+            awaitBriefly(commitAsync(positions(reading)).exceptionally(failure -> null));
+        }
+        leave();
     }
 
     private void leave() {
-        if (group.autoCommit().isPresent()) {
-            reader.wakeup();
-            giving.lock(); // after a callback, a poll may be moving the positions
-            try {
-                // Also while there is no coordinator: the next one may be at work within the time.
-                awaitBriefly(commitAsync(positions(reading)).exceptionally(failure -> null));
-            } finally {
-                giving.unlock();
-            }
-        }
         awaitBriefly(session.leave());
         reader.close(session::close);
     }

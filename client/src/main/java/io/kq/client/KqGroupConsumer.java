@@ -76,7 +76,11 @@ public interface KqGroupConsumer extends KqReader {
     /** Why it is not in its group now, though it tries; empty: it is. Any thread. */
     Optional<RejectedException> trouble();
 
-    /** Commits (if it does so by itself), leaves, and frees everything. */
+    /**
+     * Commits (if it does so by itself), leaves, and frees everything. On a thread of the client's,
+     * as at the end of one of its futures, it does not wait and commits nothing more: the records
+     * of the last poll may not have been processed.
+     */
     @Override
     void close();
 }

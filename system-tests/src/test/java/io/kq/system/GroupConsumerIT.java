@@ -43,7 +43,6 @@ class GroupConsumerIT {
     private static final TopicPartition SECOND = new TopicPartition("orders", 1);
 
     private static final String COMMITTED = "billing +orders +\\d +\\d+ .*";
-    private static final String WITHOUT_LAG = "billing +orders +\\d +(\\d+) +\\1 +0 .*";
 
     @TempDir private Path directory;
 
@@ -216,9 +215,9 @@ class GroupConsumerIT {
         }
     }
 
-    /** Its own thread has to send what a close waits for: the last commit, and that it leaves. */
+    /** The application's thread may still be at work on them. */
     @Test
-    void memberThatACallbackClosesCommitsAndLeaves() {
+    void memberThatACallbackClosesLeavesWithoutCommittingThePolledRecords() {
         ClientConfig client = ClientConfig.of(cluster.node(0).address());
         ConsumerConfig earliest = resetTo(ConsumerConfig.Reset.EARLIEST);
         GroupConfig group =
@@ -226,8 +225,7 @@ class GroupConsumerIT {
         KqGroupConsumer consumer = KqGroupConsumer.open(client, earliest, group);
         consumer.subscribe(Subscription.topics("orders"));
         read(consumer, 0, 1_000);
-        var unused =
-                consumer.commitAsync(Map.of(FIRST, GroupOffset.of(1))).thenRun(consumer::close);
+        eventually("a callback has closed it", () -> closeInCallback(consumer));
         eventually(
                 "it has left",
                 () ->
@@ -235,7 +233,24 @@ class GroupConsumerIT {
                                 .err()
                                 .contains("has no active members."));
         String described = shell.run("kq groups --describe --group billing").out();
-        assertThat(described.lines().filter(line -> line.matches(WITHOUT_LAG))).hasSize(2);
+        assertThat(described)
+                .containsPattern("billing +orders +0 +1 ")
+                .containsPattern("billing +orders +1 +0 ");
+    }
+
+    /** False if the commit was over so soon that its callback ran on this thread. */
+    private static boolean closeInCallback(KqGroupConsumer consumer) {
+        Thread application = Thread.currentThread();
+        return consumer.commitAsync(Map.of(FIRST, GroupOffset.of(1)))
+                .thenApply(
+                        done -> {
+                            boolean elsewhere = !Thread.currentThread().equals(application);
+                            if (elsewhere) {
+                                consumer.close();
+                            }
+                            return elsewhere;
+                        })
+                .join();
     }
 
     private static CompletableFuture<?> answer(Supplier<?> question) {
