@@ -116,6 +116,28 @@ class DiskReserveOfLogsTest {
     }
 
     @Test
+    void aLargeReserveLosesASmallPartBeforeOthersAreNoticed() {
+        long reserve = 256 << 20;
+        free = TOTAL;
+        try (TestStore test =
+                new TestStore(
+                        directory,
+                        files,
+                        DiskReserve.ofBytes(reserve),
+                        at -> new DiskSpace(free, TOTAL))) {
+            PartitionLog log = test.open(LogConfig.defaults());
+            log.append(Batches.of("a"), 0, NOW);
+            free = reserve;
+            String value = "x".repeat(1_000_000);
+            for (int i = 0; i < 8; i++) {
+                log.append(Batches.of(value), 0, NOW);
+            }
+            assertThatThrownBy(() -> log.append(Batches.of(value), 0, NOW))
+                    .hasMessageContaining("disk.reserve keeps");
+        }
+    }
+
+    @Test
     void aDiskThatOthersFillIsNoticed() {
         free = TOTAL;
         try (TestStore test = store(files)) {

@@ -14,6 +14,9 @@ public final class SpaceGuard {
     /** At most so much is appended between two looks. */
     private static final long BYTES_PER_LOOK_MAX = 4 << 20;
 
+    /** Or this part of a large reserve, which is what a look that comes too late takes from. */
+    private static final int RESERVE_SHARE_PER_LOOK = 32;
+
     /** And at most this part of what is left. */
     private static final int SHARE_PER_LOOK = 4;
 
@@ -49,7 +52,8 @@ public final class SpaceGuard {
                     StorageFaultException.reserveReached(
                             space.freeBytes(), reserve.bytesOn(space)));
         }
-        allowance.set(Math.min(BYTES_PER_LOOK_MAX, (room - bytes) / SHARE_PER_LOOK));
+        long most = Math.max(BYTES_PER_LOOK_MAX, reserve.bytesOn(space) / RESERVE_SHARE_PER_LOOK);
+        allowance.set(Math.min(most, (room - bytes) / SHARE_PER_LOOK));
     }
 
     /** Appends leave so much from now on; a disk that is full by that finds out by itself. */
