@@ -17,7 +17,7 @@
 # What each row means and what is fair about it: docs/internals/performance.md.
 #
 # Env: KQ_JAVA_HOME (the Java of both; else the newest JDK here), ROUNDS, SECONDS_EACH and WARM_UP (of throughput), NODES_WARM_UP (once for each cluster), HEAP (of each node, default 1g), PORT_BASE, TMPDIR (the disk),
-# KAFKA_SOCKET_BYTES (buffers of Kafka's sockets instead of its defaults; -1: as the kernel tunes them, like kq's).
+# KAFKA_SOCKET_BYTES (buffers of Kafka's sockets instead of its defaults; -1: as the kernel tunes them, like kq's; such a run keeps files of its own).
 # shellcheck disable=SC2034 # the parts use them
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
@@ -54,7 +54,8 @@ READ_RECORDS=$([[ $quick ]] && echo 1000000 || echo 3000000) # in a topic that i
 QUICK_CASES=(write-1-1024-tuned write-1-100-tuned read-1-1024-cache command-1 start-1-6-TERM
   write-3-1024-tuned write-3-1024-default latency-3 gap-3-KILL-other)
 HEAP=${HEAP:-1g} PORT_BASE=${PORT_BASE:-26200}
-results=$root/benchmarks/results/$kind$quick
+[[ ${KAFKA_SOCKET_BYTES:--1} =~ ^(-1|[1-9][0-9]{0,8})$ ]] || refuse "KAFKA_SOCKET_BYTES is $KAFKA_SOCKET_BYTES" "give a number of bytes, or -1"
+results=$root/benchmarks/results/$kind$quick${KAFKA_SOCKET_BYTES:+-sockets-${KAFKA_SOCKET_BYTES/-1/kernel}}
 rows_file=$([[ $kind == compare || $kind == fsync ]] && echo rows.txt || echo "$kind.txt")
 work=$(mktemp -d "${TMPDIR:-/tmp}/kq-compare.XXXXXX")
 
@@ -152,7 +153,7 @@ keep() { # merges the samples of this run into the kept ones, and makes the tabl
     echo
     table "$rows_file"
   } > "$results.md"
-  if [[ ! $quick && $kind == compare ]]; then show; fi
+  if [[ $results == */compare ]]; then show; fi
 }
 
 rows_of() { # rows_of FILE. With fsync kq is to hold Kafka's own figure, and aims at what it holds without

@@ -19,15 +19,26 @@ read_back() { # read_back PRODUCT TOPIC[,TOPIC...] FIGURES: in the first round: 
   if ((round == 1)) && [[ $3 ]]; then turn "$1" read "$2" "$2" "${records%.*}"; fi
 }
 
+compiler_ticks() { # compiler_ticks PID...: CPU of the compilers that these JVMs have now, and all of theirs
+  local process
+  for process; do
+    grep -hs ' CompilerThre) ' "/proc/$process"/task/*/stat || true # a thread may end meanwhile
+    cat "/proc/$process/stat"
+  done | awk '{ compiler = /CompilerThre/; sub(/.*\) /, ""); ticks[compiler] += $12 + $13 } END { print ticks[1] + 0, ticks[0] }'
+}
+
 case_write() { # case_write PRODUCT NODES RECORD_BYTES BATCHING [PER_SECOND]
-  local topic=write$flush-$round nodes
+  local topic=write$flush-$round nodes before
   # Once, as it is the same process. Beside three busy nodes its compilers take twice as long: else a third of its CPU is theirs.
   if ((round == 1)) && [[ ! $flush ]]; then warm_writes "$1" "$3" "$4" "${5:-0}" $((WARM_UP * ($2 > 1 ? 2 : 1))); fi
   mapfile -t nodes < <(pids "$1")
   turn "$1" create "$topic" 6 "$2" ${flush:+"flush=$flush"}
   full_memory
+  before=$(compiler_ticks "${nodes[@]}")
   turn "$1" write "$topic" "$3" "$4" 1 "${5:-0}" 2 "$SECONDS_EACH" "${nodes[@]}"
   found "$1" "$told"
+  # The per cent of the nodes' CPU that says whether they were warm.
+  found "$1" "$(echo "$before $(compiler_ticks "${nodes[@]}")" | awk '{ printf "compiling %.1f", 100 * ($3 - $1) / ($4 - $2 + 1) }')"
   read_back "$1" "$topic" "$told"
   turn "$1" delete "$topic"
 }
