@@ -5,6 +5,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.kq.broker.config.HostPort;
 import io.kq.protocol.rpc.netty.ConnectionGate;
 import io.kq.protocol.rpc.netty.OpenConnections;
+import io.kq.protocol.rpc.netty.TransportSettings;
 import io.kq.protocol.rpc.netty.TunedTransport;
 import io.kq.runtime.Threads;
 import io.netty.channel.EventLoopGroup;
@@ -100,7 +101,9 @@ public final class EventLoops implements AutoCloseable {
 
     /** A channel to another node, on the same threads. */
     public NettyChannelBuilder channel(HostPort address) {
-        NettyChannelBuilder channel = TunedTransport.channel(address.host(), address.port(), work);
+        NettyChannelBuilder channel =
+                TunedTransport.channel(
+                        address.host(), address.port(), work, TransportSettings.betweenNodes());
         return tls.map(t -> TunedTransport.secured(channel, t::toNodes)).orElse(channel);
     }
 

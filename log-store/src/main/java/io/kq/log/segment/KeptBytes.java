@@ -43,6 +43,18 @@ public final class KeptBytes {
         }
     }
 
+    long baseOffset() {
+        return start.endOffset();
+    }
+
+    boolean isOf(long segmentBaseOffset) {
+        return segmentBaseOffset == start.segmentBaseOffset();
+    }
+
+    int roomBytes() {
+        return bytes.capacity() - size;
+    }
+
     /** Whether anybody ever read of it. */
     boolean wasRead() {
         return read;
@@ -56,7 +68,7 @@ public final class KeptBytes {
     boolean add(LogTail tail, StampedBatch batch) {
         long end = tail.positionBytes() - start.positionBytes();
         boolean follows =
-                tail.segmentBaseOffset() == start.segmentBaseOffset()
+                isOf(tail.segmentBaseOffset())
                         && end <= size
                         && batch.header().sizeBytes() <= bytes.capacity() - end;
         if (!follows || !hold()) {
@@ -76,7 +88,7 @@ public final class KeptBytes {
     /** Holds it for a reader if it has all of these batches. */
     boolean holdFor(long segmentBaseOffset, BatchRange range) {
         boolean here =
-                segmentBaseOffset == start.segmentBaseOffset()
+                isOf(segmentBaseOffset)
                         && range.position() >= start.positionBytes()
                         && range.endPosition() <= start.positionBytes() + size;
         if (!here || !hold()) {

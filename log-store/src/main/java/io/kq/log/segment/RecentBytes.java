@@ -23,22 +23,23 @@ public final class RecentBytes {
         this.memory = memory;
     }
 
-    /** {@link #add(LogTail, StampedBatch)} for batches that follow each other. */
+    /**
+     * Takes a copy of batches before they are written behind {@code tail}: writing uses them up.
+     * They stay in one piece if one can hold them, and so go to a reader as one.
+     */
     public void add(LogTail tail, List<StampedBatch> run) {
         LogTail end = tail;
+        int runBytes = StampedBatch.sizeBytes(run);
         for (int i = 0; wanted && i < run.size(); i++) {
             end = i == 0 ? tail : end.plus(run.get(i - 1).header());
-            add(end, run.get(i));
+            int bytes = run.get(i).header().sizeBytes();
+            add(end, run.get(i), i == 0 && runBytes <= TailMemory.PIECE_BYTES ? runBytes : bytes);
         }
     }
 
-    /** Takes a copy of a batch before it is written behind {@code tail}: writing uses it up. */
-    public void add(LogTail tail, StampedBatch batch) {
-        if (!wanted) {
-            return;
-        }
+    private void add(LogTail tail, StampedBatch batch, int roomBytes) {
         KeptBytes last = newest;
-        if (last != null && last.add(tail, batch)) {
+        if (last != null && last.roomBytes() >= roomBytes && last.add(tail, batch)) {
             return;
         }
         if (last != null && !last.wasRead()) {
@@ -54,6 +55,21 @@ public final class RecentBytes {
         }
         before = last;
         newest = next;
+    }
+
+    /**
+     * Where a read from {@code fromOffset} is to end so that it lies in one piece: across two it
+     * would come from the file. Never behind {@code tail}.
+     */
+    public long boundFor(long fromOffset, LogTail tail) {
+        KeptBytes older = before;
+        KeptBytes last = newest;
+        // In a sealed segment compaction may leave nothing before the bound.
+        if (older == null || last == null || !older.isOf(tail.segmentBaseOffset())) {
+            return tail.endOffset();
+        }
+        boolean inOlder = fromOffset >= older.baseOffset() && fromOffset < last.baseOffset();
+        return inOlder ? Math.min(last.baseOffset(), tail.endOffset()) : tail.endOffset();
     }
 
     /**

@@ -50,6 +50,22 @@ public record TransportSettings(
                 Duration.ofSeconds(10));
     }
 
+    /**
+     * For a node's channel to another one, which it trusts with more memory than a stranger: what a
+     * leader pushes at once comes as one frame and by one read (ADR 47).
+     */
+    public static TransportSettings betweenNodes() {
+        TransportSettings usual = defaults();
+        return new TransportSettings(
+                usual.flowControlWindowBytes,
+                usual.inboundMessageBytesMax,
+                MIB,
+                MIB,
+                usual.connectTimeout,
+                usual.keepAliveTime,
+                usual.keepAliveTimeout);
+    }
+
     public TransportSettings withFlowControlWindowBytes(int bytes) {
         return new TransportSettings(
                 bytes,

@@ -130,7 +130,10 @@ public final class TunedTransport {
                                 .orElseGet(() -> LargeFrames.server(frameBytesMax))));
     }
 
-    /** Has a tuned channel speak TLS, and look at who answers. */
+    /**
+     * Has a tuned channel speak TLS, and look at who answers. Its frames are of the default size,
+     * whatever its settings: they are put together from TLS records.
+     */
     public static NettyChannelBuilder secured(
             NettyChannelBuilder builder, Supplier<SslContext> tls) {
         LargeFrames.client(builder, TransportSettings.defaults().frameBytesMax(), tls);
