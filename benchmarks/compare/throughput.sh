@@ -19,12 +19,18 @@ read_back() { # read_back PRODUCT TOPIC[,TOPIC...] FIGURES: in the first round: 
   if ((round == 1)) && [[ $3 ]]; then turn "$1" read "$2" "$2" "${records%.*}"; fi
 }
 
-compiler_ticks() { # compiler_ticks PID...: CPU of the compilers that these JVMs have now, and all of theirs
+compiler_ticks() { # compiler_ticks PID...: ID, 1 and CPU of each compiler of these JVMs; ID, 0 and CPU of each JVM
   local process
-  for process; do
-    grep -hs ' CompilerThre) ' "/proc/$process"/task/*/stat || true # a thread may end meanwhile
-    cat "/proc/$process/stat"
-  done | awk '{ compiler = /CompilerThre/; sub(/.*\) /, ""); ticks[compiler] += $12 + $13 } END { print ticks[1] + 0, ticks[0] }'
+  for process; do # either may end meanwhile
+    grep -hs ' CompilerThre) ' "/proc/$process"/task/*/stat || true
+    cat "/proc/$process/stat" 2> /dev/null || true
+  done | awk '{ id = $1; compiler = /CompilerThre/; sub(/.*\) /, ""); print id, compiler, $12 + $13 }'
+}
+
+# Whether nodes were warm. With many processors a JVM ends compilers that have nothing left to do, and those are not counted.
+compiling() { # compiling TICKS_BEFORE PID...: the per cent of their CPU since then
+  compiler_ticks "${@:2}" | awk 'NR == FNR { before[$1] = $3; next } { used[$2] += $3 - before[$1] }
+    END { printf "compiling %.1f", 100 * used[1] / (used[0] + 1) }' <(echo "$1") -
 }
 
 case_write() { # case_write PRODUCT NODES RECORD_BYTES BATCHING [PER_SECOND]
@@ -37,8 +43,7 @@ case_write() { # case_write PRODUCT NODES RECORD_BYTES BATCHING [PER_SECOND]
   before=$(compiler_ticks "${nodes[@]}")
   turn "$1" write "$topic" "$3" "$4" 1 "${5:-0}" 2 "$SECONDS_EACH" "${nodes[@]}"
   found "$1" "$told"
-  # The per cent of the nodes' CPU that says whether they were warm.
-  found "$1" "$(echo "$before $(compiler_ticks "${nodes[@]}")" | awk '{ printf "compiling %.1f", 100 * ($3 - $1) / ($4 - $2 + 1) }')"
+  found "$1" "$(compiling "$before" "${nodes[@]}")"
   read_back "$1" "$topic" "$told"
   turn "$1" delete "$topic"
 }

@@ -463,6 +463,7 @@ final class GroupConsumerClient implements KqGroupConsumer {
         if (reader.cluster().loop().isCurrent()) {
             // In a callback, whose thread would have to do what this waits for. No commit: the
             // application may be in the middle of the records that it was given last.
+            reader.wakeup();
             Threads.named("kq-close").newThread(this::leave).start();
             return;
         }

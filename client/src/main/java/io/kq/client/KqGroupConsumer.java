@@ -77,9 +77,10 @@ public interface KqGroupConsumer extends KqReader {
     Optional<RejectedException> trouble();
 
     /**
-     * Commits (if it does so by itself), leaves, and frees everything. On a thread of the client's,
-     * as at the end of one of its futures, it does not wait and commits nothing more: the records
-     * of the last poll may not have been processed.
+     * Commits (if it does so by itself), leaves, and frees everything. For the thread that polls:
+     * another one calls {@link #wakeup} and leaves this to it, or records would be committed that
+     * are not processed yet. Only where this consumer itself runs a callback, at the end of one of
+     * its futures, it may be closed too; then it does not wait, and commits nothing more.
      */
     @Override
     void close();

@@ -106,6 +106,14 @@ class RecentBytesTest {
     }
 
     @Test
+    void aReaderThatIsTwoPiecesBehindStillFindsThem() {
+        appendRunThatDoesNotFitBehind();
+        append("g".repeat(600_000));
+        isOnePieceOfMemory(2, 6);
+        isOnePieceOfMemory(6, 7);
+    }
+
+    @Test
     void aReadEndsWithItsPieceInsteadOfGoingToTheFile() {
         appendRunThatDoesNotFitBehind();
         isOnePieceOfMemory(1, 2);

@@ -38,16 +38,17 @@ public final class RecentBytes {
     }
 
     private void add(LogTail tail, StampedBatch batch, int roomBytes) {
+        KeptBytes older = before;
         KeptBytes last = newest;
         if (last != null && last.roomBytes() >= roomBytes && last.add(tail, batch)) {
             return;
         }
-        if (last != null && !last.wasRead()) {
+        if (last != null && !last.wasRead() && (older == null || !older.wasRead())) {
             wanted = false;
             clear();
             return;
         }
-        memory.end(before);
+        memory.end(older);
         boolean fits = batch.header().sizeBytes() <= TailMemory.PIECE_BYTES;
         KeptBytes next = fits ? memory.begin(tail) : null;
         if (next != null && !next.add(tail, batch)) {

@@ -43,6 +43,9 @@ final class ReplicaStream extends ServerCall.Listener<ReplicateRequest> implemen
      */
     private static final int MESSAGE_BYTES = 896 << 10;
 
+    /** But for one larger piece: a frame, and a quarter of the window. */
+    private static final int MESSAGE_BYTES_MAX = 1 << 20;
+
     private final ServerCall<ReplicateRequest, OutgoingFrame<ReplicaData>> call;
     private final ReplicaSession session;
 
@@ -167,8 +170,8 @@ final class ReplicaStream extends ServerCall.Listener<ReplicateRequest> implemen
 
     private void add(ReplicaData head, @Nullable LogSlice slice) {
         int bytes = head.getSerializedSize() + (slice == null ? 0 : slice.sizeBytes());
-        if (bytes >= MESSAGE_BYTES) {
-            flush(); // With others before it, it could be more than a message may have.
+        if (partsBytes + bytes > MESSAGE_BYTES_MAX) {
+            flush();
         }
         parts.add(new OutgoingFrame.Part<>(head, slice == null ? null : new SliceBody(slice)));
         partsBytes += bytes;
