@@ -31,6 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,6 +54,9 @@ final class GroupConsumerClient implements KqGroupConsumer {
 
     /** Told by the application. */
     private final AtomicBoolean wokenUp = new AtomicBoolean();
+
+    /** The one that polled last. No other knows whether those records are processed. */
+    private volatile @Nullable Thread polling;
 
     private AssignmentListener listener = AssignmentListener.NONE;
 
@@ -123,6 +127,7 @@ final class GroupConsumerClient implements KqGroupConsumer {
 
     private <R> List<R> poll(Duration timeout, Function<Duration, List<R>> source) {
         long deadline = clock.nanoTime() + Waits.bounded("timeout", timeout).toNanos();
+        polling = Thread.currentThread();
         while (true) {
             if (closed.get()) {
                 throw ConsumerClient.isClosed();
@@ -460,18 +465,17 @@ final class GroupConsumerClient implements KqGroupConsumer {
         if (!closed.compareAndSet(false, true)) {
             return;
         }
-        if (reader.cluster().loop().isCurrent()) {
-            // In a callback, whose thread would have to do what this waits for. No commit: the
-            // application may be in the middle of the records that it was given last.
-            reader.wakeup();
-            Threads.named("kq-close").newThread(this::leave).start();
-            return;
-        }
-        if (group.autoCommit().isPresent()) {
+        reader.wakeup();
+        if (group.autoCommit().isPresent() && Thread.currentThread().equals(polling)) {
             // Also while there is no coordinator: the next one may be at work within the time.
             awaitBriefly(commitAsync(positions(reading)).exceptionally(failure -> null));
         }
-        leave();
+        if (reader.cluster().loop().isCurrent()) {
+            // In a callback, whose thread would have to do what this waits for.
+            Threads.named("kq-close").newThread(this::leave).start();
+        } else {
+            leave();
+        }
     }
 
     private void leave() {

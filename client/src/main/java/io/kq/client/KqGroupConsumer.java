@@ -77,10 +77,12 @@ public interface KqGroupConsumer extends KqReader {
     Optional<RejectedException> trouble();
 
     /**
-     * Commits (if it does so by itself), leaves, and frees everything. For the thread that polls:
-     * another one calls {@link #wakeup} and leaves this to it, or records would be committed that
-     * are not processed yet. Only where this consumer itself runs a callback, at the end of one of
-     * its futures, it may be closed too; then it does not wait, and commits nothing more.
+     * Leaves the group and frees everything. Any thread; a {@link #poll} that waits throws.
+     *
+     * <p>A member that commits by itself does so once more only on the thread that polled last,
+     * which is done with its records. Closed by any other, what was polled since the last commit is
+     * read again: to avoid that, call {@link #wakeup} and let the polling thread close. In a
+     * callback of one of this consumer's futures it does not wait.
      */
     @Override
     void close();

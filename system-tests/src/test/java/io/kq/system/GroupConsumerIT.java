@@ -30,6 +30,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -215,9 +216,40 @@ class GroupConsumerIT {
         }
     }
 
+    @Test
+    void memberThatThePollingThreadClosesCommitsThePolledRecords() {
+        KqGroupConsumer consumer = memberThatHasPolledAll();
+        long first = consumer.position(FIRST);
+        consumer.close();
+        assertLeftAt(first, 1_000 - first);
+    }
+
     /** The application's thread may still be at work on them. */
     @Test
     void memberThatACallbackClosesLeavesWithoutCommittingThePolledRecords() {
+        KqGroupConsumer consumer = memberThatHasPolledAll();
+        eventually("a callback has closed it", () -> closeInCallback(consumer));
+        assertLeftAt(1, 0);
+    }
+
+    @Test
+    void memberThatAnotherThreadClosesEndsItsPollAndCommitsNothing() {
+        KqGroupConsumer consumer = memberThatHasPolledAll();
+        FutureTask<?> poll = new FutureTask<>(() -> consumer.poll(Duration.ofMinutes(5)));
+        Thread polling = new Thread(poll, "polls");
+        polling.start();
+        eventually("the poll waits", () -> polling.getState() == Thread.State.TIMED_WAITING);
+
+        consumer.close();
+
+        assertThat(poll)
+                .failsWithin(Duration.ofSeconds(30))
+                .withThrowableOfType(ExecutionException.class)
+                .withMessageContaining("is closed");
+        assertLeftAt(0, 0);
+    }
+
+    private KqGroupConsumer memberThatHasPolledAll() {
         ClientConfig client = ClientConfig.of(cluster.node(0).address());
         ConsumerConfig earliest = resetTo(ConsumerConfig.Reset.EARLIEST);
         GroupConfig group =
@@ -225,17 +257,16 @@ class GroupConsumerIT {
         KqGroupConsumer consumer = KqGroupConsumer.open(client, earliest, group);
         consumer.subscribe(Subscription.topics("orders"));
         read(consumer, 0, 1_000);
-        eventually("a callback has closed it", () -> closeInCallback(consumer));
+        return consumer;
+    }
+
+    private void assertLeftAt(long first, long second) {
+        String describe = "kq groups --describe --group billing";
         eventually(
-                "it has left",
-                () ->
-                        shell.run("kq groups --describe --group billing")
-                                .err()
-                                .contains("has no active members."));
-        String described = shell.run("kq groups --describe --group billing").out();
-        assertThat(described)
-                .containsPattern("billing +orders +0 +1 ")
-                .containsPattern("billing +orders +1 +0 ");
+                "it has left", () -> shell.run(describe).err().contains("has no active members."));
+        assertThat(shell.run(describe).out())
+                .containsPattern("billing +orders +0 +" + first + " ")
+                .containsPattern("billing +orders +1 +" + second + " ");
     }
 
     /** False if the commit was over so soon that its callback ran on this thread. */

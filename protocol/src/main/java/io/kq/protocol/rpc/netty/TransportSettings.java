@@ -52,7 +52,7 @@ public record TransportSettings(
 
     /**
      * For a node's channel to another one, which it trusts with more memory than a stranger: what a
-     * leader pushes at once comes as one frame and by one read (ADR 47).
+     * leader pushes at once fits into one read and, without TLS, one frame (ADR 47).
      */
     public static TransportSettings betweenNodes() {
         TransportSettings usual = defaults();
