@@ -127,22 +127,34 @@ final class GroupConsumerClient implements KqGroupConsumer {
 
     private <R> List<R> poll(Duration timeout, Function<Duration, List<R>> source) {
         long deadline = clock.nanoTime() + Waits.bounded("timeout", timeout).toNanos();
+        reader.cluster().requireOtherThread();
         polling = Thread.currentThread();
         while (true) {
-            if (closed.get()) {
-                throw ConsumerClient.isClosed();
-            }
+            requireOpen();
             session.pulse().polled();
             follow();
+            requireOpen(); // the listener may have closed it
             commitWhenDue();
             long left = Math.max(0, deadline - clock.nanoTime());
             List<R> records = own(read(source, Math.min(left, longestWait())));
+            requireOpen(); // or another thread, which has committed none of these
             session.pulse().polled();
-            boolean over = clock.nanoTime() - deadline >= 0 || wokenUp.getAndSet(false);
-            if (!records.isEmpty() || over) {
+            if (isOver(deadline) || !records.isEmpty()) {
                 return records;
             }
         }
+    }
+
+    private void requireOpen() {
+        if (closed.get()) {
+            throw ConsumerClient.isClosed();
+        }
+    }
+
+    private boolean isOver(long deadlineNanos) {
+        return clock.nanoTime() - deadlineNanos >= 0
+                || wokenUp.getAndSet(false)
+                || Thread.currentThread().isInterrupted();
     }
 
     /** What was fetched before this process stood still may have been given to others meanwhile. */

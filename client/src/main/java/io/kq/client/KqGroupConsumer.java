@@ -79,10 +79,13 @@ public interface KqGroupConsumer extends KqReader {
     /**
      * Leaves the group and frees everything. Any thread; a {@link #poll} that waits throws.
      *
-     * <p>A member that commits by itself does so once more only on the thread that polled last,
-     * which is done with its records. Closed by any other, what was polled since the last commit is
-     * read again: to avoid that, call {@link #wakeup} and let the polling thread close. In a
-     * callback of one of this consumer's futures it does not wait.
+     * <p>If the member commits by itself, a close by the thread that polled last commits all that
+     * was polled, processed or not, as Kafka's does: also at the end of a {@code try} that failed,
+     * and in a callback of a future that was complete already. A program that may stop within a
+     * poll's records commits them itself instead.
+     *
+     * <p>Any other thread commits nothing, so what was polled since the last commit is read again.
+     * On the client's own thread this does not wait.
      */
     @Override
     void close();

@@ -31,8 +31,8 @@ public interface KqReader extends AutoCloseable {
 
     /**
      * Records that arrived, in order per partition; waits for the first one at most {@code
-     * timeout}; may be empty. Leader changes and lost nodes are retried inside, without an end:
-     * {@link #stalls} tells of them.
+     * timeout}; may be empty, as it is when the thread is interrupted, which it stays. Leader
+     * changes and lost nodes are retried inside, without an end: {@link #stalls} tells of them.
      *
      * @throws RejectedException TOPIC_NOT_FOUND (deleted meanwhile), OFFSET_OUT_OF_RANGE,
      *     CORRUPT_BATCH; STORAGE_FAULT if the leader's disk is broken or its data are damaged, at

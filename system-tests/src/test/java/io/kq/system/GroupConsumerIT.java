@@ -2,6 +2,7 @@ package io.kq.system;
 
 import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.kq.client.ClientConfig;
@@ -249,6 +250,20 @@ class GroupConsumerIT {
         assertLeftAt(0, 0);
     }
 
+    @Test
+    void memberThatIsInterruptedReturnsFromItsPoll() {
+        try (KqGroupConsumer consumer = memberThatHasPolledAll()) {
+            CompletableFuture<?> staysInterrupted =
+                    answer(
+                            () -> {
+                                Thread.currentThread().interrupt();
+                                assertThat(consumer.poll(Duration.ofMinutes(5))).isEmpty();
+                                return Thread.interrupted();
+                            });
+            assertThat(staysInterrupted).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(true);
+        }
+    }
+
     private KqGroupConsumer memberThatHasPolledAll() {
         ClientConfig client = ClientConfig.of(cluster.node(0).address());
         ConsumerConfig earliest = resetTo(ConsumerConfig.Reset.EARLIEST);
@@ -277,6 +292,9 @@ class GroupConsumerIT {
                         done -> {
                             boolean elsewhere = !Thread.currentThread().equals(application);
                             if (elsewhere) {
+                                // A poll that is refused does not make this the polling thread.
+                                assertThatIllegalStateException()
+                                        .isThrownBy(() -> consumer.poll(Duration.ZERO));
                                 consumer.close();
                             }
                             return elsewhere;

@@ -27,12 +27,17 @@ final class FetchBuffer {
         }
     }
 
-    /** Nothing comes any more, and nobody polls. */
+    /** Nothing comes any more. All at once: who still polls must not take what follows a gap. */
     void close() {
-        for (FetchItem item = poll(); item != null; item = poll()) {
-            if (item instanceof FetchItem.Batches batches) {
-                batches.data().drop();
+        lock.lock();
+        try {
+            for (FetchItem item = items.poll(); item != null; item = items.poll()) {
+                if (item instanceof FetchItem.Batches batches) {
+                    batches.data().drop();
+                }
             }
+        } finally {
+            lock.unlock();
         }
     }
 
