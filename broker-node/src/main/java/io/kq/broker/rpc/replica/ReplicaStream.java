@@ -22,8 +22,6 @@ import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.rpc.OutgoingFrame;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.protocol.rpc.TopicIds;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,15 +35,6 @@ final class ReplicaStream extends ServerCall.Listener<ReplicateRequest> implemen
 
     private static final Logger LOGGER = LoggerFactory.getLogger(ReplicaStream.class);
 
-    /**
-     * A message is sent when it holds so much, or when there is no more: what a producer sent in
-     * one goes on in one, and is acknowledged by one.
-     */
-    private static final int MESSAGE_BYTES = 896 << 10;
-
-    /** But for one larger piece: a frame, and a quarter of the window. */
-    private static final int MESSAGE_BYTES_MAX = 1 << 20;
-
     private final ServerCall<ReplicateRequest, OutgoingFrame<ReplicaData>> call;
     private final ReplicaSession session;
 
@@ -55,9 +44,7 @@ final class ReplicaStream extends ServerCall.Listener<ReplicateRequest> implemen
     private long brokerEpoch = -1;
 
     /** Of the session's drain. */
-    private List<OutgoingFrame.Part<ReplicaData>> parts = new ArrayList<>();
-
-    private int partsBytes;
+    private final ReplicaMessages messages;
 
     ReplicaStream(
             ServerCall<ReplicateRequest, OutgoingFrame<ReplicaData>> call,
@@ -65,6 +52,7 @@ final class ReplicaStream extends ServerCall.Listener<ReplicateRequest> implemen
             Executor background,
             CatchUpPace pace) {
         this.call = call;
+        this.messages = new ReplicaMessages(call::sendMessage);
         this.session = new ReplicaSession(registry, this, background, pace);
     }
 
@@ -157,7 +145,7 @@ final class ReplicaStream extends ServerCall.Listener<ReplicateRequest> implemen
                         .setHighWatermark(highWatermark)
                         .setLogStartOffset(logStartOffset)
                         .build();
-        add(head, slice);
+        messages.add(head, slice == null ? null : new SliceBody(slice));
     }
 
     private static ReplicaData.Builder dataOf(ReplicaFeed feed) {
@@ -168,32 +156,14 @@ final class ReplicaStream extends ServerCall.Listener<ReplicateRequest> implemen
                 .setLeaderEpoch(feed.leader().leaderEpoch());
     }
 
-    private void add(ReplicaData head, @Nullable LogSlice slice) {
-        int bytes = head.getSerializedSize() + (slice == null ? 0 : slice.sizeBytes());
-        if (partsBytes + bytes > MESSAGE_BYTES_MAX) {
-            flush();
-        }
-        parts.add(new OutgoingFrame.Part<>(head, slice == null ? null : new SliceBody(slice)));
-        partsBytes += bytes;
-        if (partsBytes >= MESSAGE_BYTES) {
-            flush();
-        }
-    }
-
     @Override
     public void flush() {
-        if (parts.isEmpty()) {
-            return;
-        }
-        OutgoingFrame<ReplicaData> frame = new OutgoingFrame<>(parts);
-        parts = new ArrayList<>();
-        partsBytes = 0;
-        call.sendMessage(frame);
+        messages.flush();
     }
 
     @Override
     public void diverged(ReplicaFeed feed, int epoch, long endOffset) {
-        add(
+        messages.add(
                 dataOf(feed)
                         .setDivergence(
                                 Divergence.newBuilder().setEpoch(epoch).setEndOffset(endOffset))
@@ -203,7 +173,7 @@ final class ReplicaStream extends ServerCall.Listener<ReplicateRequest> implemen
 
     @Override
     public void ended(long id, RejectedException reason) {
-        add(
+        messages.add(
                 ReplicaData.newBuilder()
                         .setSubscriptionId(id)
                         .setError(RejectionCodec.toProto(reason))
@@ -214,15 +184,8 @@ final class ReplicaStream extends ServerCall.Listener<ReplicateRequest> implemen
     @Override
     public void failed(RuntimeException cause) {
         LOGGER.error("Ending a follower's stream: a bug", cause);
-        parts.forEach(ReplicaStream::release);
-        parts = new ArrayList<>();
+        messages.discard();
         call.close(
                 Status.INTERNAL.withDescription("a bug of kq; its log says more"), new Metadata());
-    }
-
-    private static void release(OutgoingFrame.Part<ReplicaData> part) {
-        if (part.body() != null) {
-            part.body().close();
-        }
     }
 }
