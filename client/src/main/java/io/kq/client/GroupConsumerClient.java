@@ -139,7 +139,8 @@ final class GroupConsumerClient implements KqGroupConsumer {
             List<R> records = own(read(source, Math.min(left, longestWait())));
             requireOpen(); // or another thread, which has committed none of these
             session.pulse().polled();
-            if (isOver(deadline) || !records.isEmpty()) {
+            boolean told = wokenUp.getAndSet(false) || Thread.currentThread().isInterrupted();
+            if (!records.isEmpty() || told || clock.nanoTime() - deadline >= 0) {
                 return records;
             }
         }
@@ -149,12 +150,6 @@ final class GroupConsumerClient implements KqGroupConsumer {
         if (closed.get()) {
             throw ConsumerClient.isClosed();
         }
-    }
-
-    private boolean isOver(long deadlineNanos) {
-        return clock.nanoTime() - deadlineNanos >= 0
-                || wokenUp.getAndSet(false)
-                || Thread.currentThread().isInterrupted();
     }
 
     /** What was fetched before this process stood still may have been given to others meanwhile. */
