@@ -136,8 +136,8 @@ final class GroupConsumerClient implements KqGroupConsumer {
             requireOpen(); // the listener may have closed it
             commitWhenDue();
             long left = Math.max(0, deadline - clock.nanoTime());
+            // Given also if it is closed meanwhile: a commit would be past them.
             List<R> records = own(read(source, Math.min(left, longestWait())));
-            requireOpen(); // or another thread, which has committed none of these
             session.pulse().polled();
             boolean told = wokenUp.getAndSet(false) || Thread.currentThread().isInterrupted();
             if (!records.isEmpty() || told || clock.nanoTime() - deadline >= 0) {

@@ -31,7 +31,7 @@ public interface KqReader extends AutoCloseable {
 
     /**
      * Records that arrived, in order per partition; waits for the first one at most {@code
-     * timeout}; may be empty, as it is when the thread is interrupted, which it stays. Leader
+     * timeout}; may be empty. An interrupted thread does not wait, and stays interrupted. Leader
      * changes and lost nodes are retried inside, without an end: {@link #stalls} tells of them.
      *
      * @throws RejectedException TOPIC_NOT_FOUND (deleted meanwhile), OFFSET_OUT_OF_RANGE,

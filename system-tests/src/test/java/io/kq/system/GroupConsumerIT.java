@@ -2,6 +2,7 @@ package io.kq.system;
 
 import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -13,6 +14,7 @@ import io.kq.client.KqConsumer;
 import io.kq.client.KqGroupConsumer;
 import io.kq.client.KqProducer;
 import io.kq.client.ProducerConfig;
+import io.kq.client.group.AssignmentListener;
 import io.kq.client.group.GroupConfig;
 import io.kq.client.group.GroupOffset;
 import io.kq.client.group.Subscription;
@@ -248,6 +250,28 @@ class GroupConsumerIT {
                 .withThrowableOfType(ExecutionException.class)
                 .withMessageContaining("is closed");
         assertLeftAt(0, 0);
+    }
+
+    @Test
+    void memberThatItsListenerClosesEndsItsPollAndCommitsThePolledRecords() {
+        KqGroupConsumer consumer = memberThatHasPolledAll();
+        long first = consumer.position(FIRST);
+        consumer.subscribe(
+                Subscription.topics("others"),
+                new AssignmentListener() {
+                    @Override
+                    public void onAssigned(Set<TopicPartition> partitions) {}
+
+                    @Override
+                    public void onRevoked(Set<TopicPartition> partitions) {
+                        consumer.close();
+                    }
+                });
+
+        assertThatExceptionOfType(RejectedException.class)
+                .isThrownBy(() -> consumer.poll(Duration.ofSeconds(30)))
+                .withMessageContaining("is closed");
+        assertLeftAt(first, 1_000 - first);
     }
 
     @Test
