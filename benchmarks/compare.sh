@@ -50,9 +50,8 @@ SECONDS_EACH=${SECONDS_EACH:-$([[ $quick ]] && echo 3 || echo 8)}
 WARM_UP=${WARM_UP:-$([[ $quick ]] && echo 2 || echo 15)}
 NODES_WARM_UP=${NODES_WARM_UP:-$([[ $quick ]] && echo 10 || echo 60)}
 READ_RECORDS=$([[ $quick ]] && echo 1000000 || echo 3000000) # in a topic that is read
-# These take about eight minutes. Who adds one times the run.
-QUICK_CASES=(write-1-1024-tuned write-1-100-tuned read-1-1024-cache command-1 start-1-6-TERM
-  write-3-1024-tuned write-3-1024-default latency-3 gap-3-KILL-other)
+# On two slow processors these take nine minutes, three of them the build. Who adds one times the run, in a new clone.
+QUICK_CASES=(start-1-6-TERM write-3-1024-tuned write-3-1024-default latency-3 gap-3-KILL-other)
 HEAP=${HEAP:-1g} PORT_BASE=${PORT_BASE:-26200}
 [[ ${KAFKA_SOCKET_BYTES:--1} =~ ^(-1|[1-9][0-9]{0,8})$ ]] || refuse "KAFKA_SOCKET_BYTES is $KAFKA_SOCKET_BYTES" "give a number of bytes, or -1"
 results=$root/benchmarks/results/$kind$quick${KAFKA_SOCKET_BYTES:+-sockets-${KAFKA_SOCKET_BYTES/-1/kernel}}
