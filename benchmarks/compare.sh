@@ -50,7 +50,7 @@ SECONDS_EACH=${SECONDS_EACH:-$([[ $quick ]] && echo 3 || echo 8)}
 WARM_UP=${WARM_UP:-$([[ $quick ]] && echo 2 || echo 15)}
 NODES_WARM_UP=${NODES_WARM_UP:-$([[ $quick ]] && echo 10 || echo 60)}
 READ_RECORDS=$([[ $quick ]] && echo 1000000 || echo 3000000) # in a topic that is read
-# On two slow processors these take nine minutes, three of them the build. Who adds one times the run, in a new clone.
+# On two slow processors these take seven to nine minutes with the build. Who adds one times the run, in a new clone.
 QUICK_CASES=(start-1-6-TERM write-3-1024-tuned write-3-1024-default latency-3 gap-3-KILL-other)
 HEAP=${HEAP:-1g} PORT_BASE=${PORT_BASE:-26200}
 [[ ${KAFKA_SOCKET_BYTES:--1} =~ ^(-1|[1-9][0-9]{0,8})$ ]] || refuse "KAFKA_SOCKET_BYTES is $KAFKA_SOCKET_BYTES" "give a number of bytes, or -1"
