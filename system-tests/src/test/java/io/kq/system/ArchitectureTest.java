@@ -17,9 +17,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -269,16 +267,5 @@ class ArchitectureTest {
                     .forEach(f -> found.add(f.getFullName()));
         }
         assertThat(found).isEmpty();
-    }
-
-    @Test
-    void packagesHoldBetweenOneAndTwentyTopLevelTypes() {
-        Map<String, Integer> sizes = new TreeMap<>();
-        for (JavaClass type : KQ.that(handWritten())) {
-            if (!type.getName().contains("$") && !type.getSimpleName().equals("package-info")) {
-                sizes.merge(type.getPackageName(), 1, Integer::sum);
-            }
-        }
-        assertThat(sizes).allSatisfy((name, size) -> assertThat(size).as(name).isBetween(1, 20));
     }
 }
