@@ -1,11 +1,11 @@
 package io.kq.client.batch;
 
 import java.time.Duration;
-import java.util.OptionalLong;
 
 /**
- * When does a batch go? Each message costs a cluster much more than a record, so that records which
- * come one after the other travel together; but nobody waits for what does not come.
+ * When does a batch go that is not full? Each message costs a cluster much more than a record, so
+ * that records which come one after the other travel together; but nobody waits for what does not
+ * come.
  *
  * <ul>
  *   <li>A lone record goes at once, and so does a batch that nothing under way could be joined to.
@@ -14,22 +14,11 @@ import java.util.OptionalLong;
  *   <li>Where records have come so densely that several would join within {@code linger}, a batch
  *       waits for them, up to that long. It ends as soon as nothing comes and nothing is answered:
  *       threads that each wait for their own record to be acknowledged send no other one before.
- *   <li>Full batches of such records wait for the rest of their run, while the cluster has other
- *       work of this producer (ADR 44).
- *   <li>A whole run waits until all of it may be in flight, where that leaves nobody idle (ADR 45).
  * </ul>
  *
  * <p>Knows no clock; stepped by the {@link Sender} on the loop.
  */
 final class Gathering {
-    /** Full batches of a partition that a node is to get, write and pass on at one go. */
-    static final int RUN_BATCHES = 4;
-
-    /** So many partitions keep a cluster busy with one run each. */
-    private static final int BUSY_PARTITIONS = 3;
-
-    /** Of smaller batches a window holds too little as it is. */
-    private static final int LARGE_BATCH_BYTES = 256 << 10;
 
     /** A node with fewer unanswered messages than this is not busy. */
     private static final int BUSY_MESSAGES = 2;
@@ -66,9 +55,6 @@ final class Gathering {
     private long countedRecords;
     private boolean dense;
 
-    /** Whether full batches were told to wait in this turn. */
-    private boolean runWaits;
-
     private long usedBytes;
     private long usedSinceNanos;
 
@@ -88,7 +74,6 @@ final class Gathering {
      *     goes
      */
     void look(long bytes, long nowNanos) {
-        runWaits = false;
         if (bytes != usedBytes) {
             usedBytes = bytes;
             usedSinceNanos = nowNanos;
@@ -119,7 +104,8 @@ final class Gathering {
      */
     long partialBeforeNanos(boolean settled, int unansweredMessages, long nowNanos) {
         if (dense) {
-            return isQuiet(nowNanos) ? nowNanos : nowNanos - lingerNanos;
+            boolean quiet = nowNanos - usedSinceNanos >= quietNanos;
+            return quiet ? nowNanos : nowNanos - lingerNanos;
         }
         if (settled && unansweredMessages < BUSY_MESSAGES) {
             return nowNanos;
@@ -128,49 +114,7 @@ final class Gathering {
     }
 
     /**
-     * Whether full batches wait for the rest of their run.
-     *
-     * @param sinceNanos when the first of them was begun; empty if the run is whole
-     * @param answerIsDue from any node; else the cluster would have nothing to do meanwhile
-     */
-    boolean waitsForRun(OptionalLong sinceNanos, boolean answerIsDue, long nowNanos) {
-        boolean young =
-                sinceNanos.isPresent() && nowNanos - sinceNanos.getAsLong() < GROW_MAX_NANOS;
-        boolean waits = young && answerIsDue && dense && !isQuiet(nowNanos);
-        runWaits |= waits;
-        return waits;
-    }
-
-    /**
-     * Whether a run waits for room for all of it. Else each answer lets as many batches go as it
-     * was for, and runs only ever get shorter (the silly window of RFC 813). It leaves a place of
-     * the window empty, which few partitions or small batches cannot spare.
-     *
-     * @param partitions whose full batches wait
-     */
-    static boolean keepsRunsWhole(int partitions, int batchBytesMax) {
-        return partitions >= BUSY_PARTITIONS && batchBytesMax >= LARGE_BATCH_BYTES;
-    }
-
-    private boolean isQuiet(long nowNanos) {
-        return nowNanos - usedSinceNanos >= quietNanos;
-    }
-
-    /**
-     * When to look again after this turn. Full batches wait for answers, not for time, unless they
-     * wait for their run.
-     *
-     * @param behind whether full batches wait in all {@code partitions}
-     * @param waitedNanos as for {@link #backedOff}
-     */
-    Duration nextLook(int partitions, boolean behind, long waitedNanos) {
-        return runWaits
-                ? tick(partitions)
-                : backedOff(behind ? TICK_MAX : tick(partitions), waitedNanos);
-    }
-
-    /**
-     * Time between two looks at batches that may still grow.
+     * When to look again, while anything waits.
      *
      * @param partitions that are looked at
      */

@@ -25,8 +25,6 @@ final class NodeSender implements ProduceLink.Listener {
     /** What a message says about a batch, but for its topic's name. */
     private static final int HEAD_BYTES_MAX = 64;
 
-    private static final long NEAR_NANOS = Duration.ofMillis(10).toNanos();
-
     /** Told of what changes for the sender as a whole. */
     interface Owner {
         /** There may be something to send again. */
@@ -68,7 +66,6 @@ final class NodeSender implements ProduceLink.Listener {
     private int gatheredBytes;
     private int unansweredMessages;
     private boolean answeredEver;
-    private boolean near;
 
     /** When the node said the last time that it reads nothing now, and until when. */
     private long throttledNanos;
@@ -117,11 +114,6 @@ final class NodeSender implements ProduceLink.Listener {
     /** Messages that have not been answered as a whole. */
     int unansweredMessages() {
         return unansweredMessages;
-    }
-
-    /** Whether it has ever acknowledged so soon that the way needs no full window. */
-    boolean isNear() {
-        return near;
     }
 
     /** Adds a batch to the message that is being gathered, and sends that if it is large enough. */
@@ -196,7 +188,6 @@ final class NodeSender implements ProduceLink.Listener {
         answered();
         Attempt attempt = end(correlationId);
         if (attempt != null) {
-            near = near || clock.nanoTime() - attempt.sentNanos() < NEAR_NANOS;
             attempt.partition().accepted(attempt.batch(), baseOffset);
             owner.stir();
         }

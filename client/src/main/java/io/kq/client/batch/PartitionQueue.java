@@ -20,8 +20,8 @@ final class PartitionQueue {
         /** Nothing: it will look here anyway. */
         QUIETLY,
         /**
-         * A batch is full, and none waits before it or it ends the first run: that could be sent
-         * although others are in flight.
+         * A batch is full, and none waits before it: it could be sent although others are in
+         * flight.
          */
         FILLED,
         /** The queue was at rest: the loop does not know of it. */
@@ -38,12 +38,6 @@ final class PartitionQueue {
 
     /** Of {@link #full}, for those who look without the lock. */
     private volatile int fullCount;
-
-    /** Full batches of the run that is being filled; 0 between two runs. */
-    private int runBatches;
-
-    /** Whether the last record made a run whole. It may itself have begun the next one. */
-    private boolean runEnded;
 
     /** Size at which a batch is full. */
     private int batchBytesMax;
@@ -88,8 +82,7 @@ final class PartitionQueue {
         if (closed) {
             return Appended.REFUSED;
         }
-        int waited = fullCount;
-        runEnded = false;
+        boolean wasBehind = isBehind();
         ProducerBatch batch = open;
         if (batch != null && batch.sizeBytes() + sizeBytesMax > batchBytesMax) {
             fill(batch);
@@ -108,15 +101,12 @@ final class PartitionQueue {
             active = true;
             return Appended.WOKEN;
         }
-        boolean due = waited == 0 || (runEnded && waited < Gathering.RUN_BATCHES);
-        return fullCount > waited && due ? Appended.FILLED : Appended.QUIETLY;
+        return isBehind() && !wasBehind ? Appended.FILLED : Appended.QUIETLY;
     }
 
     private void fill(ProducerBatch batch) {
         full.add(batch);
         fullCount = full.size();
-        runBatches = (runBatches + 1) % Gathering.RUN_BATCHES;
-        runEnded |= runBatches == 0;
         expectedBytes = batch.sizeBytes();
         open = null;
     }
@@ -126,21 +116,9 @@ final class PartitionQueue {
         return fullCount > 0;
     }
 
-    /** How many they are, likewise. */
-    int fullCount() {
-        return fullCount;
-    }
-
-    /** Whether a batch or a run is being filled; without the lock, so perhaps a moment old. */
-    boolean isFilling() {
-        return !runEnded && (open != null || runBatches > 0);
-    }
-
-    /** When the oldest full batch was begun, if its run is still being filled. On the loop. */
-    synchronized OptionalLong growingSinceNanos() {
-        return full.isEmpty() || full.size() > runBatches
-                ? OptionalLong.empty()
-                : OptionalLong.of(full.element().createdNanos());
+    /** Whether a batch is being filled; without the lock, so perhaps a moment old. */
+    boolean hasOpen() {
+        return open != null;
     }
 
     /**
@@ -154,7 +132,6 @@ final class PartitionQueue {
         if (next == null && open != null && open.createdNanos() - createdBeforeNanos <= 0) {
             next = open;
             open = null;
-            runBatches = 0;
             expectedBytes = next.sizeBytes();
         }
         return next;
@@ -180,7 +157,6 @@ final class PartitionQueue {
         if (open != null) {
             fill(open);
         }
-        runBatches = 0;
         return new ArrayList<>(full);
     }
 

@@ -183,7 +183,7 @@ final class PartitionSender {
         if (settling
                 || nowNanos - notBeforeNanos < 0
                 || (sentCount > 0 && node != to)
-                || !hasRoomFor(1)) {
+                || sentCount >= inFlightMax()) {
             return null;
         }
         if (sentCount < pending.size()) {
@@ -208,8 +208,8 @@ final class PartitionSender {
         return batch;
     }
 
-    boolean hasRoomFor(int batches) {
-        return sentCount == 0 || (confirmed && batches <= settings.inFlightMax() - sentCount);
+    private int inFlightMax() {
+        return settings.idempotent() && !confirmed ? 1 : settings.inFlightMax();
     }
 
     /**

@@ -3,24 +3,23 @@ package io.kq.client.batch;
 /**
  * Which partition a record without a key goes to. Round robin: while nothing is under way (a person
  * types lines) each record goes to the next partition. When records come faster than they are
- * acknowledged, the stays with a partition double with each time round, so that batches fill; one
- * ends at the latest when a run of batches is full (ADR 44), or a batch has left that was not. Any
- * thread.
+ * acknowledged, the runs that stay with a partition double with each time round, so that batches
+ * fill; a run ends at the latest when its batch is full or has left. Any thread.
  *
  * <p>Kafka's sticky partitioner (KIP-480, KIP-794) stays with a partition until a batch is full or
  * sent, so that a few lines in a row land together; here they are spread from the first one.
  */
 final class RoundRobin {
 
-    private static final int STAY_MAX = 1 << 20;
+    private static final int RUN_MAX = 1 << 20;
 
     private int current;
-    private int stay = 1;
+    private int run = 1;
 
-    /** Records that the present stay still has. */
+    /** Records that the present run still has. */
     private int left;
 
-    /** Switches since stays were last doubled. */
+    /** Switches since the runs were last doubled. */
     private int switches;
 
     RoundRobin(int start) {
@@ -30,7 +29,7 @@ final class RoundRobin {
     /** The partition's index in {@code queues}. */
     int next(PartitionQueue[] queues, boolean nothingUnderWay) {
         // Without the lock, which would be a tenth of what a record costs its thread: where two
-        // threads get in each other's way, a stay is some records shorter or longer.
+        // threads get in each other's way, a run is some records shorter or longer.
         int here = current;
         int rest = left;
         if (rest > 0 && !nothingUnderWay && isFilling(queues, here)) {
@@ -42,7 +41,7 @@ final class RoundRobin {
 
     private synchronized int choose(PartitionQueue[] queues, boolean nothingUnderWay) {
         if (nothingUnderWay) {
-            stay = 1;
+            run = 1;
             left = 0;
             switches = 0;
         }
@@ -53,14 +52,14 @@ final class RoundRobin {
         current = following(queues);
         if (++switches >= queues.length) {
             switches = 0;
-            stay = Math.min(stay * 2, STAY_MAX);
+            run = Math.min(run * 2, RUN_MAX);
         }
-        left = stay - 1;
+        left = run - 1;
         return current;
     }
 
     private static boolean isFilling(PartitionQueue[] queues, int partition) {
-        return partition < queues.length && queues[partition].isFilling();
+        return partition < queues.length && queues[partition].hasOpen();
     }
 
     /**

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * Moves batches from the queues of the partitions to the streams of the nodes that lead them. On
  * the loop, except {@link #wake}.
  *
- * <p>When a batch goes is up to {@link Gathering}.
+ * <p>When a batch goes that is not full is up to {@link Gathering}.
  */
 final class Sender implements ClusterListener {
 
@@ -173,10 +173,9 @@ final class Sender implements ClusterListener {
             active.add(next);
         }
         gathering.look(budget.usedBytes(), nowNanos);
-        boolean wholeRuns = Gathering.keepsRunsWhole(behindCount(), settings.batchBytesMax());
         List<PartitionSender> resting = new ArrayList<>();
         for (PartitionSender partition : active) {
-            sendWhatMayGo(partition, wholeRuns, nowNanos);
+            sendWhatMayGo(partition, nowNanos);
             if (partition.isSettled()) {
                 resting.add(partition);
             }
@@ -189,18 +188,7 @@ final class Sender implements ClusterListener {
         }
     }
 
-    /** Partitions with full batches that wait, and a leader to take them. */
-    private int behindCount() {
-        int count = 0;
-        for (PartitionSender partition : active) {
-            if (partition.queue().isBehind() && partition.leader().isKnown()) {
-                count++;
-            }
-        }
-        return count;
-    }
-
-    private void sendWhatMayGo(PartitionSender partition, boolean wholeRuns, long nowNanos) {
+    private void sendWhatMayGo(PartitionSender partition, long nowNanos) {
         if (!partition.leader().isKnown()) {
             return;
         }
@@ -211,8 +199,7 @@ final class Sender implements ClusterListener {
         if (node == null) {
             return;
         }
-        int left = wholeRuns && node.isNear() ? wholeRunOrNone(partition) : Integer.MAX_VALUE;
-        while (left-- > 0 && node.isReady(nowNanos) && !waitsForRun(partition.queue(), nowNanos)) {
+        while (node.isReady(nowNanos)) {
             long partialBeforeNanos =
                     gathering.partialBeforeNanos(
                             partition.isSettled(), node.unansweredMessages(), nowNanos);
@@ -225,31 +212,17 @@ final class Sender implements ClusterListener {
         }
     }
 
-    /** Batches that may go. Where that holds any back an answer is owed, which brings a turn. */
-    private static int wholeRunOrNone(PartitionSender partition) {
-        if (partition.queue().fullCount() < Gathering.RUN_BATCHES) {
-            return Integer.MAX_VALUE;
-        }
-        return partition.hasRoomFor(Gathering.RUN_BATCHES) ? Gathering.RUN_BATCHES : 0;
-    }
-
-    private boolean waitsForRun(PartitionQueue queue, long nowNanos) {
-        return queue.isBehind()
-                && gathering.waitsForRun(queue.growingSinceNanos(), isAnswerDue(), nowNanos);
-    }
-
     /** Whether what is sent now is all that a node has to answer. With acks=0 nobody knows. */
     private boolean isAlone() {
-        return settings.acks() != AckMode.NONE && !isAnswerDue();
-    }
-
-    private boolean isAnswerDue() {
+        if (settings.acks() == AckMode.NONE) {
+            return false;
+        }
         for (NodeSender node : nodes.values()) {
             if (node.unansweredMessages() > 0) {
-                return true;
+                return false;
             }
         }
-        return false;
+        return true;
     }
 
     private @Nullable NodeSender nodeFor(int nodeId) {
@@ -270,16 +243,16 @@ final class Sender implements ClusterListener {
 
     // ---- time
 
-    /** While anything waits, its age is looked at. */
+    /** While anything waits, its age is looked at. Full batches wait for answers, not for time. */
     private void keepTicking(long nowNanos) {
         if (!active.isEmpty()) {
             boolean behind = active.stream().allMatch(partition -> partition.queue().isBehind());
+            Duration delay = behind ? Gathering.TICK_MAX : gathering.tick(active.size());
             long waitedNanos = isThrottled() ? 0 : Long.MAX_VALUE; // only a look sees that end
             for (PartitionSender partition : active) {
                 waitedNanos = Math.min(waitedNanos, partition.heldUpNanos(nowNanos));
             }
-            Duration delay = gathering.nextLook(active.size(), behind, waitedNanos);
-            ticks.arm(nowNanos + delay.toNanos(), nowNanos);
+            ticks.arm(nowNanos + Gathering.backedOff(delay, waitedNanos).toNanos(), nowNanos);
         }
     }
 

@@ -29,41 +29,13 @@ class RoundRobinTest {
     private final int[] records = new int[PARTITIONS];
 
     @Test
-    void whatComesFasterThanItLeavesIsSpreadRunByRun() {
+    void whatComesFasterThanItLeavesIsSpreadBatchByBatch() {
         send(20_000);
 
         int batch = BATCH_BYTES / VALUE.length;
         int most = Arrays.stream(records).max().orElseThrow();
         int least = Arrays.stream(records).min().orElseThrow();
-        assertThat(most - least)
-                .as(Arrays.toString(records))
-                .isLessThanOrEqualTo((Gathering.RUN_BATCHES + 1) * batch);
-    }
-
-    @Test
-    void aFastWriterFillsAWholeRunBeforeItGoesOn() {
-        send(20_000);
-        Arrays.stream(queues).forEach(PartitionQueue::seal);
-        Arrays.fill(records, 0);
-
-        send((Gathering.RUN_BATCHES - 1) * BATCH_BYTES / VALUE.length);
-
-        assertThat(Arrays.stream(records).filter(count -> count > 0)).hasSize(1);
-    }
-
-    @Test
-    void aStayEndsWithItsRunAlsoWhenEachBatchIsEndedByALargerRecord() {
-        PartitionQueue queue = queues[0];
-        byte[] large = new byte[BATCH_BYTES / 3];
-        for (int batch = 0; batch < Gathering.RUN_BATCHES; batch++) {
-            for (int i = 0; i < (batch == 0 ? 80 : 50); i++) {
-                var unused = append(queue);
-            }
-            assertThat(queue.isFilling()).isTrue();
-            var unused = queue.append(0, null, large, List.of(), new Silent(), large.length + 10);
-        }
-
-        assertThat(queue.isFilling()).isFalse();
+        assertThat(most - least).as(Arrays.toString(records)).isLessThanOrEqualTo(2 * batch);
     }
 
     @Test
@@ -119,7 +91,7 @@ class RoundRobinTest {
         ProducerBatch full = Objects.requireNonNull(queue.poll(Long.MIN_VALUE));
         assertThat(full.recordCount()).isEqualTo(count);
         assertThat(full.sizeBytes()).isLessThanOrEqualTo(BATCH_BYTES);
-        assertThat(queue.oldestNanos()).isEmpty();
+        assertThat(queue.hasOpen()).isFalse();
     }
 
     private void send(int count) {

@@ -58,10 +58,8 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
     private long nextProducerId = 1000;
     private int messageBytesMax = Integer.MAX_VALUE;
     private int bytesPerSecond = Integer.MAX_VALUE;
-    private long distanceNanos;
     private int streams;
     private int largestMessageBytes;
-    private final List<Integer> batchesByMessage = new ArrayList<>();
     private boolean silent;
     private boolean deleted;
     private boolean hidden;
@@ -89,11 +87,6 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
     /** What each node reads of each stream, from now on. */
     void setQuota(int rate) {
         bytesPerSecond = rate;
-    }
-
-    /** Added to each way of a batch and its answer. */
-    void setDistance(Duration distance) {
-        distanceNanos = distance.toNanos();
     }
 
     /** No stream is ended any more by its node. */
@@ -293,7 +286,6 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
             }
             int bytes = batches.stream().mapToInt(b -> b.bytes().remaining() + HEAD_BYTES).sum();
             largestMessageBytes = Math.max(largestMessageBytes, bytes);
-            batchesByMessage.add(batches.size());
             List<OutgoingBatch> copies = new ArrayList<>();
             for (OutgoingBatch each : batches) {
                 ByteBuffer copy = ByteBuffer.allocate(each.bytes().remaining());
@@ -336,8 +328,7 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
         /** Runs after a delay, after all that was scheduled here before. */
         private void inOrder(Runnable task) {
             long nowNanos = clock.nanoTime();
-            dueNanos =
-                    Math.max(dueNanos, nowNanos + distanceNanos + random.nextInt(4) * 1_000_000L);
+            dueNanos = Math.max(dueNanos, nowNanos + random.nextInt(4) * 1_000_000L);
             loop.schedule(Duration.ofNanos(dueNanos - nowNanos), task);
         }
 
@@ -427,18 +418,6 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
                         throw new AssertionError("bytes of unanswered " + attempt + " changed");
                     }
                 });
-    }
-
-    /** The streams that are open bring nothing for so long. */
-    void stall(Duration time) {
-        links.forEach(link -> link.dueNanos = clock.nanoTime() + time.toNanos());
-    }
-
-    /** How many batches each message had, since this was last asked. */
-    List<Integer> takeBatchesByMessage() {
-        List<Integer> counts = List.copyOf(batchesByMessage);
-        batchesByMessage.clear();
-        return counts;
     }
 
     int largestMessageBytes() {
