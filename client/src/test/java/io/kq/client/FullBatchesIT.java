@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Batches that go to the socket from where they were built, and in whose memory others follow. */
+/** Full batches, whose memory is reused for later ones. */
 @Timeout(120)
 class FullBatchesIT {
 

@@ -72,7 +72,7 @@ public final class Accumulator implements ClusterListener {
         this.settings = settings;
         this.view = ports.view();
         this.budget = new BufferBudget(settings.bufferBytesMax());
-        this.pool = settings.newPool(ports.links().builders());
+        this.pool = new BuilderPool(settings.batchBytesMax());
         this.sender =
                 new Sender(
                         loop,

@@ -89,7 +89,7 @@ final class PartitionQueue {
             batch = null;
         }
         if (batch == null) {
-            batch = new ProducerBatch(pool.take(expectedBytes, sizeBytesMax), clock.nanoTime());
+            batch = new ProducerBatch(pool.take(expectedBytes), clock.nanoTime());
             open = batch;
         }
         batch.append(timestampMillis, key, value, headers, callback, sizeBytesMax);

@@ -10,10 +10,7 @@ public interface ProduceLink {
     /** Whether the transport takes more now; {@link Listener#onReady} follows if not. */
     boolean isReady();
 
-    /**
-     * Sends one message. Only when ready: then bytes on the heap are free again when this returns.
-     * Those outside it may be read until their batch is answered, also after {@link #close}.
-     */
+    /** Sends one message. Only when ready: then the bytes are free again when this returns. */
     void send(List<OutgoingBatch> batches);
 
     /**

@@ -32,9 +32,7 @@ final class ProducerBatch {
 
     private List<Runnable> endListeners = List.of();
     private boolean ended;
-
-    /** Whether a socket may still read {@link #builder}: only an answer tells that it is done. */
-    private boolean maybeRead;
+    private int attempts;
 
     /** Under which identity it is numbered; null: not yet, or without idempotence. */
     private @Nullable ProducerIdentity identity;
@@ -102,10 +100,6 @@ final class ProducerBatch {
                             : builder.build(codec, writer.producerId(), writer.epoch(), sequence);
             bytes = built;
         } else if (!stamped && writer != null) {
-            if (built.isDirect()) { // A socket may still be reading the former attempt.
-                built = ByteBuffer.allocate(built.remaining()).put(built.duplicate()).flip();
-                bytes = built;
-            }
             RecordBatchBuilder.stampProducer(built, writer.producerId(), writer.epoch(), sequence);
         }
         stamped = true;
@@ -158,13 +152,13 @@ final class ProducerBatch {
     void sending(long newCorrelationId) {
         sent = true;
         correlationId = newCorrelationId;
+        attempts++;
     }
 
     /** The attempt is over; {@code definitelyNot}: the broker said that it did not take it. */
     void attemptEnded(boolean definitelyNot) {
         sent = false;
         unresolved |= !definitelyNot;
-        maybeRead |= !definitelyNot;
         if (afterGap) {
             unnumber();
         }
@@ -248,7 +242,7 @@ final class ProducerBatch {
     /** Tells all; the memory is free again. */
     void acknowledge(int partition, long baseOffset, BufferBudget budget, BuilderPool pool) {
         int count = recordCount();
-        if (!maybeRead) {
+        if (attempts == 1) {
             pool.give(builder);
         }
         budget.release(reservedBytes);

@@ -1,8 +1,6 @@
 package io.kq.client.batch;
 
-import io.kq.client.batch.memory.BuilderPool;
 import io.kq.protocol.record.CompressionCodec;
-import io.kq.protocol.record.DirectBuilders;
 import java.time.Duration;
 
 /**
@@ -48,12 +46,5 @@ public record ProducerSettings(
             case LEADER -> 1;
             case NONE -> Integer.MAX_VALUE;
         };
-    }
-
-    /** Where batches get their memory: from {@code direct}, if these settings allow it. */
-    BuilderPool newPool(DirectBuilders direct) {
-        // Only an answer tells that a socket is done with a batch; and codecs read from the heap.
-        boolean lends = acks != AckMode.NONE && codec == CompressionCodec.NONE;
-        return new BuilderPool(batchBytesMax, lends ? direct : null);
     }
 }

@@ -6,7 +6,6 @@ import io.kq.client.batch.OutgoingBatch;
 import io.kq.client.batch.ProduceLink;
 import io.kq.client.batch.ProduceLinks;
 import io.kq.client.metadata.NodeAddress;
-import io.kq.protocol.record.DirectBuilders;
 import io.kq.protocol.rpc.LogMethods;
 import io.kq.protocol.rpc.OutgoingProduce;
 import io.kq.protocol.rpc.RejectionCodec;
@@ -15,7 +14,6 @@ import io.kq.v1.Acks;
 import io.kq.v1.ProduceBatch;
 import io.kq.v1.ProduceResponse;
 import io.kq.v1.ProduceResult;
-import io.netty.util.internal.PlatformDependent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,14 +25,6 @@ import java.util.UUID;
 public final class ProduceStreams implements ProduceLinks {
 
     private static final int PREFETCH = 16;
-
-    /**
-     * For all producers of the process: two default buffers of default batches, but little of what
-     * the JVM allows outside the heap, which Netty cannot do without.
-     */
-    private static final DirectBuilders BUILDERS =
-            new DirectBuilders(
-                    256 * 1024, Math.min(64 << 20, PlatformDependent.maxDirectMemory() / 8));
 
     private final ClientLoop loop;
     private final NodeChannels channels;
@@ -69,11 +59,6 @@ public final class ProduceStreams implements ProduceLinks {
         return link;
     }
 
-    @Override
-    public DirectBuilders builders() {
-        return BUILDERS;
-    }
-
     private OutgoingProduce.Entry entry(OutgoingBatch batch) {
         ByteString topicId = topicIds.computeIfAbsent(batch.topicId(), TopicIds::toBytes);
         ProduceBatch head =
@@ -85,7 +70,7 @@ public final class ProduceStreams implements ProduceLinks {
                         .setTopicId(topicId)
                         .setTimeoutMs(timeoutMillis)
                         .build();
-        return OutgoingProduce.Entry.lent(head, batch.bytes());
+        return OutgoingProduce.Entry.packed(head, batch.bytes());
     }
 
     private final class Link implements ProduceLink, StreamCall.Events<ProduceResponse> {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.client.batch.memory.BuilderPool;
 import io.kq.protocol.RejectedException;
-import io.kq.protocol.record.DirectBuilders;
 import io.kq.runtime.ManualClock;
 import java.util.Arrays;
 import java.util.List;
@@ -107,7 +106,7 @@ class RoundRobinTest {
     }
 
     private static BuilderPool pool() {
-        return SimulatedProducer.SETTINGS.newPool(new DirectBuilders(BATCH_BYTES, 0));
+        return new BuilderPool(SimulatedProducer.SETTINGS.batchBytesMax());
     }
 
     private static final class Silent implements SendCallback {

@@ -7,14 +7,12 @@ import io.kq.client.metadata.PartitionLeader;
 import io.kq.client.metadata.TopicView;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
-import io.kq.protocol.record.DirectBuilders;
 import io.kq.runtime.ManualClock;
 import io.kq.runtime.ManualEventLoop;
 import io.kq.runtime.RandomSource;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,9 +38,6 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
         static final Faults NONE = new Faults(0, 0, 0, 0, 0);
     }
 
-    /** Bytes that were given to a socket where they lie, and what they were then. */
-    private record Lent(ByteBuffer memory, ByteBuffer asSent) {}
-
     private final ManualClock clock;
     private final ManualEventLoop loop;
     private final RandomSource random;
@@ -51,7 +46,6 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
     private final List<Link> links = new ArrayList<>();
     private final List<MetadataFeed.Listener> watchers = new ArrayList<>();
     private final boolean[] down = new boolean[NODES];
-    private final Map<Long, Lent> unanswered = new HashMap<>();
     private Faults faults = Faults.NONE;
     private int version;
     private int epoch;
@@ -194,12 +188,6 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
         return result;
     }
 
-    /** So few that batches of both kinds are under way, and memory is soon used again. */
-    @Override
-    public DirectBuilders builders() {
-        return new DirectBuilders(SimulatedProducer.SETTINGS.batchBytesMax(), 8192);
-    }
-
     @Override
     public ProduceLink open(NodeAddress node, ProduceLink.Listener listener) {
         int id = Integer.parseInt(node.host().substring(4));
@@ -290,11 +278,6 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
             for (OutgoingBatch each : batches) {
                 ByteBuffer copy = ByteBuffer.allocate(each.bytes().remaining());
                 copy.put(each.bytes().duplicate()).flip();
-                if (each.bytes().isDirect()) { // as late as a socket may read it
-                    unanswered.put(each.correlationId(), new Lent(each.bytes().duplicate(), copy));
-                    copies.add(each);
-                    continue;
-                }
                 copies.add(
                         new OutgoingBatch(
                                 each.correlationId(),
@@ -354,7 +337,6 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
             inOrder(
                     () -> {
                         if (!over) {
-                            unanswered.remove(batch.correlationId());
                             answer.run();
                         }
                     });
@@ -408,16 +390,6 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
         private Runnable refusal(long id, RejectedException why) {
             return () -> listener.onRefused(id, why);
         }
-    }
-
-    /** The socket of a stream that was given up may go on reading for any length of time. */
-    void requireLentBytesUnchanged() {
-        unanswered.forEach(
-                (attempt, lent) -> {
-                    if (!lent.memory().equals(lent.asSent())) {
-                        throw new AssertionError("bytes of unanswered " + attempt + " changed");
-                    }
-                });
     }
 
     int largestMessageBytes() {

@@ -139,6 +139,5 @@ final class SimulatedProducer {
         if (!done.isDone()) {
             throw new AssertionError("not done within " + bound);
         }
-        cluster.requireLentBytesUnchanged();
     }
 }

@@ -1,7 +1,5 @@
 package io.kq.protocol.record;
 
-import io.kq.protocol.ErrorCode;
-import io.kq.protocol.RejectedException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -10,10 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Packs records into one RecordBatch v2. Each record is written once, straight into one growing
- * array, or into the memory of one of {@link DirectBuilders}: no object per record. One owner at a
- * time; not for several threads.
+ * array: no object per record. One owner at a time; not for several threads.
  *
- * <p>A built batch without compression shares the builder's memory: do not {@link #clear} while the
+ * <p>A built batch without compression shares the builder's array: do not {@link #clear} while the
  * batch is in use.
  */
 public final class RecordBatchBuilder {
@@ -32,17 +29,7 @@ public final class RecordBatchBuilder {
     /** The varint -1. */
     private static final int NULL_LENGTH = 1;
 
-    /** Outside the heap each write has its price: smaller pieces go there together. */
-    private static final int PIECE_BYTES_MIN = 256;
-
-    private static final int GATHERED_BYTES_MAX = 2048;
-
-    /** The batch's first bytes, up to its position. Null: all are in {@link #out}. */
-    private final @Nullable ByteBuffer direct;
-
-    /** The bytes behind those in {@link #direct}. */
     private final ByteAppender out;
-
     private int recordCount;
     private long baseTimestamp = NO_TIMESTAMP;
     private long maxTimestamp = NO_TIMESTAMP;
@@ -51,16 +38,6 @@ public final class RecordBatchBuilder {
      * @param capacityBytes memory taken at once; more is taken when needed
      */
     public RecordBatchBuilder(int capacityBytes) {
-        this(null, capacityBytes);
-    }
-
-    /** Builds batches in {@code direct}, and none that is larger. */
-    RecordBatchBuilder(ByteBuffer direct) {
-        this(direct, 2 * GATHERED_BYTES_MAX);
-    }
-
-    private RecordBatchBuilder(@Nullable ByteBuffer direct, int capacityBytes) {
-        this.direct = direct;
         this.out = new ByteAppender(Math.max(capacityBytes, RecordBatchHeader.SIZE_BYTES));
         clear();
     }
@@ -88,8 +65,8 @@ public final class RecordBatchBuilder {
      * Appends a record.
      *
      * @param timestampMillis since the epoch, or -1 for none
-     * @throws RejectedException MESSAGE_TOO_LARGE if it would not fit into 2 GiB, or into a direct
-     *     builder's memory; the batch is as before
+     * @throws io.kq.protocol.RejectedException MESSAGE_TOO_LARGE if it would not fit into 2 GiB;
+     *     the batch is as before
      */
     public void append(
             long timestampMillis,
@@ -113,7 +90,7 @@ public final class RecordBatchBuilder {
         for (int i = 0; i < headerKeys.length; i++) {
             bodySize += nullableSize(headerKeys[i]) + nullableSize(headers.get(i).value());
         }
-        makeRoom(bodySize + Varint.INT_BYTES_MAX, 2 + 2 * headerKeys.length);
+        out.ensure(bodySize + Varint.INT_BYTES_MAX);
         out.putVarint((int) bodySize);
         out.putByte(0);
         out.putVarlong(delta);
@@ -145,31 +122,6 @@ public final class RecordBatchBuilder {
         recordCount++;
     }
 
-    /** For a record of so many bytes, with so many keys and values. */
-    private void makeRoom(long bytes, int pieces) {
-        if (direct == null) {
-            out.ensure(bytes);
-            return;
-        }
-        if (out.size() + bytes > direct.remaining()) {
-            throw new RejectedException(
-                    ErrorCode.MESSAGE_TOO_LARGE,
-                    "this batch cannot have more than " + direct.capacity() + " bytes");
-        }
-        if (out.size() >= GATHERED_BYTES_MAX) {
-            moveTo(direct);
-        }
-        long smallBytesMax =
-                RECORD_OVERHEAD_BYTES_MAX
-                        + (long) pieces * (Varint.INT_BYTES_MAX + PIECE_BYTES_MIN);
-        out.ensure(Math.min(bytes, smallBytesMax));
-    }
-
-    private void moveTo(ByteBuffer memory) {
-        memory.put(out.array(), 0, out.size());
-        out.setSize(0);
-    }
-
     private static final byte[][] NO_KEYS = {};
 
     private static byte[][] encodedKeys(List<BatchRecord.Header> headers) {
@@ -190,17 +142,7 @@ public final class RecordBatchBuilder {
 
     private void put(byte[] bytes) {
         out.putVarint(bytes.length);
-        if (direct == null || bytes.length < PIECE_BYTES_MIN) {
-            out.putBytes(bytes);
-        } else {
-            moveTo(direct);
-            direct.put(bytes);
-        }
-    }
-
-    /** Whether it is one of {@link DirectBuilders}. */
-    public boolean isDirect() {
-        return direct != null;
+        out.putBytes(bytes);
     }
 
     public int recordCount() {
@@ -213,7 +155,7 @@ public final class RecordBatchBuilder {
 
     /** Size of the batch so far, header included, before compression. */
     public int sizeBytes() {
-        return direct == null ? out.size() : direct.position() + out.size();
+        return out.size();
     }
 
     /** Largest timestamp so far, -1 if there is none. */
@@ -236,26 +178,27 @@ public final class RecordBatchBuilder {
      *
      * @param producerId -1: not idempotent; then epoch and sequence are -1 too
      * @param baseSequence of the first record
-     * @throws IllegalStateException if there is no record, or a direct builder is to compress
+     * @throws IllegalStateException if there is no record
      */
     public ByteBuffer build(
             CompressionCodec codec, long producerId, short producerEpoch, int baseSequence) {
         if (recordCount == 0) {
             throw new IllegalStateException("a batch has at least one record");
         }
-        ByteBuffer buffer = plain();
+        ByteAppender batch = out;
         CompressionCodec used = CompressionCodec.NONE;
         if (codec != CompressionCodec.NONE) {
             ByteAppender smaller = compressed(codec);
             if (smaller.size() < out.size()) {
-                buffer = smaller.toBuffer();
+                batch = smaller;
                 used = codec;
             }
         }
+        ByteBuffer buffer = batch.toBuffer();
         RecordBatchHeader header =
                 new RecordBatchHeader(
                         0,
-                        buffer.remaining() - RecordBatchHeader.LENGTH_OVERHEAD_BYTES,
+                        batch.size() - RecordBatchHeader.LENGTH_OVERHEAD_BYTES,
                         NO_LEADER_EPOCH,
                         RecordBatchHeader.MAGIC,
                         0,
@@ -272,18 +215,7 @@ public final class RecordBatchBuilder {
         return buffer;
     }
 
-    private ByteBuffer plain() {
-        if (direct == null) {
-            return out.toBuffer();
-        }
-        moveTo(direct);
-        return direct.slice(0, direct.position());
-    }
-
     private ByteAppender compressed(CompressionCodec codec) {
-        if (direct != null) {
-            throw new IllegalStateException("a batch outside the heap is not compressed");
-        }
         ByteAppender target = new ByteAppender(out.size());
         target.setSize(RecordBatchHeader.SIZE_BYTES);
         int from = RecordBatchHeader.SIZE_BYTES;
@@ -318,9 +250,6 @@ public final class RecordBatchBuilder {
 
     /** Forgets all records and keeps the memory, for the next batch. */
     public void clear() {
-        if (direct != null) {
-            direct.clear();
-        }
         out.setSize(RecordBatchHeader.SIZE_BYTES);
         recordCount = 0;
         baseTimestamp = NO_TIMESTAMP;

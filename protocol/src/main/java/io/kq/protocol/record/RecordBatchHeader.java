@@ -1,7 +1,6 @@
 package io.kq.protocol.record;
 
 import java.nio.ByteBuffer;
-import java.util.Objects;
 import java.util.OptionalLong;
 
 /**
@@ -83,38 +82,19 @@ public record RecordBatchHeader(
 
     /** Writes this header at {@code position}; the buffer's own position stays. */
     public void write(ByteBuffer buffer, int position) {
-        Objects.checkFromIndexSize(position, SIZE_BYTES, buffer.limit());
-        if (buffer.hasArray()) {
-            write(buffer.array(), buffer.arrayOffset() + position);
-        } else {
-            // In one piece: outside the heap each put is so much code that a new producer spent
-            // a second on compiling thirteen.
-            byte[] bytes = new byte[SIZE_BYTES];
-            write(bytes, 0);
-            buffer.put(position, bytes);
-        }
-    }
-
-    private void write(byte[] bytes, int position) {
-        put(bytes, position + BASE_OFFSET_POSITION, Long.BYTES, baseOffset);
-        put(bytes, position + LENGTH_POSITION, Integer.BYTES, lengthBytes);
-        put(bytes, position + LEADER_EPOCH_POSITION, Integer.BYTES, leaderEpoch);
-        put(bytes, position + MAGIC_POSITION, Byte.BYTES, magic);
-        put(bytes, position + CRC_POSITION, Integer.BYTES, crc);
-        put(bytes, position + ATTRIBUTES_POSITION, Short.BYTES, attributes);
-        put(bytes, position + LAST_OFFSET_DELTA_POSITION, Integer.BYTES, lastOffsetDelta);
-        put(bytes, position + BASE_TIMESTAMP_POSITION, Long.BYTES, baseTimestamp);
-        put(bytes, position + MAX_TIMESTAMP_POSITION, Long.BYTES, maxTimestamp);
-        put(bytes, position + PRODUCER_ID_POSITION, Long.BYTES, producerId);
-        put(bytes, position + PRODUCER_EPOCH_POSITION, Short.BYTES, producerEpoch);
-        put(bytes, position + BASE_SEQUENCE_POSITION, Integer.BYTES, baseSequence);
-        put(bytes, position + RECORD_COUNT_POSITION, Integer.BYTES, recordCount);
-    }
-
-    private static void put(byte[] bytes, int position, int count, long value) {
-        for (int i = 0; i < count; i++) {
-            bytes[position + i] = (byte) (value >>> (Byte.SIZE * (count - 1 - i)));
-        }
+        buffer.putLong(position + BASE_OFFSET_POSITION, baseOffset);
+        buffer.putInt(position + LENGTH_POSITION, lengthBytes);
+        buffer.putInt(position + LEADER_EPOCH_POSITION, leaderEpoch);
+        buffer.put(position + MAGIC_POSITION, magic);
+        buffer.putInt(position + CRC_POSITION, crc);
+        buffer.putShort(position + ATTRIBUTES_POSITION, attributes);
+        buffer.putInt(position + LAST_OFFSET_DELTA_POSITION, lastOffsetDelta);
+        buffer.putLong(position + BASE_TIMESTAMP_POSITION, baseTimestamp);
+        buffer.putLong(position + MAX_TIMESTAMP_POSITION, maxTimestamp);
+        buffer.putLong(position + PRODUCER_ID_POSITION, producerId);
+        buffer.putShort(position + PRODUCER_EPOCH_POSITION, producerEpoch);
+        buffer.putInt(position + BASE_SEQUENCE_POSITION, baseSequence);
+        buffer.putInt(position + RECORD_COUNT_POSITION, recordCount);
     }
 
     /** The whole batch's size. */

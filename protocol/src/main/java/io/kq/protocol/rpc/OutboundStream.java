@@ -14,10 +14,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,11 +95,6 @@ final class OutboundStream extends InputStream implements KnownLength, Drainable
 
         /** What was lent has been sent, or never will be. Any thread. */
         void sent();
-
-        /** Whether {@link #writeTo} only copies, and so cannot fail. */
-        default boolean isInMemory() {
-            return false;
-        }
     }
 
     @Override
@@ -113,21 +107,17 @@ final class OutboundStream extends InputStream implements KnownLength, Drainable
         }
         drained = true;
         byte[] scratch = SCRATCH.get();
-        Map<Integer, ByteBuffer> lent = lendAll();
-        for (int i = 0; i < items.size(); i++) {
-            Item item = items.get(i);
+        Iterator<ByteBuffer> lent = lendAll().iterator();
+        for (Item item : items) {
             MessageBuffer message = writeHead(item, target, scratch);
             Payload packed = item.packed();
             if (packed == null || packed.sizeBytes() == 0) {
                 continue;
             }
-            ByteBuffer inPlace = lent.get(i);
+            ByteBuffer inPlace = lent.hasNext() ? lent.next() : null;
             if (inPlace != null && message != null) {
                 message.append(inPlace, packed::sent);
                 continue;
-            }
-            if (message != null && !lent.isEmpty()) {
-                message.expect(packed.sizeBytes());
             }
             packed.writeTo(target, scratch);
             if (inPlace != null) {
@@ -138,34 +128,34 @@ final class OutboundStream extends InputStream implements KnownLength, Drainable
     }
 
     /**
-     * By item, all payloads where they are, but for those that are in memory otherwise; or nothing:
-     * reading one may fail, and gRPC drops a message that fails halfway without a word to whoever
-     * lent the others. Many small ones are copied.
+     * All payloads where they are, or nothing: reading one may fail, and gRPC drops a message that
+     * fails halfway without a word to whoever lent the others. Many small ones are copied.
      */
-    private Map<Integer, ByteBuffer> lendAll() throws IOException {
+    private List<ByteBuffer> lendAll() throws IOException {
         if (!MessageBuffer.isFor(sizeBytes / Math.max(1, items.size()))) {
-            return Map.of();
+            return List.of();
         }
-        Map<Integer, ByteBuffer> lent = new HashMap<>();
+        List<ByteBuffer> lent = new ArrayList<>(items.size());
+        List<Payload> lenders = new ArrayList<>(items.size());
         boolean all = false;
         try {
-            for (int i = 0; i < items.size(); i++) {
-                Payload packed = items.get(i).packed();
+            for (Item item : items) {
+                Payload packed = item.packed();
                 if (packed == null || packed.sizeBytes() == 0) {
                     continue;
                 }
                 ByteBuffer inPlace = packed.lend();
-                if (inPlace != null) {
-                    lent.put(i, inPlace);
-                } else if (!packed.isInMemory()) {
-                    return Map.of();
+                if (inPlace == null) {
+                    return List.of();
                 }
+                lent.add(inPlace);
+                lenders.add(packed);
             }
             all = true;
             return lent;
         } finally {
             if (!all) {
-                lent.keySet().forEach(i -> Objects.requireNonNull(items.get(i).packed()).sent());
+                lenders.forEach(Payload::sent);
             }
         }
     }

@@ -27,9 +27,8 @@ public record OutgoingProduce(List<Entry> entries) {
      *     empty
      * @param packed the remaining bytes of these buffers, in order, are one RecordBatch v2; their
      *     positions stay
-     * @param lent see {@link #lent(ProduceBatch, ByteBuffer)}
      */
-    public record Entry(ProduceBatch head, List<ByteBuffer> packed, boolean lent) {
+    public record Entry(ProduceBatch head, List<ByteBuffer> packed) {
 
         public Entry {
             packed = List.copyOf(packed);
@@ -40,21 +39,12 @@ public record OutgoingProduce(List<Entry> entries) {
 
         /** A packed batch. */
         public static Entry packed(ProduceBatch head, ByteBuffer... batch) {
-            return new Entry(head, List.of(batch), false);
-        }
-
-        /**
-         * A packed batch that the socket takes from where it is, if that is outside the heap. Such
-         * bytes must stay as they are until the batch is answered, however the call ends; and be
-         * memory that nobody but the collector frees.
-         */
-        public static Entry lent(ProduceBatch head, ByteBuffer batch) {
-            return new Entry(head, List.of(batch), batch.isDirect());
+            return new Entry(head, List.of(batch));
         }
 
         /** A batch in plain form. */
         public static Entry plain(ProduceBatch batch) {
-            return new Entry(batch, List.of(), false);
+            return new Entry(batch, List.of());
         }
     }
 
@@ -63,14 +53,14 @@ public record OutgoingProduce(List<Entry> entries) {
         List<OutboundStream.Item> items = new ArrayList<>(entries.size());
         for (Entry entry : entries) {
             OutboundStream.Payload packed =
-                    entry.packed().isEmpty() ? null : new Buffers(entry.packed(), entry.lent());
+                    entry.packed().isEmpty() ? null : new Buffers(entry.packed());
             items.add(new OutboundStream.Item(entry.head(), packed));
         }
         return new OutboundStream(items, () -> {});
     }
 
     /** The remaining bytes of some buffers; those on the heap are written without a detour. */
-    private record Buffers(List<ByteBuffer> parts, boolean lent) implements OutboundStream.Payload {
+    private record Buffers(List<ByteBuffer> parts) implements OutboundStream.Payload {
 
         @Override
         public int sizeBytes() {
@@ -94,16 +84,11 @@ public record OutgoingProduce(List<Entry> entries) {
 
         @Override
         public @Nullable ByteBuffer lend() {
-            return lent && parts.size() == 1 ? parts.get(0).duplicate() : null;
+            return null;
         }
 
         @Override
         public void sent() {}
-
-        @Override
-        public boolean isInMemory() {
-            return true;
-        }
 
         private static void writeBy(byte[] scratch, ByteBuffer rest, OutputStream out)
                 throws IOException {

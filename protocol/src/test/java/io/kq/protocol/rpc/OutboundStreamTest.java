@@ -173,8 +173,7 @@ class OutboundStreamTest {
                     batch.hasPacked()
                             ? new OutgoingProduce.Entry(
                                     batch.toBuilder().clearPacked().build(),
-                                    buffers(batch.getPacked()),
-                                    false)
+                                    buffers(batch.getPacked()))
                             : OutgoingProduce.Entry.plain(batch));
         }
         return new OutgoingProduce(entries);

@@ -10,7 +10,6 @@ import io.kq.client.metadata.MetadataFeed;
 import io.kq.client.metadata.NodeAddress;
 import io.kq.client.metadata.PartitionLeader;
 import io.kq.client.metadata.TopicView;
-import io.kq.protocol.record.DirectBuilders;
 import io.kq.runtime.EventLoop;
 import java.util.Collections;
 import java.util.List;
@@ -50,11 +49,6 @@ final class WillingCluster implements ProduceLinks, ProducerIds, MetadataFeed {
     @Override
     public CompletableFuture<ProducerIdentity> next() {
         return CompletableFuture.completedFuture(new ProducerIdentity(1, (short) 0));
-    }
-
-    @Override
-    public DirectBuilders builders() {
-        return new DirectBuilders(256 * 1024, 64 << 20);
     }
 
     @Override

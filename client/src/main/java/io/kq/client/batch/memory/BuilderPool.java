@@ -1,12 +1,9 @@
 package io.kq.client.batch.memory;
 
-import io.kq.protocol.record.DirectBuilders;
 import io.kq.protocol.record.RecordBatchBuilder;
-import io.kq.protocol.record.RecordBatchHeader;
 import java.util.concurrent.ArrayBlockingQueue;
-import org.jspecify.annotations.Nullable;
 
-/** Finds memory for a batch, and keeps that of full batches for the next ones. Any thread. */
+/** Keeps the memory of full batches for the next ones. Any thread. */
 public final class BuilderPool {
 
     private static final int KEPT_MAX = 16;
@@ -18,47 +15,28 @@ public final class BuilderPool {
     private final int fullBytes;
     private final ArrayBlockingQueue<RecordBatchBuilder> kept = new ArrayBlockingQueue<>(KEPT_MAX);
 
-    /** Null: all batches are on the heap. */
-    private final @Nullable DirectBuilders direct;
-
     /**
      * Has no memory yet.
      *
      * @param fullBytes of a full batch
-     * @param direct memory outside the heap; null if batches must not lie there
      */
-    public BuilderPool(int fullBytes, @Nullable DirectBuilders direct) {
+    public BuilderPool(int fullBytes) {
         this.fullBytes = fullBytes;
-        this.direct = direct != null && fullBytes <= direct.batchBytesMax() ? direct : null;
     }
 
-    /**
-     * A builder for a batch that is expected to have so many bytes.
-     *
-     * @param firstRecordBytesMax which alone may be more than a full batch
-     */
-    public RecordBatchBuilder take(int expectedBytes, long firstRecordBytesMax) {
+    /** A builder for a batch that is expected to have so many bytes. */
+    public RecordBatchBuilder take(int expectedBytes) {
         if (expectedBytes < fullBytes / 2) {
             return new RecordBatchBuilder(Math.max(SMALL_BYTES, expectedBytes));
         }
-        RecordBatchBuilder builder = null;
-        if (direct != null
-                && expectedBytes >= direct.batchBytesMax() / 2
-                && RecordBatchHeader.SIZE_BYTES + firstRecordBytesMax <= direct.batchBytesMax()) {
-            builder = direct.take();
-        }
-        if (builder == null) {
-            builder = kept.poll();
-        }
-        return builder == null ? new RecordBatchBuilder(fullBytes + SLACK_BYTES) : builder;
+        RecordBatchBuilder again = kept.poll();
+        return again == null ? new RecordBatchBuilder(fullBytes + SLACK_BYTES) : again;
     }
 
     /** Gives a builder back whose bytes nobody reads any more. */
     public void give(RecordBatchBuilder builder) {
         int size = builder.sizeBytes();
-        if (direct != null && builder.isDirect()) {
-            direct.give(builder);
-        } else if (size >= fullBytes / 2 && size <= fullBytes + SLACK_BYTES) {
+        if (size >= fullBytes / 2 && size <= fullBytes + SLACK_BYTES) {
             builder.clear();
             boolean unused = kept.offer(builder);
         }

@@ -23,15 +23,7 @@ public final class MessageBuffer extends CompositeByteBuf {
     /** The one that this thread has written to since it last asked. */
     private static final ThreadLocal<@Nullable MessageBuffer> LAST = new ThreadLocal<>();
 
-    /** gRPC's prefix, and the fields of the first item. */
-    private static final int HEADS_IN_A_ROW = 2;
-
     private final int expectedBytes;
-
-    /** Its readable bytes are not used yet; the fields before lent bytes get pieces of it. */
-    private @Nullable ByteBuf heads;
-
-    private int writesSinceLent;
     private byte @Nullable [] lastSource;
     private int lastSourceEnd;
 
@@ -71,15 +63,6 @@ public final class MessageBuffer extends CompositeByteBuf {
      */
     public void append(ByteBuffer bytes, Runnable release) {
         addComponent(true, new LentMemory(alloc(), bytes, release));
-        writesSinceLent = 0;
-    }
-
-    /** So many bytes are copied next, and others lent: no memory is taken for all that is left. */
-    public void expect(int count) {
-        int end = writerIndex() + Math.min(count, writableBytes());
-        if (end > capacity()) {
-            capacity(end + FIELDS_BYTES);
-        }
     }
 
     /** gRPC begins another buffer when there is no room; memory for it is taken when needed. */
@@ -91,49 +74,14 @@ public final class MessageBuffer extends CompositeByteBuf {
     @Override
     public CompositeByteBuf writeBytes(byte[] source, int index, int length) {
         int end = writerIndex() + length;
-        boolean small = length < FIELDS_BYTES;
-        if (writesSinceLent++ < HEADS_IN_A_ROW && small && writerIndex() == capacity()) {
-            addComponent(true, head(length).setBytes(0, source, index, length));
-        } else {
-            if (end > capacity()) {
-                capacity(small ? end + FIELDS_BYTES : Math.max(end, expectedBytes));
-            }
-            super.writeBytes(source, index, length);
+        if (end > capacity()) {
+            capacity(length < FIELDS_BYTES ? end + FIELDS_BYTES : Math.max(end, expectedBytes));
         }
+        super.writeBytes(source, index, length);
         lastSource = source;
         lastSourceEnd = index + length;
         LAST.set(this);
         return this;
-    }
-
-    /** Of just this size: more would have to be cut off again, for each batch. */
-    private ByteBuf head(int length) {
-        ByteBuf memory = heads;
-        if (memory == null || memory.readableBytes() < length) {
-            releaseHeads();
-            memory = alloc().directBuffer(4 * FIELDS_BYTES).writerIndex(4 * FIELDS_BYTES);
-            heads = memory;
-        }
-        return memory.readRetainedSlice(length);
-    }
-
-    private void releaseHeads() {
-        if (heads != null) {
-            heads.release();
-            heads = null;
-        }
-    }
-
-    @Override
-    protected void deallocate() {
-        super.deallocate();
-        releaseHeads();
-    }
-
-    private void dropUnusedRoom() {
-        if (capacity() > writerIndex()) {
-            capacity(writerIndex());
-        }
     }
 
     /**
@@ -142,13 +90,13 @@ public final class MessageBuffer extends CompositeByteBuf {
      */
     @Override
     public CompositeByteBuf addComponent(boolean increaseWriterIndex, ByteBuf next) {
-        dropUnusedRoom();
+        capacity(writerIndex());
         return super.addComponent(increaseWriterIndex, next);
     }
 
     @Override
     public CompositeByteBuf addFlattenedComponents(boolean increaseWriterIndex, ByteBuf next) {
-        dropUnusedRoom();
+        capacity(writerIndex());
         return super.addFlattenedComponents(increaseWriterIndex, next);
     }
 }

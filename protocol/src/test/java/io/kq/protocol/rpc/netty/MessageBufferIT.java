@@ -1,6 +1,5 @@
 package io.kq.protocol.rpc.netty;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.CallOptions;
@@ -20,14 +19,10 @@ import io.kq.protocol.rpc.FrameBody;
 import io.kq.protocol.rpc.IncomingFrame;
 import io.kq.protocol.rpc.LogMethods;
 import io.kq.protocol.rpc.OutgoingFrame;
-import io.kq.protocol.rpc.OutgoingProduce;
-import io.kq.protocol.rpc.ProduceFrame;
 import io.kq.runtime.Eventually;
-import io.kq.v1.Acks;
 import io.kq.v1.FetchData;
 import io.kq.v1.FetchRequest;
 import io.kq.v1.LogServiceGrpc;
-import io.kq.v1.ProduceBatch;
 import io.kq.v1.ProduceResponse;
 import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
@@ -69,7 +64,6 @@ class MessageBufferIT {
     private final AtomicInteger closed = new AtomicInteger();
     private final AtomicInteger copied = new AtomicInteger();
     private final List<ManagedChannel> channels = new ArrayList<>();
-    private final Collector<ProduceFrame> produced = new Collector<>();
     private final List<Server> servers = new ArrayList<>();
 
     /** Memory that is another's as soon as it is closed. */
@@ -168,49 +162,6 @@ class MessageBufferIT {
         assertThat(copied).hasValue(2 * MESSAGES);
     }
 
-    /** Five batches in a message, in each of the 32 ways of being on the heap or lent. */
-    @Test
-    void batchesThatAreLentArriveBetweenThoseThatAreCopied() throws IOException {
-        int batches = 5;
-        StreamObserver<OutgoingProduce> requests =
-                ClientCalls.asyncBidiStreamingCall(
-                        connect(server(false))
-                                .newCall(LogMethods.PRODUCE_CLIENT, CallOptions.DEFAULT),
-                        new Collector<>());
-        for (int message = 0; message < MESSAGES; message++) {
-            int onHeap = message / 3;
-            List<OutgoingProduce.Entry> entries = new ArrayList<>();
-            for (int part = 0; part < batches; part++) {
-                ByteBuffer bytes = batch(message, part);
-                if ((onHeap >> part & 1) == 1) {
-                    bytes = ByteBuffer.allocate(bytes.remaining()).put(bytes).flip();
-                }
-                entries.add(
-                        OutgoingProduce.Entry.lent(
-                                ProduceBatch.newBuilder()
-                                        .setTopic("t")
-                                        .setAcks(Acks.ACKS_ALL)
-                                        .build(),
-                                bytes));
-            }
-            requests.onNext(new OutgoingProduce(entries));
-
-            try (ProduceFrame frame = produced.await(message + 1).get(message)) {
-                assertThat(frame.entries()).hasSize(batches);
-                for (int part = 0; part < batches; part++) {
-                    assertThat(requireNonNull(frame.entries().get(part).packed()).toContiguous())
-                            .isEqualTo(batch(message, part));
-                }
-            }
-        }
-    }
-
-    /** No shorter than a header: a node looks at no more before it takes a batch. */
-    private static ByteBuffer batch(int message, int part) {
-        ByteBuffer content = content(message, part);
-        return ByteBuffer.allocateDirect(content.capacity() + 61).put(content).clear();
-    }
-
     /** The client reads nothing, and goes: all that waited for it is free again. */
     @Test
     void bytesOfAConnectionThatEndsAreGivenBack() throws IOException {
@@ -275,7 +226,7 @@ class MessageBufferIT {
                         LogMethods.service(
                                 new LogServiceGrpc.LogServiceImplBase() {},
                                 ServerCalls.asyncBidiStreamingCall(
-                                        (StreamObserver<ProduceResponse> out) -> produced),
+                                        (StreamObserver<ProduceResponse> out) -> new Collector<>()),
                                 ServerCalls.asyncBidiStreamingCall(
                                         (StreamObserver<OutgoingFrame<FetchData>> out) -> {
                                             if (compressing) {
