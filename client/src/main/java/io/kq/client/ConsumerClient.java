@@ -34,10 +34,6 @@ final class ConsumerClient implements KqConsumer {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConsumerClient.class);
 
-    /** Of all readers of the process; there are none while nothing compressed is read. */
-    private static final Executor DECOMPRESSORS =
-            Threads.refusing("kq-decompress", Runtime.getRuntime().availableProcessors(), 2);
-
     private final ClusterAccess cluster;
     private final RecordPoller poller;
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -69,8 +65,7 @@ final class ConsumerClient implements KqConsumer {
                                         cluster.loop(),
                                         cluster.channels(),
                                         config.partitionBytesMax()),
-                                cluster.offsets(),
-                                DECOMPRESSORS));
+                                cluster.offsets()));
     }
 
     private void onBug(String where, Throwable bug) {

@@ -50,16 +50,6 @@ final class FetchBuffer {
         }
     }
 
-    /** {@link FetchedBatches#peek} of the next item, if that has batches. */
-    @Nullable ByteBuffer peek() {
-        lock.lock();
-        try {
-            return items.peek() instanceof FetchItem.Batches next ? next.data().peek() : null;
-        } finally {
-            lock.unlock();
-        }
-    }
-
     /** Whether somebody asked the thread that polls to come back; asked once. */
     boolean takeWakeup() {
         lock.lock();

@@ -11,9 +11,6 @@ import org.jspecify.annotations.Nullable;
  */
 public interface FetchedBatches {
 
-    /** A smaller batch is not worth waking a thread for. */
-    int AHEAD_BYTES_MIN = 16 << 10;
-
     int sizeBytes();
 
     /** The number in the four bytes from there on. */
@@ -22,20 +19,8 @@ public interface FetchedBatches {
     /** The bytes on the heap, in {@code memory} if they are not there yet. */
     ByteBuffer take(FetchMemory memory);
 
-    /** The very buffer that {@link #take} will give, if they are on the heap already. */
-    default @Nullable ByteBuffer peek() {
-        return null;
-    }
-
     /** Nobody wants them. */
     void drop();
-
-    /** Whether a helper decompresses such a batch; other codecs are slower with one (ADR 46). */
-    static boolean isOpenedAhead(int batchBytes, short attributes) {
-        int codec = RecordBatchHeader.codecIdOf(attributes);
-        return batchBytes >= AHEAD_BYTES_MIN
-                && (codec == CompressionCodec.GZIP.id() || codec == CompressionCodec.ZSTD.id());
-    }
 
     /** Data that is on the heap, from the buffer's position to its limit. */
     static FetchedBatches onHeap(ByteBuffer bytes) {
@@ -52,11 +37,6 @@ public interface FetchedBatches {
 
             @Override
             public ByteBuffer take(FetchMemory memory) {
-                return bytes;
-            }
-
-            @Override
-            public ByteBuffer peek() {
                 return bytes;
             }
 

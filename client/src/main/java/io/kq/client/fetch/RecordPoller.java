@@ -10,12 +10,12 @@ import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.record.RecordReader;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +26,9 @@ public final class RecordPoller {
 
     /** Records of one poll: enough to make a poll cheap, few enough to come back soon. */
     private static final int RECORDS_MAX = 1000;
+
+    /** Limit of one decompressed batch: many times what a broker accepts. */
+    private static final int PLAIN_BYTES_MAX = 64 << 20;
 
     /** Given each record; the reader stands on it and moves on afterwards. */
     @FunctionalInterface
@@ -93,7 +96,7 @@ public final class RecordPoller {
     private FetchItem.@Nullable Batches current;
 
     /** What is left of the current one. */
-    private final BatchCursor rest;
+    private ByteBuffer rest = ByteBuffer.allocate(0);
 
     private @Nullable RecordReader reader;
 
@@ -109,7 +112,6 @@ public final class RecordPoller {
     public RecordPoller(EventLoop loop, Clock clock, FetchSettings settings, Ports ports) {
         this.loop = loop;
         this.clock = clock;
-        this.rest = new BatchCursor(ports.decompressors(), buffer::peek);
         this.stalls = new Stalls(clock);
         this.fetcher =
                 new Fetcher(
@@ -126,14 +128,12 @@ public final class RecordPoller {
      * The ports through which a consumer reaches the cluster.
      *
      * @param routes over the same view
-     * @param decompressors work ahead of the thread that polls; they may refuse, or be late
      */
     public record Ports(
             ClusterView view,
             NodeRoutes routes,
             FetchLinks links,
-            OffsetLookup offsets,
-            Executor decompressors) {}
+            OffsetLookup offsets) {}
 
     // ---- positions
 
@@ -375,14 +375,13 @@ public final class RecordPoller {
                 }
             }
         }
-        rest.dropAhead(); // of a message that nobody wanted any more
         return false;
     }
 
     private void take(FetchItem item, Assigned each) {
         if (item instanceof FetchItem.Batches batches) {
             current = batches;
-            rest.reset(batches.data().take(memory));
+            rest = batches.data().take(memory);
         } else if (item instanceof FetchItem.Jump jump) {
             jumps.merge(
                     each.partition,
@@ -426,7 +425,7 @@ public final class RecordPoller {
                     given++;
                 }
             }
-            if (reader == null && !rest.hasNext()) {
+            if (reader == null && !rest.hasRemaining()) {
                 each.position = Math.max(each.position, batches.nextOffset());
                 drop();
             }
@@ -444,10 +443,10 @@ public final class RecordPoller {
         while (true) {
             RecordReader open = reader;
             if (open == null) {
-                if (!rest.hasNext()) {
+                if (!rest.hasRemaining()) {
                     return false;
                 }
-                open = rest.next();
+                open = RecordReader.openNext(rest, PLAIN_BYTES_MAX);
                 each.isIn(open.header());
                 reader = open;
             }

@@ -153,18 +153,7 @@ public final class FetchStreams implements FetchLinks {
         static boolean isFor(IncomingFrame<FetchData> message) {
             return !message.isOnHeap()
                     && message.parts().size() == 1
-                    && message.parts().get(0).packedBytes() >= SIZE_BYTES_MIN
-                    && !isOpenedAhead(message.parts().get(0));
-        }
-
-        /** Of its first batch; that is done from the heap. */
-        private static boolean isOpenedAhead(IncomingFrame.Part<FetchData> part) {
-            short attributes =
-                    (short) (part.packedInt(RecordBatchHeader.ATTRIBUTES_POSITION) >> Short.SIZE);
-            return FetchedBatches.isOpenedAhead(
-                    RecordBatchHeader.LENGTH_OVERHEAD_BYTES
-                            + part.packedInt(RecordBatchHeader.LENGTH_POSITION),
-                    attributes);
+                    && message.parts().get(0).packedBytes() >= SIZE_BYTES_MIN;
         }
 
         @Override

@@ -55,7 +55,7 @@ class ConsumerSimulationTest {
                             topic -> new CompletableFuture<>(),
                             List.of(SimulatedReads.address(0)));
             NodeRoutes routes = new NodeRoutes(view, clock);
-            var ports = new RecordPoller.Ports(view, routes, reads, reads, Runnable::run);
+            var ports = new RecordPoller.Ports(view, routes, reads, reads);
             poller = new RecordPoller(loop, clock, settings, ports);
             var known = view.topic(SimulatedReads.TOPIC, Duration.ofSeconds(5));
             run(50);

@@ -46,7 +46,7 @@ class UnpolledDataTest {
                 new FetchSettings(
                         65_536, 200_000, FetchSettings.Reset.NONE, Duration.ofSeconds(10)),
                 new RecordPoller.Ports(
-                        view, new NodeRoutes(view, clock), reads, reads, Runnable::run));
+                        view, new NodeRoutes(view, clock), reads, reads));
     }
 
     private void run(int millis) {

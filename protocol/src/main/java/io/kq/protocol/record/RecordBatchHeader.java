@@ -114,11 +114,6 @@ public record RecordBatchHeader(
 
     /** Codec number: 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd. */
     public int codecId() {
-        return codecIdOf(attributes);
-    }
-
-    /** The same of a batch with these attributes. */
-    public static int codecIdOf(short attributes) {
         return attributes & CODEC_MASK;
     }
 
