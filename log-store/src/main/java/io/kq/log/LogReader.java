@@ -82,7 +82,7 @@ final class LogReader implements IndexedLog {
         if (fromOffset < logStart || fromOffset > tail.endOffset()) {
             throw outOfRange(fromOffset, logStart, tail.endOffset());
         }
-        long bound = Math.min(upperBound, contents.recentBytes().boundFor(fromOffset, tail));
+        long bound = Math.min(upperBound, tail.endOffset());
         if (fromOffset >= bound) {
             return new EmptySlice(fromOffset);
         }

@@ -17,10 +17,8 @@ import io.kq.protocol.record.BatchBytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,62 +59,13 @@ class RecentBytesTest {
 
     /** What the file has is the truth. */
     private void isAsInTheFile(long fromOffset) throws IOException {
-        List<ByteBuffer> kept = batchesFrom(fromOffset);
+        List<ByteBuffer> kept = Batches.batches(log.read(fromOffset, Long.MAX_VALUE, 1 << 20));
         close();
         test = new TestStore(directory);
         log = test.open(LogConfig.defaults());
-        assertThat(kept).isNotEmpty().isEqualTo(batchesFrom(fromOffset));
-    }
-
-    private List<ByteBuffer> batchesFrom(long fromOffset) throws IOException {
-        List<ByteBuffer> batches = new ArrayList<>();
-        for (long offset = fromOffset; offset < log.logEndOffset(); ) {
-            LogSlice slice = log.read(offset, Long.MAX_VALUE, 1 << 20);
-            assertThat(slice.nextOffset()).isGreaterThan(offset);
-            offset = slice.nextOffset();
-            batches.addAll(Batches.batches(slice));
-        }
-        return batches;
-    }
-
-    private void isOnePieceOfMemory(long fromOffset, long nextOffset) {
-        try (LogSlice slice = log.read(fromOffset, Long.MAX_VALUE, 1 << 20)) {
-            assertThat(slice).isInstanceOf(KeptSlice.class);
-            assertThat(slice.nextOffset()).isEqualTo(nextOffset);
-        }
-    }
-
-    /** Offset 1 fills a third of a piece, and four more batches come together. */
-    private void appendRunThatDoesNotFitBehind() {
-        append("a");
-        readNewest().close();
-        append("b".repeat(350_000));
-        readNewest().close();
-        log.appendRun(
-                Stream.of("c", "d", "e", "f").map(v -> Batches.of(v.repeat(250_000))).toList(),
-                3,
-                NOW);
-    }
-
-    @Test
-    void aRunIsReadAsOnePiece() throws IOException {
-        appendRunThatDoesNotFitBehind();
-        isOnePieceOfMemory(2, 6);
-        isAsInTheFile(1);
-    }
-
-    @Test
-    void aReaderThatIsTwoPiecesBehindStillFindsThem() {
-        appendRunThatDoesNotFitBehind();
-        append("g".repeat(600_000));
-        isOnePieceOfMemory(2, 6);
-        isOnePieceOfMemory(6, 7);
-    }
-
-    @Test
-    void aReadEndsWithItsPieceInsteadOfGoingToTheFile() {
-        appendRunThatDoesNotFitBehind();
-        isOnePieceOfMemory(1, 2);
+        assertThat(kept)
+                .isNotEmpty()
+                .isEqualTo(Batches.batches(log.read(fromOffset, Long.MAX_VALUE, 1 << 20)));
     }
 
     @Test
@@ -152,13 +101,13 @@ class RecentBytesTest {
         RecentBytes other = new RecentBytes(memory);
         assertThat(one.find(end, 0, range)).isNull();
         assertThat(other.find(end, 0, range)).isNull();
-        one.add(begin, List.of(StampedBatch.asSent(batch)));
+        one.add(begin, StampedBatch.asSent(batch));
         KeptBytes held = Objects.requireNonNull(one.find(end, 0, range));
-        other.add(begin, List.of(StampedBatch.asSent(batch)));
+        other.add(begin, StampedBatch.asSent(batch));
         assertThat(other.find(end, 0, range)).as("no memory is left").isNull();
         assertThat(held.at(0, size)).isEqualTo(batch.toContiguous());
         held.release();
-        other.add(begin, List.of(StampedBatch.asSent(batch)));
+        other.add(begin, StampedBatch.asSent(batch));
         assertThat(one.find(end, 0, range)).as("taken back").isNull();
         assertThat(other.find(end, 0, range)).isNotNull();
     }
@@ -174,27 +123,9 @@ class RecentBytesTest {
         RecentBytes other = new RecentBytes(memory);
         assertThat(one.find(end, 0, range)).isNull();
         assertThat(other.find(end, 0, range)).isNull();
-        one.add(begin, List.of(StampedBatch.asSent(batch)));
-        other.add(begin, List.of(StampedBatch.asSent(Batches.of("x".repeat(1 << 20)))));
+        one.add(begin, StampedBatch.asSent(batch));
+        other.add(begin, StampedBatch.asSent(Batches.of("x".repeat(1 << 20))));
         assertThat(one.find(end, 0, range)).isNotNull();
-    }
-
-    /** Once that is compacted a reader could find nothing before the bound, and never go on. */
-    @Test
-    void aPieceOfASealedSegmentBoundsNoRead() {
-        RecentBytes recent = new RecentBytes(new TailMemory(2 << 20));
-        LogTail tail = LogTail.empty(0).rolled();
-        assertThat(recent.find(tail, 0, new BatchRange(0, 1, 0, 1))).isNull();
-        for (int offset = 0; offset < 2; offset++) {
-            BatchBytes batch = Batches.stamped(offset, 0, Batches.of("x".repeat(600_000)));
-            long position = tail.positionBytes();
-            recent.add(tail, List.of(StampedBatch.asSent(batch)));
-            tail = tail.plus(batch.header());
-            BatchRange range = new BatchRange(position, tail.positionBytes(), offset, offset + 1);
-            Objects.requireNonNull(recent.find(tail, 0, range)).release();
-        }
-        assertThat(recent.boundFor(0, tail)).isEqualTo(1);
-        assertThat(recent.boundFor(0, tail.rolled())).isEqualTo(2);
     }
 
     @Test
@@ -249,12 +180,12 @@ class RecentBytesTest {
         RecentBytes busy = new RecentBytes(memory);
         assertThat(quiet.find(begin, 0, first)).isNull();
         assertThat(busy.find(begin, 0, first)).isNull();
-        quiet.add(begin, List.of(StampedBatch.asSent(batch)));
+        quiet.add(begin, StampedBatch.asSent(batch));
 
         LogTail tail = begin;
         for (int i = 0; i < 10; i++) {
             BatchRange newest = new BatchRange(tail.positionBytes(), batch.sizeBytes(), i, i + 1);
-            busy.add(tail, List.of(StampedBatch.asSent(batch)));
+            busy.add(tail, StampedBatch.asSent(batch));
             tail = tail.plus(batch.header());
             Objects.requireNonNull(busy.find(tail, 0, newest)).release();
         }

@@ -14,10 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class ReplicaSource implements CreditedSource {
 
     /** Largest piece, but for one larger batch: other partitions of the stream wait meanwhile. */
-    private static final int PIECE_BYTES_MAX = 1 << 20;
-
-    /** The same from the disk, where each subscription may have one in memory that waits. */
-    private static final int COLD_PIECE_BYTES_MAX = 256 << 10;
+    private static final int PIECE_BYTES_MAX = 256 << 10;
 
     private static final long UNTOLD = -1;
 
@@ -108,11 +105,10 @@ final class ReplicaSource implements CreditedSource {
         if (offset >= leader.reads().logEndOffset()) {
             return null;
         }
+        int bytesMax = (int) Math.min(PIECE_BYTES_MAX, creditBytes);
         if (leader.reads().isHot(offset)) {
-            int bytesMax = (int) Math.min(PIECE_BYTES_MAX, creditBytes);
             return nonEmpty(leader.reads().readForReplica(offset, bytesMax));
         }
-        int bytesMax = (int) Math.min(COLD_PIECE_BYTES_MAX, creditBytes);
         long from = offset;
         coldRead =
                 new ColdRead(

@@ -43,18 +43,6 @@ public final class KeptBytes {
         }
     }
 
-    long baseOffset() {
-        return start.endOffset();
-    }
-
-    boolean isOf(long segmentBaseOffset) {
-        return segmentBaseOffset == start.segmentBaseOffset();
-    }
-
-    int roomBytes() {
-        return bytes.capacity() - size;
-    }
-
     /** Whether anybody ever read of it. */
     boolean wasRead() {
         return read;
@@ -68,7 +56,7 @@ public final class KeptBytes {
     boolean add(LogTail tail, StampedBatch batch) {
         long end = tail.positionBytes() - start.positionBytes();
         boolean follows =
-                isOf(tail.segmentBaseOffset())
+                tail.segmentBaseOffset() == start.segmentBaseOffset()
                         && end <= size
                         && batch.header().sizeBytes() <= bytes.capacity() - end;
         if (!follows || !hold()) {
@@ -88,7 +76,7 @@ public final class KeptBytes {
     /** Holds it for a reader if it has all of these batches. */
     boolean holdFor(long segmentBaseOffset, BatchRange range) {
         boolean here =
-                isOf(segmentBaseOffset)
+                segmentBaseOffset == start.segmentBaseOffset()
                         && range.position() >= start.positionBytes()
                         && range.endPosition() <= start.positionBytes() + size;
         if (!here || !hold()) {

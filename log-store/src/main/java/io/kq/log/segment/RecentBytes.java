@@ -23,32 +23,30 @@ public final class RecentBytes {
         this.memory = memory;
     }
 
-    /**
-     * Takes a copy of batches before they are written behind {@code tail}: writing uses them up.
-     * They stay in one piece if one can hold them, and so go to a reader as one.
-     */
+    /** {@link #add(LogTail, StampedBatch)} for batches that follow each other. */
     public void add(LogTail tail, List<StampedBatch> run) {
         LogTail end = tail;
-        int runBytes = StampedBatch.sizeBytes(run);
         for (int i = 0; wanted && i < run.size(); i++) {
             end = i == 0 ? tail : end.plus(run.get(i - 1).header());
-            int bytes = run.get(i).header().sizeBytes();
-            add(end, run.get(i), i == 0 && runBytes <= TailMemory.PIECE_BYTES ? runBytes : bytes);
+            add(end, run.get(i));
         }
     }
 
-    private void add(LogTail tail, StampedBatch batch, int roomBytes) {
-        KeptBytes older = before;
-        KeptBytes last = newest;
-        if (last != null && last.roomBytes() >= roomBytes && last.add(tail, batch)) {
+    /** Takes a copy of a batch before it is written behind {@code tail}: writing uses it up. */
+    public void add(LogTail tail, StampedBatch batch) {
+        if (!wanted) {
             return;
         }
-        if (last != null && !last.wasRead() && (older == null || !older.wasRead())) {
+        KeptBytes last = newest;
+        if (last != null && last.add(tail, batch)) {
+            return;
+        }
+        if (last != null && !last.wasRead()) {
             wanted = false;
             clear();
             return;
         }
-        memory.end(older);
+        memory.end(before);
         boolean fits = batch.header().sizeBytes() <= TailMemory.PIECE_BYTES;
         KeptBytes next = fits ? memory.begin(tail) : null;
         if (next != null && !next.add(tail, batch)) {
@@ -56,21 +54,6 @@ public final class RecentBytes {
         }
         before = last;
         newest = next;
-    }
-
-    /**
-     * Where a read from {@code fromOffset} is to end so that it lies in one piece: across two it
-     * would come from the file. Never behind {@code tail}.
-     */
-    public long boundFor(long fromOffset, LogTail tail) {
-        KeptBytes older = before;
-        KeptBytes last = newest;
-        // In a sealed segment compaction may leave nothing before the bound.
-        if (older == null || last == null || !older.isOf(tail.segmentBaseOffset())) {
-            return tail.endOffset();
-        }
-        boolean inOlder = fromOffset >= older.baseOffset() && fromOffset < last.baseOffset();
-        return inOlder ? Math.min(last.baseOffset(), tail.endOffset()) : tail.endOffset();
     }
 
     /**

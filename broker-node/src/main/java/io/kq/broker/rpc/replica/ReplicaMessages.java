@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Packs what a follower is pushed into messages, in its order. One thread at a time. */
 final class ReplicaMessages {
 
-    /** Of a message with several parts: a frame, and a quarter of the window. */
+    /** Of a message with several parts: a quarter of the flow control window. */
     private static final int BYTES_MAX = 1 << 20;
 
     /**

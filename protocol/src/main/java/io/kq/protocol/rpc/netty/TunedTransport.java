@@ -130,10 +130,7 @@ public final class TunedTransport {
                                 .orElseGet(() -> LargeFrames.server(frameBytesMax))));
     }
 
-    /**
-     * Has a tuned channel speak TLS, and look at who answers. Its frames are of the default size,
-     * whatever its settings: they are put together from TLS records.
-     */
+    /** Has a tuned channel speak TLS, and look at who answers. */
     public static NettyChannelBuilder secured(
             NettyChannelBuilder builder, Supplier<SslContext> tls) {
         LargeFrames.client(builder, TransportSettings.defaults().frameBytesMax(), tls);

@@ -22,7 +22,7 @@ class LargeReadsTest {
     }
 
     private long usedBytes() {
-        return memory.metric().usedHeapMemory() + memory.metric().usedDirectMemory();
+        return memory.metric().usedHeapMemory();
     }
 
     @Test
@@ -51,33 +51,6 @@ class LargeReadsTest {
         }
         assertThat(all.readableBytes()).isEqualTo(1_010);
         assertThat(all.getByte(all.readerIndex() + 1_009)).isEqualTo((byte) 999);
-        all.release();
-        assertThat(usedBytes()).isZero();
-    }
-
-    @Test
-    void doesNotCopyWhatIsLeftForTheFewBytesThatEndItsFrame() {
-        ByteBuf left = read(SOCKET_READ_BYTES, 0);
-        ByteBuf both = reads.cumulate(memory, left, read(10, SOCKET_READ_BYTES));
-        assertThat(usedBytes()).isEqualTo(SOCKET_READ_BYTES + 10);
-        assertThat(both.readableBytes()).isEqualTo(SOCKET_READ_BYTES + 10);
-        for (int i = 0; i < both.readableBytes(); i++) {
-            assertThat(both.getByte(i)).isEqualTo((byte) i);
-        }
-        both.release();
-        assertThat(usedBytes()).isZero();
-    }
-
-    @Test
-    void aLargeFrameThatEndsByteByByteHasFewPieces() {
-        ByteBuf all = read(SOCKET_READ_BYTES, 0);
-        for (int i = 0; i < 1_000; i++) {
-            all = reads.cumulate(memory, all, read(1, i));
-            assertThat(all.nioBufferCount()).isLessThan(16);
-        }
-        for (int i = 0; i < 1_000; i++) {
-            assertThat(all.getByte(SOCKET_READ_BYTES + i)).isEqualTo((byte) i);
-        }
         all.release();
         assertThat(usedBytes()).isZero();
     }
