@@ -38,17 +38,12 @@ public final class OpenFiles {
 
     /** A file that exists, not opened yet. */
     public SegmentFile existing(Path path) {
-        return new SegmentFile(this, path, false);
-    }
-
-    /** A file that exists and is never written, not opened yet. */
-    public SegmentFile existingReadOnly(Path path) {
-        return new SegmentFile(this, path, true);
+        return new SegmentFile(this, path);
     }
 
     /** Makes a new, empty file and keeps it open for now. */
     public SegmentFile create(Path path) throws IOException {
-        SegmentFile file = new SegmentFile(this, path, false);
+        SegmentFile file = new SegmentFile(this, path);
         file.adopt(files.create(path));
         opened(file);
         return file;
@@ -74,11 +69,6 @@ public final class OpenFiles {
     /** Takes note of a file that will not be opened again. */
     synchronized void forget(SegmentFile file) {
         ring.remove(file);
-    }
-
-    /** How many files are open, those that are closed behind our back included. */
-    synchronized int openCount() {
-        return ring.size();
     }
 
     void closeFailed(Path path, IOException cause) {

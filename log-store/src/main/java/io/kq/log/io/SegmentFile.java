@@ -18,8 +18,6 @@ public final class SegmentFile {
     /** Moved under this, so that whoever opens it finds it. */
     private volatile Path path;
 
-    private final boolean readOnly;
-
     /** Null while closed. Guarded by this. */
     private @Nullable LogFile open;
 
@@ -40,10 +38,9 @@ public final class SegmentFile {
 
     private record Stretch(long position, long endPosition) {}
 
-    SegmentFile(OpenFiles pool, Path path, boolean readOnly) {
+    SegmentFile(OpenFiles pool, Path path) {
         this.pool = pool;
         this.path = path;
-        this.readOnly = readOnly;
     }
 
     /** Where it is, or was before it was deleted. */
@@ -65,7 +62,7 @@ public final class SegmentFile {
             }
             file = open;
             if (file == null || (!file.isOpen() && pins == 0)) {
-                file = readOnly ? pool.files().openReadOnly(path) : pool.files().open(path);
+                file = pool.files().open(path);
                 opened = open == null;
                 open = file;
             }

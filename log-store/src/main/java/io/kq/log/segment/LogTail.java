@@ -38,9 +38,4 @@ public record LogTail(
     public LogTail rolled() {
         return new LogTail(endOffset, endOffset, 0, lastLeaderEpoch, maxTimestampMillis);
     }
-
-    /** Nothing is after it. */
-    public boolean isAfterOrAt(LogTail other) {
-        return endOffset >= other.endOffset;
-    }
 }

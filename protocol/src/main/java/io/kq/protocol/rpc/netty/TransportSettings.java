@@ -66,17 +66,6 @@ public record TransportSettings(
                 usual.keepAliveTimeout);
     }
 
-    public TransportSettings withFlowControlWindowBytes(int bytes) {
-        return new TransportSettings(
-                bytes,
-                inboundMessageBytesMax,
-                frameBytesMax,
-                receiveBufferBytes,
-                connectTimeout,
-                keepAliveTime,
-                keepAliveTimeout);
-    }
-
     public TransportSettings withInboundMessageBytesMax(int bytes) {
         return new TransportSettings(
                 flowControlWindowBytes,
@@ -84,17 +73,6 @@ public record TransportSettings(
                 frameBytesMax,
                 receiveBufferBytes,
                 connectTimeout,
-                keepAliveTime,
-                keepAliveTimeout);
-    }
-
-    public TransportSettings withConnectTimeout(Duration timeout) {
-        return new TransportSettings(
-                flowControlWindowBytes,
-                inboundMessageBytesMax,
-                frameBytesMax,
-                receiveBufferBytes,
-                timeout,
                 keepAliveTime,
                 keepAliveTimeout);
     }
