@@ -13,9 +13,6 @@
     <!-- The archives, their checksums and the bill of materials: not for ./kq, which only wants to run. -->
     <dist.skip>${fast}</dist.skip>
     <dist.stage>${project.build.directory}/stage/${dist.name}</dist.stage>
-    <!-- Commands get picocli compiled for Java 17: its own jar is for Java 5, whose classes no archive can link (ADR 40). -->
-    <picocli.directory>${project.build.directory}/picocli-${picocli.version}</picocli.directory>
-    <picocli.jar>picocli-${picocli.version}-release17.jar</picocli.jar>
   </properties>
 
   <dependencies>
@@ -57,20 +54,6 @@
             <phase>prepare-package</phase>
             <goals><goal>copy-dependencies</goal></goals>
             <configuration><includeScope>runtime</includeScope><outputDirectory>${dist.stage}/lib</outputDirectory></configuration>
-          </execution>
-          <execution>
-            <id>sources-of-picocli</id>
-            <phase>prepare-package</phase>
-            <goals><goal>unpack</goal></goals>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version><classifier>sources</classifier>
-                </artifactItem>
-              </artifactItems>
-              <includes>picocli/*.java</includes>
-              <outputDirectory>${picocli.directory}/sources</outputDirectory>
-            </configuration>
           </execution>
           <execution>
             <!-- The order is that of the class archive (CDS), hence a file and not a wildcard. -->
@@ -144,15 +127,7 @@
                   <filterset begintoken="%" endtoken="%"><filter token="version" value="${project.version}"/></filterset>
                 </copy>
                 <copy todir="${dist.stage}"><fileset dir="src/main/dist" includes="conf/**"/></copy>
-                <mkdir dir="${picocli.directory}/classes"/>
-                <javac srcdir="${picocli.directory}/sources" destdir="${picocli.directory}/classes" release="17" encoding="UTF-8" debug="true" nowarn="true" includeantruntime="false" createMissingPackageInfoClass="false" excludes="**/package-info.java">
-                  <compilerarg value="-XDstringConcat=inline"/>
-                </javac>
-                <!-- Ant takes a date of this form as local time, which is what it writes: the same bytes in each time zone. -->
-                <zip destfile="${dist.stage}/lib/${picocli.jar}" basedir="${picocli.directory}/classes" modificationtime="01/01/2000 12:00 PM"/>
-                <loadfile property="cli.classpath" srcFile="../cli/target/cli.classpath">
-                  <filterchain><replacestring from="picocli-${picocli.version}.jar" to="${picocli.jar}"/></filterchain>
-                </loadfile>
+                <loadfile property="cli.classpath" srcFile="../cli/target/cli.classpath"/>
                 <echo file="${dist.stage}/lib/cli.classpath" message="@lib@/kq-cli-${project.version}.jar:${cli.classpath}"/>
                 <chmod perm="755" file="${dist.stage}/bin/kq"/>
                 <chmod perm="755" file="${dist.stage}/lib/make-archives"/>

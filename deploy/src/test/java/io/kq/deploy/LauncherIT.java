@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.deploy.Distribution.Run;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -13,7 +11,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -239,19 +236,6 @@ class LauncherIT {
             assertThat(moduleOptions(kq(java25, name))).as(name).isEqualTo(ofConsume);
         }
         assertThat(moduleOptions(kq("topics"))).isEmpty();
-    }
-
-    @Test
-    void commandsHaveAPicocliThatAnArchiveCanLink() throws Exception {
-        List<String> jars =
-                classPath(kq("topics")).stream().filter(jar -> jar.contains("/picocli-")).toList();
-
-        assertThat(jars).hasSize(1);
-        try (ZipFile jar = new ZipFile(jars.get(0));
-                InputStream in = jar.getInputStream(jar.getEntry("picocli/CommandLine.class"))) {
-            short majorVersion = ByteBuffer.wrap(in.readNBytes(8)).getShort(6);
-            assertThat(majorVersion).as("of Java 17").isEqualTo((short) 61);
-        }
     }
 
     /** Netty warns of this setting, as it does on a machine without a network card. */

@@ -1,9 +1,6 @@
 package io.kq.client.fetch;
 
-import io.kq.protocol.record.CompressionCodec;
-import io.kq.protocol.record.RecordBatchHeader;
 import java.nio.ByteBuffer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Whole RecordBatches v2, one after the other, as they came: perhaps still in the transport's

@@ -130,10 +130,7 @@ public final class RecordPoller {
      * @param routes over the same view
      */
     public record Ports(
-            ClusterView view,
-            NodeRoutes routes,
-            FetchLinks links,
-            OffsetLookup offsets) {}
+            ClusterView view, NodeRoutes routes, FetchLinks links, OffsetLookup offsets) {}
 
     // ---- positions
 

@@ -7,7 +7,6 @@ import io.kq.client.fetch.FetchedBatches;
 import io.kq.client.fetch.ReadPosition;
 import io.kq.client.metadata.NodeAddress;
 import io.kq.protocol.TopicPartition;
-import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.rpc.IncomingFrame;
 import io.kq.protocol.rpc.LogMethods;
 import io.kq.protocol.rpc.RejectionCodec;

@@ -45,8 +45,7 @@ class UnpolledDataTest {
                 clock,
                 new FetchSettings(
                         65_536, 200_000, FetchSettings.Reset.NONE, Duration.ofSeconds(10)),
-                new RecordPoller.Ports(
-                        view, new NodeRoutes(view, clock), reads, reads));
+                new RecordPoller.Ports(view, new NodeRoutes(view, clock), reads, reads));
     }
 
     private void run(int millis) {
