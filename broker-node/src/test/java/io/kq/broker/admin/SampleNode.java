@@ -98,7 +98,18 @@ final class SampleNode implements HostedPartitions, Coordination {
         Durations syncs = new Durations();
         syncs.add(20_000_000);
         return new DirectoryReport(
-                Path.of(name), health, "", 3, 1, 4, 1000, 50, freeBytes, 2000, syncs.counts());
+                Path.of(name),
+                health,
+                "",
+                3,
+                1,
+                4,
+                1000,
+                50,
+                freeBytes,
+                2000,
+                syncs.counts(),
+                true);
     }
 
     /** The more, the higher the partition's number. */
@@ -131,6 +142,11 @@ final class SampleNode implements HostedPartitions, Coordination {
         }
         ShardImage shard = ShardImage.EMPTY.with(List.of(new OffsetsCommitted("g", committed)));
         return List.of(new KeptShard(shard, true));
+    }
+
+    @Override
+    public Map<Integer, Status> shardStatuses() {
+        return Map.of(0, quorum());
     }
 
     @Override
