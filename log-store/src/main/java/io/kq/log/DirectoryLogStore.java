@@ -403,7 +403,8 @@ final class DirectoryLogStore implements LogStore {
                 services.space().reserveBytes(space),
                 space.freeBytes(),
                 space.totalBytes(),
-                services.syncs().counts());
+                services.syncs().counts(),
+                services.indexStore().isOpen());
     }
 
     /** Whether the partition has a log here, opened or not. */

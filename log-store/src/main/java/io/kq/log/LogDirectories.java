@@ -265,7 +265,8 @@ final class LogDirectories implements LogStore {
                 0,
                 space.freeBytes(),
                 space.totalBytes(),
-                Durations.Counts.NONE);
+                Durations.Counts.NONE,
+                false);
     }
 
     @Override

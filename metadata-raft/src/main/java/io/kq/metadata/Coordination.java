@@ -4,6 +4,7 @@ import io.kq.metadata.coordinator.CoordinatorLoop;
 import io.kq.metadata.coordinator.GroupDecisions;
 import io.kq.metadata.shard.ShardImage;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A voter's part in the coordination of consumer groups. Any thread. */
@@ -22,6 +23,9 @@ public interface Coordination {
 
     /** All shards that this node keeps, as far as they have come here. */
     List<KeptShard> shards();
+
+    /** The Raft group of each shard that is open and running on this node, by shard number. */
+    Map<Integer, MetadataQuorum.Status> shardStatuses();
 
     /**
      * Offsets of partitions that this node's coordinators have written down since the start. Of

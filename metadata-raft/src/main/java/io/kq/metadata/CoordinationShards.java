@@ -237,6 +237,18 @@ final class CoordinationShards implements Coordination, AutoCloseable {
     }
 
     @Override
+    public Map<Integer, MetadataQuorum.Status> shardStatuses() {
+        Map<Integer, MetadataQuorum.Status> statuses = new TreeMap<>();
+        for (Shard shard : shards.values()) {
+            Optional.ofNullable(shard.opened.getNow(null))
+                    .map(opened -> opened.group().view())
+                    .filter(RatisGroup.View::alive)
+                    .ifPresent(view -> statuses.put(shard.number, QuorumVoter.status(view)));
+        }
+        return statuses;
+    }
+
+    @Override
     public long commitCount() {
         return commits.sum();
     }

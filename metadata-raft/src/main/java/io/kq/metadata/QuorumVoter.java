@@ -232,7 +232,10 @@ final class QuorumVoter implements MetadataQuorum {
 
     @Override
     public Status status() {
-        RatisGroup.View view = raft.metadata().view();
+        return status(raft.metadata().view());
+    }
+
+    static Status status(RatisGroup.View view) {
         return new Status(
                 view.leaderId(),
                 view.term(),

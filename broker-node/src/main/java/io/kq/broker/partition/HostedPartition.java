@@ -58,7 +58,7 @@ final class HostedPartition {
     /** Null while this node does not follow. */
     private volatile @Nullable PartitionFollower follower;
 
-    private boolean failed;
+    private volatile boolean failed;
     private boolean beganAnew;
     private @Nullable FailedReplica report;
 
@@ -130,6 +130,18 @@ final class HostedPartition {
     /** Whether its log cannot be had: it neither leads nor follows. */
     boolean hasFailed() {
         return failed;
+    }
+
+    /** Any thread. */
+    ReplicaCondition condition() {
+        PartitionFollower following = follower;
+        if (following != null && following.isHalted()) {
+            return ReplicaCondition.HALTED;
+        }
+        if (failed) {
+            return ReplicaCondition.FAILED;
+        }
+        return log().isPresent() ? ReplicaCondition.OPEN : ReplicaCondition.OPENING;
     }
 
     /** Tells a leader that counts on this replica that it should not. */

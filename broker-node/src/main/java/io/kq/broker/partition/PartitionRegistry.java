@@ -170,6 +170,12 @@ public final class PartitionRegistry implements AutoCloseable {
         return Optional.ofNullable(hosted.get(partition)).flatMap(HostedPartition::log);
     }
 
+    /** The condition of a replica that is assigned to this node. Any thread; never blocks. */
+    public ReplicaCondition conditionOf(TopicIdPartition partition) {
+        HostedPartition here = hosted.get(partition);
+        return here == null ? ReplicaCondition.OPENING : here.condition();
+    }
+
     /**
      * Where requests for a partition go now. Any thread; never blocks.
      *

@@ -97,7 +97,8 @@ public final class MemoryLogStore implements LogStore {
                         0,
                         -1,
                         -1,
-                        Durations.Counts.NONE));
+                        Durations.Counts.NONE,
+                        true));
     }
 
     @Override

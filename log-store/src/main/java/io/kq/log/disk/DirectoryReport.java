@@ -15,6 +15,7 @@ import java.nio.file.Path;
  * @param freeBytes that its file system still has for kq; -1 if it does not say
  * @param totalBytes of its file system; -1 if it does not say
  * @param syncs how long it took to bring a log's new bytes to the disk, since the start
+ * @param indexOpen false: its RocksDB index is unavailable and reads scan the segments
  */
 public record DirectoryReport(
         Path directory,
@@ -27,7 +28,8 @@ public record DirectoryReport(
         long reserveBytes,
         long freeBytes,
         long totalBytes,
-        Durations.Counts syncs) {
+        Durations.Counts syncs,
+        boolean indexOpen) {
 
     /** The same with another number of partitions. */
     public DirectoryReport withPartitions(int count) {
@@ -42,6 +44,7 @@ public record DirectoryReport(
                 reserveBytes,
                 freeBytes,
                 totalBytes,
-                syncs);
+                syncs,
+                indexOpen);
     }
 }

@@ -31,8 +31,8 @@ public final class IndexStore implements AutoCloseable {
     /** Held for reading by every use of the database, for writing while it is exchanged. */
     private final ReentrantReadWriteLock exchange = new ReentrantReadWriteLock();
 
-    /** Null: broken or closed. Guarded by {@link #exchange}. */
-    private @Nullable RocksIndex rocks;
+    /** Null: broken or closed. Written and used under {@link #exchange}. */
+    private volatile @Nullable RocksIndex rocks;
 
     /** Grows whenever the database was begun anew, so that partitions notice. */
     private final AtomicInteger generation = new AtomicInteger();
@@ -101,6 +101,11 @@ public final class IndexStore implements AutoCloseable {
         } finally {
             exchange.writeLock().unlock();
         }
+    }
+
+    /** Whether the database is open. Takes no lock, so it never waits for the disk. */
+    public boolean isOpen() {
+        return rocks != null;
     }
 
     /** Whether rows can be written and found at the moment. */

@@ -23,7 +23,8 @@ class PlacementTest {
                 0,
                 freeBytes,
                 1000,
-                Durations.Counts.NONE);
+                Durations.Counts.NONE,
+                true);
     }
 
     private static DirectoryReport writable(int partitions, long freeBytes) {

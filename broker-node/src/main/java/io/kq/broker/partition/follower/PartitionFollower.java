@@ -56,7 +56,7 @@ public final class PartitionFollower implements Follower {
     private final ReentrantLock lock = new ReentrantLock();
 
     /** Guarded by {@link #lock}. */
-    private FollowerState state;
+    private volatile FollowerState state;
 
     /** Another one after a restart. Written under {@link #lock}, not while appends are possible. */
     private volatile PartitionLog log;
@@ -123,6 +123,11 @@ public final class PartitionFollower implements Follower {
     /** Whether its log is being changed, so that nobody else may. */
     public boolean isCutting() {
         return state().phase() == Phase.CUTTING;
+    }
+
+    /** Whether it refuses to truncate committed records. Never waits for an append. */
+    public boolean isHalted() {
+        return state.phase() == Phase.HALTED;
     }
 
     /** The image shows this leader; {@link FollowedLeader#NOBODY}: it follows nobody any more. */
