@@ -25,6 +25,7 @@ import io.kq.internal.v1.IdentifyResponse;
 import io.kq.internal.v1.IsrMember;
 import io.kq.internal.v1.LeaveQuorumRequest;
 import io.kq.internal.v1.MetadataFeedServiceGrpc;
+import io.kq.internal.v1.MetadataRecord;
 import io.kq.internal.v1.PartitionProposal;
 import io.kq.internal.v1.PrepareVoterRequest;
 import io.kq.internal.v1.ReplicaId;
@@ -44,6 +45,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -319,10 +321,28 @@ class NodePortIT {
                                             .setLastIndex(index)
                                             .setLastTerm(index)
                                             .build());
-            long applied = feed.next().getIndex();
+            List<MetadataRecord> records = recordsUpTo(feed.next().getIndex(), feed);
+
+            assertThat(records)
+                    .filteredOn(MetadataRecord::hasCluster)
+                    .extracting(record -> record.getCluster().getClusterId())
+                    .containsExactly(node.getClusterId());
+            assertThat(records)
+                    .filteredOn(MetadataRecord::hasBrokerRegistered)
+                    .extracting(record -> record.getBrokerRegistered().getBrokerId())
+                    .containsOnly(0);
+        }
+    }
+
+    /** The records of the image and the batches that a feed sends, up to {@code index}. */
+    private static List<MetadataRecord> recordsUpTo(long index, Iterator<FollowResponse> feed) {
+        List<MetadataRecord> records = new ArrayList<>();
+        while (true) {
             FollowResponse next = feed.next();
-            while (next.getIndex() < applied || next.hasHeartbeat()) {
-                next = feed.next();
+            records.addAll(next.getImage().getRecordsList());
+            records.addAll(next.getBatch().getRecordsList());
+            if (next.getIndex() >= index && (next.hasBatch() || next.getImage().getLast())) {
+                return records;
             }
         }
     }
