@@ -3,6 +3,7 @@ package io.kq.broker;
 import io.kq.broker.config.ConfigKey;
 import io.kq.broker.config.ConfigSources;
 import io.kq.broker.config.Host;
+import io.kq.broker.config.KernelKeys;
 import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.Settings;
 import io.kq.broker.config.Settings.Origin;
@@ -14,7 +15,6 @@ import io.kq.broker.paging.MemoryAdvice;
 import io.kq.broker.restore.ClusterRestore;
 import io.kq.broker.restore.DiskBackupFile;
 import io.kq.broker.restore.StoppedNode;
-import io.kq.broker.scheduling.TimeSlices;
 import io.kq.runtime.Threads;
 import io.kq.runtime.io.DiskFull;
 import java.io.IOException;
@@ -223,8 +223,9 @@ public final class BrokerMain {
                         + " client="
                         + client);
         out.flush();
-        TimeSlices.assign();
-        MemoryAdvice.start();
+        if (settings.get(KernelKeys.MEMORY_LOCK)) {
+            MemoryAdvice.start();
+        }
         // All threads of kq are daemons: the process lives as long as this one.
         stop.awaitEnd();
     }

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -212,57 +211,13 @@ class BrokerMainIT {
     }
 
     @Test
-    void eachOfTheNetworkThreadsHasAShortTimeSlice() {
-        assumeTrue(schedulerState(Path.of("/proc/self")).contains("se.slice"));
-        String[] kernel = System.getProperty("os.version").split("\\D", -1);
-        assumeTrue(100 * Integer.parseInt(kernel[0]) + Integer.parseInt(kernel[1]) >= 612);
-        try (ProcessNode node = alone("num.network.threads=3")) {
-            node.start();
-            node.awaitReady();
-
-            eventually(
-                    "three of 0.4 ms",
-                    () -> threadsLike(node, "(?s)kq-io.*se.slice +: +400000\n.*") == 3);
-        }
-    }
-
-    @Test
-    void theOptimizingCompilerAndTheMakerOfLogsGiveWayToTheOtherThreads() {
-        assumeTrue(schedulerState(Path.of("/proc/self")).matches("(?s).*\nprio +: +120\n.*"));
-        try (ProcessNode node = alone("num.network.threads=1")) {
-            node.start("-XX:TieredStopAtLevel=4");
-            node.awaitReady();
-
-            eventually("nice 5", () -> threadsLike(node, "(?s)C2 Comp.*\nprio +: +125\n.*") > 0);
-            eventually("nice 5", () -> threadsLike(node, "(?s)kq-new-l.*\nprio +: +125\n.*") > 0);
-            assertThat(threadsLike(node, "(?s)kq-io.*\nprio +: +125\n.*")).isZero();
-        }
-    }
-
-    private static long threadsLike(ProcessNode node, String state) {
-        try (Stream<Path> threads = Files.list(Path.of("/proc/" + node.pid() + "/task"))) {
-            return threads.filter(thread -> schedulerState(thread).matches(state)).count();
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
-    }
-
-    private static String schedulerState(Path thread) {
-        try {
-            return Files.readString(thread.resolve("sched"));
-        } catch (IOException none) {
-            return "";
-        }
-    }
-
-    @Test
     void aNodeThatCannotReachTheCLibraryNotesThatAndRunsOn() {
         assumeTrue(System.getProperty("os.name").equals("Linux"));
         try (ProcessNode node = alone("logging.level=info")) {
             node.start("-Djna.nounpack=true", "-Djna.nosys=true");
             node.awaitReady();
 
-            eventually("noted", () -> node.log().contains("Threads keep their time slices"));
+            eventually("noted", () -> node.log().contains("Cannot lock the JVM's code"));
             assertThat(node.errors()).isEmpty();
             node.stop();
             assertThat(node.log()).contains("Stopped");

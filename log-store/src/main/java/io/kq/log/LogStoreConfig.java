@@ -1,6 +1,7 @@
 package io.kq.log;
 
 import io.kq.log.disk.DiskReserve;
+import io.kq.log.disk.DiskTuning;
 import java.time.Duration;
 
 /**
@@ -17,6 +18,7 @@ import java.time.Duration;
  * @param diskProbeInterval how often a full disk is looked at for space
  * @param indexMemoryBytes cache and write buffers of the index
  * @param reserve what appends leave free on the file system
+ * @param tuning the kernel features that may be used
  */
 public record LogStoreConfig(
         long hotBytes,
@@ -26,7 +28,8 @@ public record LogStoreConfig(
         Duration producerExpiry,
         Duration diskProbeInterval,
         long indexMemoryBytes,
-        DiskReserve reserve) {
+        DiskReserve reserve,
+        DiskTuning tuning) {
 
     private static final int PARTITIONS_UNSYNCED = 8;
     private static final int OPEN_FILES_MIN = 16;
@@ -48,7 +51,8 @@ public record LogStoreConfig(
                 Duration.ofDays(1),
                 Duration.ofSeconds(2),
                 48L << 20,
-                DiskReserve.STANDARD);
+                DiskReserve.STANDARD,
+                DiskTuning.STANDARD);
     }
 
     /** The same with another reserve. */
@@ -61,6 +65,21 @@ public record LogStoreConfig(
                 producerExpiry,
                 diskProbeInterval,
                 indexMemoryBytes,
+                changed,
+                tuning);
+    }
+
+    /** The same with other kernel features. */
+    public LogStoreConfig withTuning(DiskTuning changed) {
+        return new LogStoreConfig(
+                hotBytes,
+                openFilesMax,
+                syncInterval,
+                unsyncedBytesMax,
+                producerExpiry,
+                diskProbeInterval,
+                indexMemoryBytes,
+                reserve,
                 changed);
     }
 
@@ -79,6 +98,7 @@ public record LogStoreConfig(
                 producerExpiry,
                 diskProbeInterval,
                 indexMemoryBytes,
-                reserve);
+                reserve,
+                tuning);
     }
 }

@@ -2,6 +2,7 @@ package io.kq.log;
 
 import io.kq.log.compaction.LookPace;
 import io.kq.log.disk.DiskState;
+import io.kq.log.disk.DiskTuning;
 import io.kq.log.disk.Preallocation;
 import io.kq.log.disk.SpaceGuard;
 import io.kq.log.disk.WriteBehind;
@@ -15,6 +16,7 @@ import io.kq.log.slice.SliceMemory;
 import io.kq.runtime.Clock;
 import io.kq.runtime.Durations;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 
 /**
  * What the logs of one directory share.
@@ -54,6 +56,10 @@ record StoreServices(
         DiskState disk = new DiskState(layout.root(), parts.faults());
         SpaceGuard space =
                 new SpaceGuard(layout.root(), parts.config().reserve(), parts.meter(), disk);
+        DiskTuning tuning = parts.config().tuning();
+        // With no room nothing is allocated, but blocks that a crash left behind are still freed.
+        LongPredicate preallocationRoom = tuning.preallocate() ? space::hasRoom : bytes -> false;
+        DirectReads coldReads = tuning.directReads() ? new DirectReads() : DirectReads.disabled();
         return new StoreServices(
                 parts.config(),
                 parts.clock(),
@@ -61,7 +67,7 @@ record StoreServices(
                 space,
                 new Preallocation(
                         () -> parts.files().blockAllocator(layout.root()),
-                        space::hasRoom,
+                        preallocationRoom,
                         parts.loops().background(),
                         parts.clock()),
                 new WriteBehind(parts.loops().background(), parts.clock()),
@@ -70,7 +76,7 @@ record StoreServices(
                 index,
                 housekeeping,
                 new AtomicLong(),
-                new SliceMemory(Runtime.getRuntime().maxMemory() / SLICES_PART, new DirectReads()),
+                new SliceMemory(Runtime.getRuntime().maxMemory() / SLICES_PART, coldReads),
                 new Durations(),
                 ProducerRoom.forMemory(Runtime.getRuntime().maxMemory()),
                 parts.lookPace());

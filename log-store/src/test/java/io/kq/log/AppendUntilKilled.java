@@ -1,6 +1,7 @@
 package io.kq.log;
 
 import io.kq.log.disk.DiskReserve;
+import io.kq.log.disk.DiskTuning;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.runtime.Clock;
 import java.io.PrintStream;
@@ -44,7 +45,8 @@ final class AppendUntilKilled {
                 Duration.ofDays(1),
                 Duration.ofSeconds(1),
                 8 << 20,
-                DiskReserve.STANDARD);
+                DiskReserve.STANDARD,
+                DiskTuning.STANDARD);
     }
 
     public static void main(String[] args) {

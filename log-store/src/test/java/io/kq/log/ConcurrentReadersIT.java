@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.log.disk.DiskReserve;
+import io.kq.log.disk.DiskTuning;
 import io.kq.log.slice.LogSlice;
 import io.kq.protocol.record.RecordReader;
 import io.kq.runtime.Clock;
@@ -54,7 +55,8 @@ class ConcurrentReadersIT {
                         Duration.ofDays(1),
                         Duration.ofSeconds(1),
                         16 << 20,
-                        DiskReserve.STANDARD);
+                        DiskReserve.STANDARD,
+                        DiskTuning.STANDARD);
         ExecutorService threads = Threads.bounded("reader", READERS, 10);
         try (LogStore opened =
                 LogStore.open(

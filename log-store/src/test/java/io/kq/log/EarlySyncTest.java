@@ -6,6 +6,7 @@ import io.kq.log.Housekeeping.Loops;
 import io.kq.log.compaction.LookPace;
 import io.kq.log.disk.DiskReserve;
 import io.kq.log.disk.DiskSpace;
+import io.kq.log.disk.DiskTuning;
 import io.kq.log.io.LogFiles;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.runtime.ManualClock;
@@ -44,7 +45,8 @@ class EarlySyncTest {
                         Duration.ofDays(1),
                         Duration.ofSeconds(1),
                         8 << 20,
-                        DiskReserve.STANDARD);
+                        DiskReserve.STANDARD,
+                        DiskTuning.STANDARD);
         store =
                 DirectoryLogStore.open(
                         directory,

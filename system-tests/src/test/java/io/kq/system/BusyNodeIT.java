@@ -13,6 +13,7 @@ import io.kq.client.ProducerRecord;
 import io.kq.client.admin.NewTopic;
 import io.kq.system.harness.Cluster;
 import io.kq.system.harness.NodeProcess;
+import io.kq.system.harness.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,15 +50,40 @@ class BusyNodeIT {
     }
 
     @Test
-    void aQuietNodeWantsNoHugePagesForTheCLibrarysHeap(@TempDir Path directory) throws Exception {
-        Path hugePages = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
-        assumeTrue(Files.exists(hugePages) && !Files.readString(hugePages).contains("[never]"));
+    void aNodeWithKernelTuningOffNeitherLocksMemoryNorPreallocates(@TempDir Path directory)
+            throws Exception {
         assumeTrue(Files.exists(Path.of("/proc/self/io")));
-        try (Cluster cluster = Cluster.start(directory, 1)) {
-            Path mappings = Path.of("/proc/" + cluster.node(0).pid() + "/smaps");
-            Pattern noHugePages = Pattern.compile("\\[heap]\\n(?:(?!VmFlags).*\\n)*VmFlags:.* nh ");
+        Map<String, String> off =
+                Map.of(
+                        "memory.lock",
+                        "false",
+                        "log.preallocate",
+                        "false",
+                        "log.direct.reads",
+                        "false");
+        try (Cluster cluster = Cluster.prepare(directory, 1, off)) {
+            NodeProcess node = cluster.node(0);
+            node.start();
+            node.awaitReady();
+            ClientConfig client = ClientConfig.of(cluster.bootstrap());
+            try (KqAdmin admin = KqAdmin.open(client);
+                    KqProducer producer = KqProducer.open(client, ProducerConfig.defaults())) {
+                admin.createTopic(new NewTopic("t", 1, 1, List.of(), Map.of(), false, false)).get();
+                // 17 MB: a preallocated segment would end at 18 MiB or later.
+                for (int i = 0; i < 34; i++) {
+                    producer.send(ProducerRecord.of("t", new byte[500_000])).get();
+                }
+            }
 
-            eventually("advised", () -> noHugePages.matcher(Files.readString(mappings)).find());
+            Shell shell = Shell.in(node.dataDirectory());
+            String[] segment =
+                    shell.run("stat -c '%s %b' partitions/*/*.log").out().strip().split(" ", -1);
+            assertThat(512 * Long.parseLong(segment[1]))
+                    .as("allocated bytes")
+                    .isLessThan(Long.parseLong(segment[0]) + (1 << 20));
+            assertThat(shell.run("cat /proc/" + node.pid() + "/task/*/comm").out())
+                    .contains("kq-io")
+                    .doesNotContain("kq-memory");
         }
     }
 

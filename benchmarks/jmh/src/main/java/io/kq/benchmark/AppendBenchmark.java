@@ -97,7 +97,8 @@ public class AppendBenchmark {
                 usual.producerExpiry(),
                 usual.diskProbeInterval(),
                 usual.indexMemoryBytes(),
-                usual.reserve());
+                usual.reserve(),
+                usual.tuning());
     }
 
     private static LogConfig logConfig(int segmentBytes) {

@@ -7,15 +7,14 @@ import io.kq.runtime.Threads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a node spare memory while it is quiet, and spend it on speed once it is busy, from then on:
- * for its code ({@link ResidentCode}) and its buffers ({@link MallocHeap}). See ADR 39.
+ * Locks a node's code in memory ({@link ResidentCode}) once the node is under write load. An idle
+ * node does not pay for that memory. See ADR 39.
  */
 public final class MemoryAdvice {
     private static final int LOOK_EVERY_SECONDS = 5;
@@ -38,26 +37,21 @@ public final class MemoryAdvice {
 
     private static void begin(ScheduledExecutorService thread) throws IOException {
         CLibrary.link(Libc.class);
-        String tunables = System.getenv().getOrDefault("GLIBC_TUNABLES", "");
-        stayQuiet(thread, MallocHeap.onHugePages(tunables, read("stat")), written());
+        lookLater(thread, written());
     }
 
-    private static void stayQuiet(
-            ScheduledExecutorService thread, Optional<MallocHeap> heap, WrittenBytes soFar) {
-        heap.ifPresent(MallocHeap::takeSmallPages);
-        Runnable look = () -> guarded(thread, () -> look(thread, heap, soFar));
+    private static void lookLater(ScheduledExecutorService thread, WrittenBytes soFar) {
+        Runnable look = () -> guarded(thread, () -> look(thread, soFar));
         var unused = thread.schedule(look, LOOK_EVERY_SECONDS, TimeUnit.SECONDS);
     }
 
-    private static void look(
-            ScheduledExecutorService thread, Optional<MallocHeap> heap, WrittenBytes before)
+    private static void look(ScheduledExecutorService thread, WrittenBytes before)
             throws IOException {
         WrittenBytes now = written();
         if (now.since(before) < BUSY_BYTES) {
-            stayQuiet(thread, heap, now);
+            lookLater(thread, now);
             return;
         }
-        heap.ifPresent(MallocHeap::takeHugePages);
         ResidentCode.keep(CodeMapping.in(read("maps")));
         thread.shutdown();
     }
@@ -74,7 +68,7 @@ public final class MemoryAdvice {
         try {
             step.run();
         } catch (IOException | RuntimeException e) {
-            LOGGER.info("Code may be paged out cause={}", e.toString());
+            LOGGER.info("Cannot lock the JVM's code in memory cause={}", e.toString());
             thread.shutdown();
         }
     }

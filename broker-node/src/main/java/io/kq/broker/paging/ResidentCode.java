@@ -23,10 +23,11 @@ final class ResidentCode {
             }
         }
         if (refusedBytes == 0) {
-            LOGGER.info("Code stays in memory");
+            LOGGER.info("Locked the JVM's code in memory");
         } else {
             LOGGER.info(
-                    "Some code may be paged out; ulimit -l of 256 MiB would keep it bytes={}",
+                    "Cannot lock all of the JVM's code in memory; raise ulimit -l to 256 MiB or set"
+                        + " memory.lock=false unlockedBytes={}",
                     refusedBytes);
         }
     }

@@ -28,7 +28,7 @@ record WrittenBytes(long passed, long dirtied) {
     private static long count(String name, String io) throws IOException {
         Matcher line = Pattern.compile("^" + name + ": (\\d+)$", Pattern.MULTILINE).matcher(io);
         if (!line.find()) {
-            throw new IOException("the kernel does not count what a process writes");
+            throw new IOException("the kernel has no per-process I/O accounting");
         }
         return Long.parseLong(line.group(1));
     }

@@ -49,6 +49,13 @@ public final class DirectReads {
         this.cache = cache;
     }
 
+    /** One that always reads through the page cache. */
+    public static DirectReads disabled() {
+        DirectReads reads = new DirectReads();
+        reads.impossible = true;
+        return reads;
+    }
+
     /**
      * Reads as {@code open} does, from the disk itself if that is better.
      *
@@ -125,7 +132,10 @@ public final class DirectReads {
      */
     private boolean giveUp(SegmentFile file, String cause) {
         impossible = true;
-        LOG.info("Reads through the page cache only file={} cause={}", file.path(), cause);
+        LOG.info(
+                "Direct I/O is unavailable; reading through the page cache file={} cause={}",
+                file.path(),
+                cause);
         return false;
     }
 }

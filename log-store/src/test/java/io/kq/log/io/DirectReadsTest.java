@@ -128,6 +128,15 @@ class DirectReadsTest {
     }
 
     @Test
+    void disabledDirectReadsNeverOpenTheFileForDirectIo() throws IOException {
+        int before = disk.directReads;
+
+        assertThat(DirectReads.disabled().read(file, open, memory, 0, MIB))
+                .isEqualTo(ByteBuffer.wrap(content, 0, MIB));
+        assertThat(disk.directReads).isEqualTo(before);
+    }
+
+    @Test
     void smallPiecesComeThroughTheCache() throws IOException {
         assertThat(directReadsOf(0, 1000)).isZero();
     }

@@ -19,14 +19,6 @@ public final class FileThreads implements Executor, AutoCloseable {
 
     private final ExecutorService maker = Threads.bounded("kq-new-logs", 1, QUEUE_MAX);
 
-    /** Starts them. */
-    public FileThreads() {
-        maker.execute(() -> {});
-        for (int i = 0; i < COUNT; i++) {
-            threads.execute(() -> {}); // TimeSlices finds only threads that run
-        }
-    }
-
     /**
      * For making logs. That waits for no disk, so more threads than one would only take the
      * processors from those that answer clients.

@@ -50,22 +50,6 @@ public record TransportSettings(
                 Duration.ofSeconds(10));
     }
 
-    /**
-     * For a node's channel to another one, which it trusts with more memory than a stranger: what a
-     * leader pushes at once fits into one read and, without TLS, one frame (ADR 47).
-     */
-    public static TransportSettings betweenNodes() {
-        TransportSettings usual = defaults();
-        return new TransportSettings(
-                usual.flowControlWindowBytes,
-                usual.inboundMessageBytesMax,
-                MIB,
-                MIB,
-                usual.connectTimeout,
-                usual.keepAliveTime,
-                usual.keepAliveTimeout);
-    }
-
     public TransportSettings withInboundMessageBytesMax(int bytes) {
         return new TransportSettings(
                 flowControlWindowBytes,
