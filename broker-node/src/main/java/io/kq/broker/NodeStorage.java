@@ -2,6 +2,7 @@ package io.kq.broker;
 
 import io.kq.broker.birth.SideDirectories;
 import io.kq.broker.compaction.CleanerSettings;
+import io.kq.broker.config.KernelKeys;
 import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.Settings;
 import io.kq.broker.config.StartRefusedException;
@@ -12,6 +13,7 @@ import io.kq.log.LogStoreConfig;
 import io.kq.log.disk.DirectoryReport;
 import io.kq.log.disk.DiskHealth;
 import io.kq.log.disk.DiskReserve;
+import io.kq.log.disk.DiskTuning;
 import io.kq.log.io.StorageFaultException;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.protocol.ErrorCode;
@@ -49,7 +51,7 @@ record NodeStorage(LogStore store, boolean keptEverything) implements DiskUse {
                     LogStore.open(
                             config.dataDirectories(),
                             directories.offline(),
-                            LogStoreConfig.defaults().withReserve(reserve(config.settings())),
+                            storeConfig(config.settings()),
                             clock,
                             faultsOf(health, running, bugs));
             health.storage(inUse(store));
@@ -70,6 +72,14 @@ record NodeStorage(LogStore store, boolean keptEverything) implements DiskUse {
                             ? "free space on its file system"
                             : "see the node's own log; nothing was deleted");
         }
+    }
+
+    private static LogStoreConfig storeConfig(Settings settings) {
+        DiskTuning tuning =
+                new DiskTuning(
+                        settings.get(KernelKeys.LOG_PREALLOCATE),
+                        settings.get(KernelKeys.LOG_DIRECT_READS));
+        return LogStoreConfig.defaults().withReserve(reserve(settings)).withTuning(tuning);
     }
 
     /** What records leave free. */

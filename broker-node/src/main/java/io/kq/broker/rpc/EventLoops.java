@@ -5,7 +5,6 @@ import io.grpc.netty.NettyServerBuilder;
 import io.kq.broker.config.HostPort;
 import io.kq.protocol.rpc.netty.ConnectionGate;
 import io.kq.protocol.rpc.netty.OpenConnections;
-import io.kq.protocol.rpc.netty.TransportSettings;
 import io.kq.protocol.rpc.netty.TunedTransport;
 import io.kq.runtime.Threads;
 import io.netty.channel.EventLoopGroup;
@@ -45,7 +44,6 @@ public final class EventLoops implements AutoCloseable {
     public EventLoops(int threadCount, Optional<NodeTls> tls) {
         this.accept = TunedTransport.eventLoops("kq-accept", 1);
         this.work = TunedTransport.eventLoops("kq-io", threadCount);
-        work.forEach(loop -> loop.execute(() -> {})); // TimeSlices finds only threads that run
         this.tls = tls;
         this.certificates = tls.map(EventLoops::keepNew);
     }
@@ -101,9 +99,7 @@ public final class EventLoops implements AutoCloseable {
 
     /** A channel to another node, on the same threads. */
     public NettyChannelBuilder channel(HostPort address) {
-        NettyChannelBuilder channel =
-                TunedTransport.channel(
-                        address.host(), address.port(), work, TransportSettings.betweenNodes());
+        NettyChannelBuilder channel = TunedTransport.channel(address.host(), address.port(), work);
         return tls.map(t -> TunedTransport.secured(channel, t::toNodes)).orElse(channel);
     }
 
