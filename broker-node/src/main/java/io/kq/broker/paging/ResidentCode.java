@@ -27,7 +27,7 @@ final class ResidentCode {
         } else {
             LOGGER.info(
                     "Cannot lock all of the JVM's code in memory; raise ulimit -l to 256 MiB or set"
-                        + " memory.lock=false unlockedBytes={}",
+                            + " memory.lock=false unlockedBytes={}",
                     refusedBytes);
         }
     }
