@@ -1,6 +1,7 @@
 package io.kq.runtime;
 
 import com.google.errorprone.annotations.FormatMethod;
+import java.util.Locale;
 
 /** Checks that stay on in production: a false one is a bug of kq, never of its caller's input. */
 public final class Invariant {
@@ -17,7 +18,7 @@ public final class Invariant {
     public static void check(boolean condition, String format, Object... arguments) {
         if (!condition) {
             throw new IllegalStateException(
-                    "invariant broken: " + String.format(format, arguments));
+                    "invariant broken: " + String.format(Locale.ROOT, format, arguments));
         }
     }
 }

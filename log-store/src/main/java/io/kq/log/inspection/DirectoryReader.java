@@ -3,6 +3,7 @@ package io.kq.log.inspection;
 import io.kq.log.io.LogFile;
 import io.kq.log.io.LogFiles;
 import io.kq.log.layout.Checkpoint;
+import io.kq.log.layout.LocalizedName;
 import io.kq.log.layout.OffsetFileName;
 import io.kq.log.layout.PartitionCheckpoint;
 import io.kq.log.layout.PartitionProperties;
@@ -80,11 +81,13 @@ public final class DirectoryReader {
         List<Path> entries = StoreLayout.entries(directory);
         List<Replacement> replacements =
                 entries.stream()
-                        .flatMap(entry -> Replacement.parse(StoreLayout.nameOf(entry)).stream())
+                        .flatMap(
+                                entry ->
+                                        Replacement.parse(LocalizedName.normalized(entry)).stream())
                         .toList();
         List<SegmentOnDisk> found = new ArrayList<>();
         for (Path entry : entries) {
-            Optional<SegmentName> name = segmentOf(StoreLayout.nameOf(entry));
+            Optional<SegmentName> name = segmentOf(LocalizedName.normalized(entry));
             if (name.isPresent() && replacements.stream().noneMatch(r -> r.replaces(name.get()))) {
                 found.add(
                         new SegmentOnDisk(

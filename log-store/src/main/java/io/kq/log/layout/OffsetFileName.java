@@ -1,5 +1,6 @@
 package io.kq.log.layout;
 
+import java.util.Locale;
 import java.util.OptionalLong;
 
 /** File names made of an offset, 20 digits so that they sort, and what the file holds. */
@@ -19,7 +20,7 @@ public enum OffsetFileName {
 
     /** The name for {@code offset}. */
     public String of(long offset) {
-        return String.format("%0" + DIGITS + "d", offset) + suffix;
+        return String.format(Locale.ROOT, "%0" + DIGITS + "d", offset) + suffix;
     }
 
     /** The offset in a name of this kind, empty for any other name. */

@@ -62,6 +62,7 @@ public final class LogRecovery {
     public RecoveredLog recover(Optional<PartitionCheckpoint> checkpoint, boolean cleanStop)
             throws IOException {
         UnfinishedCompaction.finish(openFiles.files(), directory);
+        LocalizedFiles.rename(openFiles.files(), directory);
         return open(checkpoint, cleanStop)
                 .withCompactedTo(checkpoint.map(PartitionCheckpoint::compactedTo).orElse(0L));
     }

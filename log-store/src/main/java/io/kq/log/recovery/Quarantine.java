@@ -30,7 +30,10 @@ public final class Quarantine {
 
     /** Looks whether an earlier process put the partition into quarantine. */
     public void recall(TopicIdPartition partition, Path directory) {
-        new QuarantineFile(directory).read().ifPresent(damage -> inside.put(partition, damage));
+        new QuarantineFile(directory)
+                .read()
+                .filter(damage -> !LocalizedFiles.explain(damage, directory))
+                .ifPresent(damage -> inside.put(partition, damage));
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.kq.log.recovery;
 
 import io.kq.log.io.LogFiles;
+import io.kq.log.layout.LocalizedName;
 import io.kq.log.layout.Replacement;
 import io.kq.log.layout.SegmentName;
 import io.kq.log.layout.StoreLayout;
@@ -23,7 +24,7 @@ final class UnfinishedCompaction {
             }
         }
         for (Path entry : entries) {
-            Optional<Replacement> swap = Replacement.parse(StoreLayout.nameOf(entry));
+            Optional<Replacement> swap = Replacement.parse(LocalizedName.normalized(entry));
             if (swap.isPresent()) {
                 deleteReplaced(files, entries, swap.get());
                 files.syncDirectory(directory);
@@ -35,7 +36,9 @@ final class UnfinishedCompaction {
     private static void deleteReplaced(LogFiles files, List<Path> entries, Replacement swap)
             throws IOException {
         for (Path entry : entries) {
-            if (SegmentName.parse(StoreLayout.nameOf(entry)).filter(swap::replaces).isPresent()) {
+            if (SegmentName.parse(LocalizedName.normalized(entry))
+                    .filter(swap::replaces)
+                    .isPresent()) {
                 files.delete(entry);
             }
         }
