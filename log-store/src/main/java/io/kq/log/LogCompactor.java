@@ -4,6 +4,7 @@ import io.kq.log.compaction.CompactionMeans;
 import io.kq.log.compaction.CompactionPolicy;
 import io.kq.log.compaction.CompactionReport;
 import io.kq.log.compaction.DirtyRange;
+import io.kq.log.compaction.TombstoneSchedule;
 import io.kq.log.compaction.pass.CompactedLog;
 import io.kq.log.compaction.pass.CompactionPass;
 import io.kq.log.index.ReplacedRange;
@@ -42,6 +43,9 @@ final class LogCompactor {
     private final LogSyncer syncer;
     private final ReplicaLog.Checkpointing checkpointing;
 
+    /** Replaced by each pass that completes. */
+    private volatile TombstoneSchedule tombstones = TombstoneSchedule.UNKNOWN;
+
     LogCompactor(
             Path directory,
             StoreServices services,
@@ -61,8 +65,49 @@ final class LogCompactor {
 
     /** {@link PartitionLog#dirtyRange} */
     Optional<DirtyRange> dirtyRange(CompactionPolicy policy, long upperBound, long nowMillis) {
-        return choice.dirtyRange(
-                policy, Math.min(upperBound, syncer.durableEndOffset()), nowMillis);
+        // Closing the active segment syncs the log, so all of it counts as durable then.
+        return isActiveTooOld(policy, nowMillis)
+                ? choice.dirtyRange(policy, tombstones, true, upperBound, nowMillis)
+                : sealedRange(policy, upperBound, nowMillis);
+    }
+
+    private Optional<DirtyRange> sealedRange(
+            CompactionPolicy policy, long upperBound, long nowMillis) {
+        long bound = Math.min(upperBound, syncer.durableEndOffset());
+        return choice.dirtyRange(policy, tombstones, false, bound, nowMillis);
+    }
+
+    private boolean isActiveTooOld(CompactionPolicy policy, long nowMillis) {
+        SegmentList segments = contents.segments();
+        return !segments.isEmpty()
+                && segments.last().sizeBytes() > 0
+                && policy.closesActive(segments.last().startedMillis(), nowMillis);
+    }
+
+    /** Seals the active segment if the pass that is due includes it. */
+    private void closeActive(CompactionPolicy policy, long upperBound, long nowMillis) {
+        long end = contents.tail().endOffset();
+        if (!isActiveTooOld(policy, nowMillis)
+                || dirtyRange(policy, upperBound, nowMillis)
+                        .filter(range -> range.toOffset() == end)
+                        .isEmpty()) {
+            return;
+        }
+        try {
+            syncer.exclusively(
+                    () -> {
+                        // Retention may have sealed it meanwhile.
+                        Optional<LogWriter.Roll> roll =
+                                isActiveTooOld(policy, nowMillis)
+                                        ? writer.rollAt(end, nowMillis)
+                                        : Optional.empty();
+                        if (roll.isPresent()) {
+                            syncer.syncAndKeep(roll.get());
+                        }
+                    });
+        } catch (IOException e) {
+            throw services.disk().failed(StorageFaultException.of("write to", directory, e));
+        }
     }
 
     /** {@link PartitionLog#compact} */
@@ -70,12 +115,14 @@ final class LogCompactor {
             CompactionPolicy policy, CompactionMeans means, long upperBound, long nowMillis)
             throws IOException {
         int cuts = contents.cutCount();
-        Optional<DirtyRange> range = dirtyRange(policy, upperBound, nowMillis);
+        closeActive(policy, upperBound, nowMillis);
+        Optional<DirtyRange> range = sealedRange(policy, upperBound, nowMillis);
         if (range.isEmpty()) {
             return Optional.empty();
         }
-        CompactionReport report =
-                new CompactionPass(new Passed(cuts), policy, means, nowMillis).run(range.get());
+        CompactionPass pass = new CompactionPass(new Passed(cuts), policy, means, nowMillis);
+        CompactionReport report = pass.run(range.get());
+        tombstones = pass.tombstones().orElse(tombstones);
         if (report.toOffset() > report.fromOffset()) {
             syncer.exclusively(
                     () -> {

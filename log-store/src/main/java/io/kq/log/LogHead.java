@@ -66,9 +66,28 @@ final class LogHead {
                     }
                     if (beforeOffset > start) {
                         moveTo(beforeOffset);
+                        freeActiveSegment();
                     }
                 });
         return contents.logStartOffset();
+    }
+
+    /**
+     * An active segment without a live record would stay on the disk until the next append, which a
+     * quiet topic never gets. This is how retention frees it on a follower.
+     */
+    private void freeActiveSegment() {
+        LogTail tail = contents.tail();
+        if (contents.logStartOffset() < tail.endOffset() || tail.positionBytes() == 0) {
+            return;
+        }
+        try {
+            if (rolled(tail, services.clock().epochMillis())) {
+                moveTo(tail.endOffset());
+            }
+        } catch (IOException | RejectedException e) {
+            LOG.warn("Deleted records are still on the disk directory={}", directory, e);
+        }
     }
 
     private void exclusively(LogSyncer.Work work) {

@@ -3,6 +3,7 @@ package io.kq.log;
 import io.kq.log.compaction.CompactableSegment;
 import io.kq.log.compaction.CompactionPolicy;
 import io.kq.log.compaction.DirtyRange;
+import io.kq.log.compaction.TombstoneSchedule;
 import io.kq.log.index.PartitionIndex;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.log.retention.SegmentFacts;
@@ -70,20 +71,30 @@ final class SegmentChoice {
      * What the policy has compacted now.
      *
      * @param upperBound no segment is looked at that ends after it
+     * @param withActive the active segment counts as if it were sealed
      */
-    Optional<DirtyRange> dirtyRange(CompactionPolicy policy, long upperBound, long nowMillis) {
+    Optional<DirtyRange> dirtyRange(
+            CompactionPolicy policy,
+            TombstoneSchedule tombstones,
+            boolean withActive,
+            long upperBound,
+            long nowMillis) {
         SegmentList segments = contents.segments();
+        long logEndOffset = contents.tail().endOffset();
+        int count = segments.all().size() - (withActive ? 0 : 1);
         List<CompactableSegment> sealed = new ArrayList<>();
-        for (int i = 0; i + 1 < segments.all().size(); i++) {
+        for (int i = 0; i < count; i++) {
             int at = i;
             Segment segment = segments.all().get(i);
             sealed.add(
                     new CompactableSegment(
                             segment.baseOffset(),
-                            segments.all().get(i + 1).baseOffset(),
+                            segments.endOffset(i, logEndOffset),
                             segment.sizeBytes(),
                             () -> newestTimestamp(segments, at),
-                            () -> oldestTimestamp(segment)));
+                            () -> oldestTimestamp(segment),
+                            tombstones.dueMillisOf(
+                                    segment.baseOffset(), segment.generation() > 0)));
         }
         long compactedTo = contents.compactedTo();
         return reads.looking(
@@ -96,9 +107,11 @@ final class SegmentChoice {
                 });
     }
 
+    /** By its records, unless they have no timestamps or claim to be younger than the segment. */
     private static long oldestTimestamp(Segment segment) {
         try {
-            return LogReader.oldestTimestamp(segment);
+            long oldest = LogReader.oldestTimestamp(segment);
+            return oldest < 0 ? segment.startedMillis() : Math.min(oldest, segment.startedMillis());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

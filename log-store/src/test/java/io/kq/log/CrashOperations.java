@@ -289,8 +289,10 @@ final class CrashOperations {
 
     /** With memory for few keys or for all, into segments of their size or larger ones. */
     private void compact(TestStore test, PartitionLog log) {
+        long activeAge = log.logEndOffset() % 3 == 0 ? 0 : Long.MAX_VALUE;
         CompactionPolicy policy =
-                new CompactionPolicy(0, 0, Long.MAX_VALUE, 0, random.nextInt(2) == 0 ? 2000 : 6000);
+                new CompactionPolicy(
+                        0, 0, Long.MAX_VALUE, 0, random.nextInt(2) == 0 ? 2000 : 6000, activeAge);
         CompactionMeans means =
                 new CompactionMeans(random.nextInt(4) == 0 ? 10 * 24 : 1 << 16, bytes -> {});
         long bound = random.nextInt((int) model.endOffset() + 2);

@@ -136,7 +136,7 @@ public final class LogCleaner implements AutoCloseable {
         } catch (RejectedException refused) {
             if (!isClosed()) {
                 LOG.warn(
-                        "Could not compact, trying again in {} s partition={} reason={}",
+                        "Compaction failed; retrying in {} s partition={} reason={}",
                         settings.backoff().toSeconds(),
                         partition.name(),
                         refused.getMessage());

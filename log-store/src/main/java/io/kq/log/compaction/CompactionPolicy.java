@@ -12,16 +12,45 @@ import java.util.Optional;
  * @param maxLagMillis once the oldest dirty record is older, the ratio does not matter
  * @param deleteRetentionMillis a tombstone stays for so long after a pass first met it
  * @param segmentBytes neighbours become one segment as long as they had no more together
+ * @param segmentAgeMillis the active segment is closed for a pass once its first batch is this old
  */
 public record CompactionPolicy(
         double minDirtyRatio,
         long minLagMillis,
         long maxLagMillis,
         long deleteRetentionMillis,
-        long segmentBytes) {
+        long segmentBytes,
+        long segmentAgeMillis) {
+
+    /** A policy under which only {@code maxLagMillis} closes the active segment. */
+    public CompactionPolicy(
+            double minDirtyRatio,
+            long minLagMillis,
+            long maxLagMillis,
+            long deleteRetentionMillis,
+            long segmentBytes) {
+        this(
+                minDirtyRatio,
+                minLagMillis,
+                maxLagMillis,
+                deleteRetentionMillis,
+                segmentBytes,
+                maxLagMillis);
+    }
 
     /**
-     * What to compact now; empty if there is nothing, or not enough yet.
+     * Whether the active segment counts as sealed. The next append would close it, and on a quiet
+     * topic there is none.
+     *
+     * @param startedMillis when its first batch was appended
+     */
+    public boolean closesActive(long startedMillis, long nowMillis) {
+        return nowMillis - startedMillis >= segmentAgeMillis;
+    }
+
+    /**
+     * What to compact now; empty if there is nothing, or not enough yet. Expired tombstones are
+     * always enough: the range is empty then if nothing is dirty.
      *
      * @param sealed all sealed segments of a log, oldest first
      * @param compactedTo everything below was compacted before
@@ -32,26 +61,32 @@ public record CompactionPolicy(
             List<CompactableSegment> sealed, long compactedTo, long upperBound, long nowMillis) {
         long cleanBytes = 0;
         long dirtyBytes = 0;
-        long end = -1;
+        long end = compactedTo;
         boolean overdue = false;
+        boolean tombstonesDue = false;
         for (CompactableSegment segment : sealed) {
             if (segment.endOffset() <= compactedTo) {
                 cleanBytes += segment.sizeBytes();
+                tombstonesDue |=
+                        compactedTo <= upperBound && segment.tombstonesDueMillis() <= nowMillis;
                 continue;
             }
             if (segment.endOffset() > upperBound || isTooYoung(segment, nowMillis)) {
                 break;
             }
             overdue |= dirtyBytes == 0 && isOverdue(segment, nowMillis);
+            tombstonesDue |= segment.tombstonesDueMillis() <= nowMillis;
             dirtyBytes += segment.sizeBytes();
             end = segment.endOffset();
         }
-        if (dirtyBytes == 0) {
+        if (dirtyBytes == 0 && !tombstonesDue) {
             return Optional.empty();
         }
         long from = Math.max(compactedTo, sealed.get(0).baseOffset());
         DirtyRange range = new DirtyRange(from, end, cleanBytes, dirtyBytes);
-        return overdue || range.ratio() > minDirtyRatio ? Optional.of(range) : Optional.empty();
+        return overdue || tombstonesDue || range.ratio() > minDirtyRatio
+                ? Optional.of(range)
+                : Optional.empty();
     }
 
     private boolean isTooYoung(CompactableSegment segment, long nowMillis) {

@@ -5,7 +5,8 @@ package io.kq.log.compaction;
  *
  * @param fromOffset where the keys that it looked at begin
  * @param toOffset where they end: everything below is compact now; equals {@code fromOffset} if the
- *     pass was given up, because the log was cut or closed meanwhile
+ *     pass only looked for expired tombstones, or was given up because the log was cut or closed
+ *     meanwhile
  * @param segmentsBefore how many segments were replaced
  * @param segmentsAfter by how many
  * @param bytesBefore of the former

@@ -38,6 +38,9 @@ public final class RecordChoice {
     private final long deleteRetentionMillis;
     private final KeyDigest digest = new KeyDigest();
 
+    /** The earliest delete horizon of the tombstones that stayed so far. */
+    private long tombstonesDueMillis = Long.MAX_VALUE;
+
     /**
      * For one pass.
      *
@@ -92,7 +95,16 @@ public final class RecordChoice {
                 hasTombstone && horizon.isEmpty()
                         ? OptionalLong.of(horizonFromNow())
                         : OptionalLong.empty();
+        if (hasTombstone) {
+            tombstonesDueMillis =
+                    Math.min(tombstonesDueMillis, horizon.orElseGet(this::horizonFromNow));
+        }
         return removed == 0 && set.isEmpty() ? new Stays() : new Shrinks(retained, set, removed);
+    }
+
+    /** When the first tombstone that stayed expires; {@link Long#MAX_VALUE} if none stayed. */
+    public long tombstonesDueMillis() {
+        return tombstonesDueMillis;
     }
 
     private boolean stays(RecordReader record, OptionalLong horizon) {

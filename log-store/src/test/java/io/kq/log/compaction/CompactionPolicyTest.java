@@ -29,7 +29,8 @@ class CompactionPolicyTest {
                             10L * (i + 1),
                             sizes[i],
                             CompactionPolicyTest::notAsked,
-                            CompactionPolicyTest::notAsked));
+                            CompactionPolicyTest::notAsked,
+                            NEVER));
         }
         return segments;
     }
@@ -41,7 +42,7 @@ class CompactionPolicyTest {
             long timestamp = NOW - agesMillis[i];
             segments.add(
                     new CompactableSegment(
-                            10L * i, 10L * (i + 1), 100, () -> timestamp, () -> timestamp));
+                            10L * i, 10L * (i + 1), 100, () -> timestamp, () -> timestamp, NEVER));
         }
         return segments;
     }

@@ -6,11 +6,13 @@ import io.kq.log.compaction.CompactionReport;
 import io.kq.log.compaction.DirtyRange;
 import io.kq.log.compaction.KeyOffsets;
 import io.kq.log.compaction.RecordChoice;
+import io.kq.log.compaction.TombstoneSchedule;
 import io.kq.log.segment.Segment;
 import io.kq.log.segment.SegmentList;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One pass of compaction over a log: collects the keys of the dirty range, then goes through all
@@ -24,6 +26,8 @@ public final class CompactionPass {
     private final CompactionMeans means;
     private final long nowMillis;
     private final SourceReader reader;
+
+    private Optional<TombstoneSchedule> tombstones = Optional.empty();
 
     /**
      * Prepares a pass.
@@ -62,10 +66,18 @@ public final class CompactionPass {
             for (List<SourceSegment> group : groups(sources)) {
                 report = rewrite(group, choice, report);
             }
+            tombstones =
+                    Optional.of(
+                            new TombstoneSchedule(keys.toOffset(), choice.tombstonesDueMillis()));
             return report.upTo(keys.toOffset());
         } catch (PassAbandonedException abandoned) {
             return report;
         }
+    }
+
+    /** What {@link #run} found out about tombstones; empty if it was abandoned. */
+    public Optional<TombstoneSchedule> tombstones() {
+        return tombstones;
     }
 
     private CompactionReport rewrite(
