@@ -15,6 +15,7 @@
     <dependency><groupId>io.kq</groupId><artifactId>kq-client</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-cli</artifactId><scope>test</scope>
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- Not for their classes: they have been built before these tests run. -->

@@ -40,77 +40,43 @@ final class DumpReader {
         return reader.dump;
     }
 
-    /** What may stand in a line, of whatever kind. */
+    /** What may stand in a line, of whatever kind; the fields are named as its members. */
     private static final class Members {
         private String kind = "";
         private int partition = -1;
-        private long logStart;
-        private long base = -1;
-        private long last = -1;
-        private int epoch = -1;
-        private long producer = -1;
+        private long logStartOffset;
+        private long baseOffset = -1;
+        private long lastOffset = -1;
+        private int leaderEpoch = -1;
+        private long producerId = -1;
         private int producerEpoch = -1;
-        private int sequence = -1;
+        private int baseSequence = -1;
         private boolean control;
-        private boolean crc = true;
-        private boolean tail;
+        private boolean crcMatches = true;
+        private boolean inTail;
         private long offset = -1;
         private long position;
-        private String value = "";
+        private @Nullable String value;
         private String problem = "";
-
-        private void take(JsonLine json) {
-            switch (json.name()) {
-                case "kind" -> kind = json.string();
-                case "partition" -> partition = json.integer();
-                case "logStartOffset" -> logStart = json.number();
-                case "baseOffset" -> base = json.number();
-                case "lastOffset" -> last = json.number();
-                case "leaderEpoch" -> epoch = json.integer();
-                case "producerId" -> producer = json.number();
-                case "producerEpoch" -> producerEpoch = json.integer();
-                case "baseSequence" -> sequence = json.integer();
-                case "control" -> control = json.bool();
-                case "crcMatches" -> crc = json.bool();
-                case "inTail" -> tail = json.bool();
-                case "offset" -> offset = json.number();
-                case "position" -> position = json.number();
-                case "problem" -> problem = json.string();
-                case "value" -> value = kind.equals("record") ? textOrNull(json) : "";
-                default -> json.skip();
-            }
-        }
-
-        /** A value may be null, which no writer of a history writes. */
-        private static String textOrNull(JsonLine json) {
-            try {
-                return json.string();
-            } catch (IllegalArgumentException notText) {
-                json.skip();
-                return "";
-            }
-        }
     }
 
     private void take(String line) {
-        Members m = new Members();
-        JsonLine json = new JsonLine(line);
-        while (json.next()) {
-            m.take(json);
-        }
+        Members m = JsonLine.read(line, Members.class);
         switch (m.kind) {
             case "partition" -> {
                 partition = m.partition;
                 replica = dump.replica(partition);
-                replica.startsAt(m.logStart);
+                replica.startsAt(m.logStartOffset);
             }
             case "batch" -> batch(m);
             case "record" -> {
-                long value = WrittenValue.read(m.value.getBytes(UTF_8), partition);
+                long value =
+                        WrittenValue.read(
+                                m.value == null ? null : m.value.getBytes(UTF_8), partition);
                 current().record(m.offset, value);
             }
             case "defect" -> {
-                if (!m.tail) {
+                if (!m.inTail) {
                     defect(m, m.problem);
                 }
             }
@@ -119,18 +85,18 @@ final class DumpReader {
     }
 
     private void batch(Members m) {
-        if (!m.crc) {
-            defect(m, "the CRC of the batch at offset " + m.base + " does not match");
+        if (!m.crcMatches) {
+            defect(m, "the CRC of the batch at offset " + m.baseOffset + " does not match");
         }
         current()
                 .batch(
                         new ReplicaDump.Batch(
-                                m.base,
-                                m.last,
-                                m.epoch,
-                                m.producer,
+                                m.baseOffset,
+                                m.lastOffset,
+                                m.leaderEpoch,
+                                m.producerId,
                                 m.producerEpoch,
-                                m.sequence,
+                                m.baseSequence,
                                 m.control));
     }
 

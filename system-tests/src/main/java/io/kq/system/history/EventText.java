@@ -1,6 +1,8 @@
 package io.kq.system.history;
 
-import java.util.ArrayList;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
 import java.util.List;
 import java.util.Locale;
 
@@ -127,19 +129,13 @@ final class EventText {
 
     /** Reads a line. Refuses what is none with IllegalArgumentException. */
     static Event read(String line) {
-        Members m = new Members();
-        JsonLine json = new JsonLine(line);
-        while (json.next()) {
-            m.take(json);
-        }
-        return m.event();
+        return JsonLine.read(line, Members.class).event();
     }
 
-    /** What stood in a line. */
+    /** What stood in a line; the fields are named as its members. */
     private static final class Members {
         private long t = -1;
         private String e = "";
-        private long v = WrittenValue.CORRUPT;
         private int p = -1;
         private long o = -1;
         private long q = -1;
@@ -152,7 +148,7 @@ final class EventText {
         private int replicas;
         private int minIsr;
         private boolean definite;
-        private String reader = "";
+        private String r = "";
         private String acks = "";
         private String bound = "";
         private String code = "";
@@ -161,73 +157,24 @@ final class EventText {
         private String topic = "";
         private String text = "";
         private String mark = "";
-        private long commit = -1;
+        private long c = -1;
         private String share = "";
         private String owners = "";
-        private List<String> values = List.of();
         private List<Integer> isr = List.of();
         private List<Integer> led = List.of();
         private List<Integer> of = List.of();
 
-        private void take(JsonLine json) {
-            switch (json.name()) {
-                case "t" -> t = json.number();
-                case "e" -> e = json.string();
-                case "v" -> takeValue(json);
-                case "p" -> p = json.integer();
-                case "o" -> o = json.number();
-                case "q" -> q = json.number();
-                case "at" -> at = json.number();
-                case "hw" -> hw = json.number();
-                case "r" -> reader = json.string();
-                case "acks" -> acks = json.string();
-                case "code" -> code = json.string();
-                default -> takeRest(json);
-            }
-        }
-
-        private void takeRest(JsonLine json) {
-            switch (json.name()) {
-                case "epoch" -> epoch = json.integer();
-                case "version" -> version = json.integer();
-                case "leader" -> leader = json.integer();
-                case "isr" -> isr = json.integers();
-                case "bound" -> bound = json.string();
-                case "op" -> op = json.string();
-                case "name" -> name = json.string();
-                case "definite" -> definite = json.bool();
-                case "topic" -> topic = json.string();
-                case "partitions" -> partitions = json.integer();
-                case "replicas" -> replicas = json.integer();
-                case "minIsr" -> minIsr = json.integer();
-                case "mark" -> mark = json.string();
-                case "text" -> text = json.string();
-                case "led" -> led = json.integers();
-                case "c" -> commit = json.number();
-                case "share" -> share = json.string();
-                case "of" -> of = json.integers();
-                case "owners" -> owners = json.string();
-                default -> json.skip();
-            }
-        }
-
-        /** One value of a write, or all of a poll; what it is stands before it. */
-        private void takeValue(JsonLine json) {
-            if (e.equals("polled")) {
-                values = json.strings();
-            } else {
-                v = WrittenValue.parse(json.string());
-            }
-        }
+        /** One value of a write, or all of a poll. */
+        private JsonElement v = JsonNull.INSTANCE;
 
         private Event event() {
             return switch (e) {
-                case "sent" -> new Event.Sent(t, v, p, constant(Event.Acks.class, acks));
-                case "acked" -> new Event.Acked(t, v, p, o);
-                case "failed" -> new Event.Failed(t, v, p, true, code);
-                case "unknown" -> new Event.Failed(t, v, p, false, code);
-                case "polled" -> new Event.Polled(t, reader, p, at, hw, o, parsed());
-                case "positioned" -> new Event.Positioned(t, reader, p, o);
+                case "sent" -> new Event.Sent(t, value(v), p, constant(Event.Acks.class, acks));
+                case "acked" -> new Event.Acked(t, value(v), p, o);
+                case "failed" -> new Event.Failed(t, value(v), p, true, code);
+                case "unknown" -> new Event.Failed(t, value(v), p, false, code);
+                case "polled" -> new Event.Polled(t, r, p, at, hw, o, parsed());
+                case "positioned" -> new Event.Positioned(t, r, p, o);
                 case "asked" -> new Event.Asked(t, q);
                 case "offset" ->
                         new Event.OffsetTold(t, q, p, constant(Event.Bound.class, bound), epoch, o);
@@ -235,10 +182,9 @@ final class EventText {
                 case "admin" -> new Event.AdminTold(t, q, op, name, code, definite);
                 case "mark" -> new Event.Marked(t, constant(Event.Mark.class, mark), text, led);
                 case "started" -> new Event.Started(t, topic, partitions, replicas, minIsr);
-                case "share" ->
-                        new Event.ShareTold(t, reader, constant(Event.Share.class, share), of);
-                case "commit" -> new Event.CommitAsked(t, commit, reader, p, o);
-                case "committed" -> new Event.CommitTold(t, commit, p, code, definite);
+                case "share" -> new Event.ShareTold(t, r, constant(Event.Share.class, share), of);
+                case "commit" -> new Event.CommitAsked(t, c, r, p, o);
+                case "committed" -> new Event.CommitTold(t, c, p, code, definite);
                 case "group" ->
                         new Event.GroupTold(
                                 t,
@@ -251,9 +197,17 @@ final class EventText {
         }
 
         private long[] parsed() {
-            List<Long> parsed = new ArrayList<>(values.size());
-            values.forEach(text -> parsed.add(WrittenValue.parse(text)));
-            return parsed.stream().mapToLong(Long::longValue).toArray();
+            if (!(v instanceof JsonArray values)) {
+                throw new IllegalArgumentException("an array of values was expected");
+            }
+            return values.asList().stream().mapToLong(Members::value).toArray();
+        }
+
+        private static long value(JsonElement text) {
+            if (!text.isJsonPrimitive()) {
+                throw new IllegalArgumentException("a value was expected");
+            }
+            return WrittenValue.parse(text.getAsString());
         }
 
         private static <E extends Enum<E>> E constant(Class<E> type, String word) {

@@ -92,18 +92,10 @@ class HistoryTest {
 
     @Test
     void passesOverMembersThatItDoesNotKnow() {
-        JsonLine line =
-                new JsonLine(
-                        "{\"a\": {\"b\": [1, {\"c\": \"}\"}], \"d\": null}, \"n\": -5, \"f\":"
-                                + " true}");
-        assertThat(line.next()).isTrue();
-        line.skip();
-        assertThat(line.next()).isTrue();
-        assertThat(line.name()).isEqualTo("n");
-        assertThat(line.number()).isEqualTo(-5);
-        assertThat(line.next()).isTrue();
-        assertThat(line.bool()).isTrue();
-        assertThat(line.next()).isFalse();
+        String line =
+                "{\"a\": {\"b\": [1, {\"c\": \"}\"}], \"d\": null}, \"t\": 5, \"e\": \"asked\","
+                    + " \"q\": 7}";
+        assertThat(EventText.read(line)).isEqualTo(new Event.Asked(5, 7));
     }
 
     @Test
