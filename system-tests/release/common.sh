@@ -1,0 +1,45 @@
+# shellcheck shell=bash
+# Sourced by the scripts beside it: which commit is the release, and how to build it.
+#
+#   KQ_RELEASE_HOME   an unpacked distribution of the release; nothing is built then, and no git history is needed
+#   XDG_CACHE_HOME    builds are kept in its kq/ directory (default: ~/.cache)
+
+release_commit=8bd07945
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd -P)
+cache=${XDG_CACHE_HOME:-$HOME/.cache}/kq
+
+refuse() {
+  printf 'error: %s\n  next: %s\n' "$1" "$2" >&2
+  exit 2
+}
+
+# build_release MODULE: packages MODULE of the release and what it depends on, once. Prints the source tree.
+build_release() {
+  local tree=$cache/release-$release_commit
+  mkdir -p "$tree"
+  (
+    flock 9
+    [[ ! -e $tree/$1.built ]] || exit 0
+    git -C "$root" cat-file -e "$release_commit^{commit}" 2>/dev/null ||
+      refuse "this checkout does not have the release commit $release_commit" \
+        "git fetch --unshallow, or set KQ_RELEASE_HOME to an unpacked distribution of the release"
+    echo "building $1 of release $release_commit in $tree" >&2
+    git -C "$root" archive "$release_commit" | tar -x -C "$tree"
+    (cd "$tree" && mvn -B -ntp -Dfast -DskipTests -pl "$1" -am package) >"$tree/build.log" 2>&1 ||
+      refuse "release $release_commit does not build" "read $tree/build.log"
+    touch "$tree/$1.built"
+  ) 9>"$tree.lock" || return
+  echo "$tree"
+}
+
+# Prints the directory of the release's distribution.
+release_home() {
+  if [[ -n ${KQ_RELEASE_HOME-} ]]; then
+    [[ -x $KQ_RELEASE_HOME/bin/kq ]] || refuse "$KQ_RELEASE_HOME has no bin/kq" "correct or unset KQ_RELEASE_HOME"
+    (cd "$KQ_RELEASE_HOME" && pwd -P)
+  else
+    local tree
+    tree=$(build_release deploy) || return
+    find "$tree/deploy/target" -maxdepth 1 -type d -name 'kq-[0-9]*'
+  fi
+}
