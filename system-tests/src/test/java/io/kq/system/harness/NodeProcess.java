@@ -28,6 +28,7 @@ public final class NodeProcess implements AutoCloseable {
     private final int id;
     private final Path directory;
     private final Map<String, String> settings;
+    private Path home = Distribution.home();
     private @Nullable Process process;
     private int starts;
 
@@ -51,6 +52,16 @@ public final class NodeProcess implements AutoCloseable {
         return settings.get(key);
     }
 
+    /** Changes its settings file, from the next start on. */
+    public void set(String key, String value) {
+        settings.put(key, value);
+    }
+
+    /** Runs the distribution in this directory, from the next start on. */
+    public void useDistribution(Path distribution) {
+        home = distribution;
+    }
+
     /** Where its data is. */
     public Path dataDirectory() {
         return directory.resolve("data");
@@ -65,6 +76,14 @@ public final class NodeProcess implements AutoCloseable {
         return directory.resolve("kq.properties");
     }
 
+    /** Writes {@link #configFile}, as every start does. */
+    public void writeConfigFile() throws IOException {
+        Files.createDirectories(directory);
+        StringBuilder config = new StringBuilder();
+        settings.forEach((key, value) -> config.append(key).append('=').append(value).append('\n'));
+        Files.writeString(configFile(), config);
+    }
+
     /** Starts the process; does not wait for it. */
     public void start() {
         start(Map.of());
@@ -74,13 +93,9 @@ public final class NodeProcess implements AutoCloseable {
     public void start(Map<String, String> more) {
         starts++;
         try {
-            Files.createDirectories(directory);
-            StringBuilder config = new StringBuilder();
-            settings.forEach(
-                    (key, value) -> config.append(key).append('=').append(value).append('\n'));
-            Files.writeString(configFile(), config);
+            writeConfigFile();
             List<String> command = new ArrayList<>();
-            command.addAll(List.of(Distribution.launcher().toString(), "server", "start"));
+            command.addAll(List.of(home.resolve("bin/kq").toString(), "server", "start"));
             command.addAll(List.of("--config", configFile().toString()));
             more.forEach((key, value) -> command.addAll(List.of("--override", key + "=" + value)));
             ProcessBuilder builder = new ProcessBuilder(command);
@@ -114,9 +129,14 @@ public final class NodeProcess implements AutoCloseable {
                                         + ": "
                                         + errors());
                     }
-                    return output().contains(" ready ");
+                    return isReady();
                 });
         return this;
+    }
+
+    /** Whether it has said, since its last start, that it takes requests. */
+    public boolean isReady() {
+        return output().contains(" ready ");
     }
 
     /** What it printed on standard output since its last start. */

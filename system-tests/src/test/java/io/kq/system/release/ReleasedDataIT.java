@@ -1,0 +1,213 @@
+package io.kq.system.release;
+
+import static io.kq.runtime.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.kq.log.LogConfig;
+import io.kq.log.LogStore;
+import io.kq.log.LogStoreConfig;
+import io.kq.log.PartitionLog;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.record.BatchBytes;
+import io.kq.protocol.record.RecordBatchHeader;
+import io.kq.runtime.ManualClock;
+import io.kq.system.harness.Cluster;
+import io.kq.system.harness.EmbeddedCli;
+import io.kq.system.harness.FileTrees;
+import io.kq.system.harness.NodeProcess;
+import io.kq.system.harness.Ran;
+import io.kq.system.harness.Shell;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * A node opens data that the release wrote, and every command prints at least what it printed with
+ * the release. {@code system-tests/release/write-data.sh} writes the archive and describes it.
+ */
+class ReleasedDataIT {
+
+    private static final Path ARCHIVE = Path.of("src/test/resources/release/data-8bd07945.zip");
+
+    @TempDir private Path directory;
+
+    private Cluster cluster;
+    private NodeProcess node;
+    private EmbeddedCli kq;
+
+    @BeforeEach
+    void prepare() {
+        cluster = Cluster.prepare(directory.resolve("cluster"), 1);
+        node = cluster.node(0);
+        kq = EmbeddedCli.against(cluster);
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stopped", "killed"})
+    void nodeServesEverythingThatTheReleaseStored(String state) throws IOException {
+        Path released = unpack(state);
+        startAndAwaitHealthy();
+        assertOutputs(released, command -> true);
+        assertBrokerOverrideAndNewWrites();
+        assertThat(node.stop()).isEqualTo(NodeProcess.STOPPED);
+        kq.output("inspect", node.dataDirectory().toString(), "--verify");
+    }
+
+    @Test
+    void backupOfTheReleaseRestoresLostMetadata() throws IOException {
+        Path released = unpack("killed");
+        FileTrees.delete(node.dataDirectory().resolve("raft"));
+        node.writeConfigFile();
+        Ran restored =
+                Shell.in(released)
+                        .run("kq server restore kq.backup --execute --config " + node.configFile());
+        assertThat(restored.exitCode()).as(restored.err()).isZero();
+        startAndAwaitHealthy();
+        // A restored cluster has a new id.
+        assertOutputs(released, command -> !command.startsWith("cluster id"));
+        assertBrokerOverrideAndNewWrites();
+    }
+
+    /**
+     * On the log store itself, with the clock set back to when the data was written: a node would
+     * expire these producers, as it does all that were silent for a day.
+     */
+    @ParameterizedTest
+    @ValueSource(strings = {"stopped", "killed"})
+    void retriesOfTheReleasesProducersAreRecognizedAsDuplicates(String state) throws IOException {
+        unpack(state);
+        String data = node.dataDirectory().toString();
+        List<JsonObject> lines =
+                kq.jsonLines("inspect", data, "--topic=codecs", "--partition=0", "-o", "jsonl");
+        UUID topicId =
+                UUID.fromString(ofKind(lines, "partition").get(0).get("topicId").getAsString());
+        List<BatchBytes> retries = lastBatchOfEachProducer(ofKind(lines, "segment"));
+        assertThat(retries).extracting(batch -> batch.header().codecId()).contains(0, 1, 2, 3, 4);
+
+        ManualClock clock = new ManualClock();
+        long writtenAt = retries.get(0).header().maxTimestamp();
+        clock.advance(Duration.ofMillis(writtenAt - clock.epochMillis()));
+        List<Throwable> faults = new CopyOnWriteArrayList<>();
+        try (LogStore store =
+                LogStore.open(
+                        node.dataDirectory(),
+                        LogStoreConfig.defaults(),
+                        clock,
+                        (where, cause) -> faults.add(cause))) {
+            PartitionLog log =
+                    store.open(new TopicIdPartition(topicId, 0), "codecs", LogConfig.defaults());
+            for (BatchBytes retry : retries) {
+                RecordBatchHeader sent = retry.header();
+                assertThat(log.append(retry, log.lastLeaderEpoch(), writtenAt))
+                        .isEqualTo(
+                                new PartitionLog.AppendOutcome(
+                                        sent.baseOffset(), sent.nextOffset(), true));
+            }
+        }
+        assertThat(faults).isEmpty();
+    }
+
+    private static List<JsonObject> ofKind(List<JsonObject> lines, String kind) {
+        return lines.stream().filter(line -> line.get("kind").getAsString().equals(kind)).toList();
+    }
+
+    private static List<BatchBytes> lastBatchOfEachProducer(List<JsonObject> segments)
+            throws IOException {
+        List<BatchBytes> last = new ArrayList<>();
+        for (JsonObject segment : segments) {
+            byte[] bytes = Files.readAllBytes(Path.of(segment.get("file").getAsString()));
+            for (BatchBytes batch : BatchBytes.split(ByteBuffer.wrap(bytes))) {
+                last.removeIf(other -> other.header().producerId() == batch.header().producerId());
+                last.add(batch);
+            }
+        }
+        return last;
+    }
+
+    /** Gives the node the data of this state; returns the directory with the state's files. */
+    private Path unpack(String state) throws IOException {
+        Path released = directory.resolve(state);
+        try (FileSystem archive = FileSystems.newFileSystem(ARCHIVE)) {
+            FileTrees.copy(archive.getPath(state), released);
+        }
+        FileTrees.copy(released.resolve("data"), node.dataDirectory());
+        return released;
+    }
+
+    private void startAndAwaitHealthy() {
+        node.start();
+        node.awaitReady();
+        eventually("HEALTHY", () -> kq.run(List.of("cluster", "health"), "").exitCode() == 0);
+    }
+
+    private void assertOutputs(Path released, Predicate<String> wanted) throws IOException {
+        List<String> expectations = Files.readAllLines(released.resolve("expected.jsonl"));
+        assertThat(expectations).isNotEmpty();
+        for (String line : expectations) {
+            JsonObject expected = JsonParser.parseString(line).getAsJsonObject();
+            String command = expected.get("command").getAsString();
+            if (wanted.test(command)) {
+                JsonArray actual = new JsonArray();
+                kq.jsonLines(command.split(" ", -1)).forEach(actual::add);
+                assertThat(expected.getAsJsonArray("output")).as(command).isNotEmpty();
+                assertIncludes("kq " + command + ": ", actual, expected.get("output"));
+            }
+        }
+    }
+
+    /** Equal, except that objects may have gained members. */
+    private static void assertIncludes(String path, JsonElement actual, JsonElement expected) {
+        if (expected instanceof JsonObject members && actual instanceof JsonObject object) {
+            assertThat(object.keySet()).as(path).containsAll(members.keySet());
+            for (String name : members.keySet()) {
+                assertIncludes(path + "." + name, object.get(name), members.get(name));
+            }
+        } else if (expected instanceof JsonArray elements && actual instanceof JsonArray array) {
+            assertThat(array).as(path).hasSameSizeAs(elements);
+            for (int i = 0; i < elements.size(); i++) {
+                assertIncludes(path + "[" + i + "]", array.get(i), elements.get(i));
+            }
+        } else {
+            assertThat(actual).as(path).isEqualTo(expected);
+        }
+    }
+
+    private void assertBrokerOverrideAndNewWrites() {
+        assertThat(kq.output("configs", "--describe", "--broker=0"))
+                .contains("DYNAMIC_BROKER_CONFIG:replication.catchup.rate=10MiB");
+        Ran produced = kq.run(List.of("produce", "--topic=trimmed"), "after the upgrade\n");
+        assertThat(produced.exitCode()).as(produced.err()).isZero();
+        assertThat(
+                        kq.output(
+                                "consume",
+                                "--topic=trimmed",
+                                "--partition=0",
+                                "--offset=150",
+                                "--until-end"))
+                .isEqualTo("after the upgrade\n");
+    }
+}
