@@ -3,6 +3,7 @@ package io.kq.system.driver;
 import io.kq.client.KqAdmin;
 import io.kq.client.admin.NewTopic;
 import io.kq.client.admin.TopicDescription.PartitionDescription;
+import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.Threads;
 import io.kq.system.history.Event;
@@ -47,7 +48,12 @@ final class Observer implements AutoCloseable {
 
     private final AtomicLong changesDone = new AtomicLong();
     private final List<String> created = new ArrayList<>();
+
+    /** Topics that may exist because their creation or deletion failed. */
+    private final List<String> leftovers = new ArrayList<>();
+
     private long names;
+    private boolean suspended;
 
     Observer(Plan plan, HistoryWriter history, AtomicLong questions) {
         this.plan = plan;
@@ -124,16 +130,41 @@ final class Observer implements AutoCloseable {
     }
 
     /** Creates a topic, or deletes the one that it created before. */
-    private void change() {
+    private synchronized void change() {
+        if (suspended) {
+            return;
+        }
         if (created.isEmpty()) {
             String name = plan.topic() + "-" + names++;
-            if (told("create", name, () -> changing.createTopic(one(name)))) {
-                created.add(name);
-            }
+            boolean done = told("create", name, () -> changing.createTopic(one(name)));
+            (done ? created : leftovers).add(name);
         } else {
             String name = created.remove(0);
-            told("delete", name, () -> changing.deleteTopic(name));
+            if (told("delete", name, () -> changing.deleteTopic(name))) {
+                leftovers.removeIf(this::discard);
+            } else {
+                leftovers.add(name);
+            }
         }
+    }
+
+    /**
+     * Whether the topic is gone. It has a single replica, so left behind on a disk that is replaced
+     * it would keep the cluster unhealthy for good.
+     */
+    private boolean discard(String name) {
+        try {
+            changing.deleteTopic(name).join();
+            return true;
+        } catch (CompletionException e) {
+            return e.getCause() instanceof RejectedException refusal
+                    && refusal.code() == ErrorCode.TOPIC_NOT_FOUND;
+        }
+    }
+
+    /** Stops or resumes changing the metadata; returns when no change is in progress. */
+    synchronized void suspendChanges(boolean suspend) {
+        suspended = suspend;
     }
 
     private static NewTopic one(String name) {

@@ -71,8 +71,40 @@ public record Plan(
                 tls);
     }
 
+    /** The same with another {@code min.insync.replicas}. */
+    public Plan withMinIsr(int size) {
+        return new Plan(
+                bootstrap,
+                topic,
+                partitions,
+                replicas,
+                size,
+                assignments,
+                configs,
+                writers,
+                pause,
+                deliveryMax,
+                tls);
+    }
+
+    /** The same over TLS. */
+    public Plan withTls(TlsFiles files) {
+        return new Plan(
+                bootstrap,
+                topic,
+                partitions,
+                replicas,
+                minIsr,
+                assignments,
+                configs,
+                writers,
+                pause,
+                deliveryMax,
+                Optional.of(files));
+    }
+
     /** How a client reaches some of the nodes. */
-    ClientConfig client(List<String> nodes, String name, Duration requestTimeout) {
+    public ClientConfig client(List<String> nodes, String name, Duration requestTimeout) {
         ClientConfig plain = new ClientConfig(nodes, name, requestTimeout);
         return tls.map(plain::withTls).orElse(plain);
     }

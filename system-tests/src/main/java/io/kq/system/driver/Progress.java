@@ -48,6 +48,18 @@ final class Progress {
         return awaitAll(committed, bound);
     }
 
+    /** Waits until no commit was acknowledged for the time {@code quiet}. */
+    boolean awaitNoCommits(Duration quiet, Duration bound) {
+        for (long tries = bound.dividedBy(quiet); tries >= 0; tries--) {
+            int before = commits();
+            if (!await(quiet, () -> commits() > before)) {
+                return true;
+            }
+            await(quiet, () -> false);
+        }
+        return false;
+    }
+
     private static boolean awaitAll(AtomicIntegerArray counts, Duration bound) {
         int[] before = IntStream.range(0, counts.length()).map(counts::get).toArray();
         return await(

@@ -26,6 +26,9 @@ public final class Workload implements AutoCloseable {
     private static final Duration BEGIN_MAX = Duration.ofSeconds(60);
     private static final Duration LAST_READING_MAX = Duration.ofSeconds(60);
 
+    /** Several of the intervals at which members commit. */
+    private static final Duration QUIET = Duration.ofMillis(700);
+
     private final Plan plan;
     private final HistoryWriter history;
     private final Progress progress;
@@ -148,6 +151,21 @@ public final class Workload implements AutoCloseable {
     /** Waits until the partition has so many in-sync replicas, no more and no less. */
     public boolean awaitIsr(int partition, int size, Duration bound) {
         return Progress.await(bound, () -> observer.isrSize(partition) == size);
+    }
+
+    /**
+     * Stops writing and changing the metadata until {@link #resume}, and waits until the group has
+     * nothing left to commit. False: it went on committing.
+     */
+    public boolean suspend(Duration bound) {
+        writers.forEach(Writer::suspend);
+        observer.suspendChanges(true);
+        return progress.awaitNoCommits(QUIET, bound);
+    }
+
+    public void resume() {
+        writers.forEach(Writer::resume);
+        observer.suspendChanges(false);
     }
 
     /**

@@ -35,6 +35,7 @@ final class Writer implements AutoCloseable {
     private final ScheduledExecutorService ticks;
     private final AtomicIntegerArray underWay;
     private long written;
+    private boolean suspended;
 
     Writer(int number, Acks acks, Plan plan, HistoryWriter history, Progress progress) {
         this.number = number;
@@ -73,8 +74,8 @@ final class Writer implements AutoCloseable {
     }
 
     /** One record to each partition that answers. */
-    private void turn() {
-        for (int partition = 0; partition < plan.partitions(); partition++) {
+    private synchronized void turn() {
+        for (int partition = 0; partition < plan.partitions() && !suspended; partition++) {
             if (underWay.get(partition) < UNDER_WAY_MAX) {
                 write(partition);
             }
@@ -115,6 +116,18 @@ final class Writer implements AutoCloseable {
         String code = cause instanceof RejectedException e ? e.code().name() : "" + cause;
         progress.failed(definite);
         history.write(t -> new Event.Failed(t, value, partition, definite, code));
+    }
+
+    /** Sends nothing until {@link #resume}; returns when every write has its outcome. */
+    void suspend() {
+        synchronized (this) {
+            suspended = true;
+        }
+        producer.flush();
+    }
+
+    synchronized void resume() {
+        suspended = false;
     }
 
     /** Stops writing and waits for the end of each write. */

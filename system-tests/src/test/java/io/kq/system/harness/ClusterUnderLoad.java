@@ -1,0 +1,179 @@
+package io.kq.system.harness;
+
+import static io.kq.runtime.Eventually.eventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.client.ClientConfig;
+import io.kq.client.KqAdmin;
+import io.kq.client.admin.ClusterDescription;
+import io.kq.system.check.HistoryCheck;
+import io.kq.system.check.Verdict;
+import io.kq.system.driver.Plan;
+import io.kq.system.driver.Workload;
+import io.kq.system.history.Event.Mark;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * A running cluster with a {@link Workload} on it. A test brackets each fault or operation with
+ * {@link #begin}, {@link #tookEffect} and {@link #awaitHealed}, and ends with {@link
+ * #checkHistory}.
+ */
+public final class ClusterUnderLoad implements AutoCloseable {
+
+    /** The limit of every wait for the cluster. */
+    public static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    /** Fewer acknowledged writes than this, and a history proves nothing. */
+    private static final int ACKNOWLEDGED_MIN = 500;
+
+    private final Path directory;
+    private final Cluster cluster;
+    private final Plan plan;
+    private final Workload workload;
+    private final KqAdmin admin;
+    private String operation = "the start";
+
+    /** Starts nothing yet. The history and the replicas' dumps go to {@code directory}. */
+    public ClusterUnderLoad(Path directory, Cluster cluster, Plan plan) {
+        this.directory = directory;
+        this.cluster = cluster;
+        this.plan = plan;
+        workload = new Workload(plan, history());
+        admin = KqAdmin.open(client());
+    }
+
+    /** The usual workload at a pace that leaves the processors to the nodes. */
+    public static Plan planFor(Cluster cluster) {
+        return Plan.against(cluster.nodes().stream().map(NodeProcess::address).toList())
+                .withPause(Duration.ofMillis(50));
+    }
+
+    /** Starts the workload on the nodes, which are ready, and waits until all of it works. */
+    public void start() {
+        workload.start();
+        awaitProgress();
+    }
+
+    public Cluster cluster() {
+        return cluster;
+    }
+
+    public Workload workload() {
+        return workload;
+    }
+
+    public Plan plan() {
+        return plan;
+    }
+
+    public KqAdmin admin() {
+        return admin;
+    }
+
+    public ClientConfig client() {
+        return plan.client(plan.bootstrap(), "scenario", Duration.ofSeconds(10));
+    }
+
+    /** The node that leads the metadata quorum; waits for one. */
+    public NodeProcess controller() {
+        int[] leader = {-1};
+        eventually(
+                "a metadata leader", TIMEOUT, () -> (leader[0] = workload.metadataLeader()) >= 0);
+        return cluster.node(leader[0]);
+    }
+
+    /** Marks the beginning of a fault or operation on {@code node}. */
+    public void begin(String name, NodeProcess node) {
+        operation = name + " (node " + node.id() + ")";
+        workload.mark(Mark.FAULT, node.id(), operation);
+    }
+
+    /** Records the evidence that it had its effect; without any the history check fails. */
+    public void tookEffect(String evidence) {
+        System.out.println(operation + ": " + evidence);
+        workload.mark(Mark.BIT, -1, evidence);
+    }
+
+    /** Waits until the other nodes lead and write all partitions. */
+    public void awaitFailover(NodeProcess down) {
+        for (int partition = 0; partition < plan.partitions(); partition++) {
+            require("failover", workload.awaitOtherLeader(partition, down.id(), TIMEOUT));
+        }
+        awaitWrites();
+    }
+
+    /** Waits for an acknowledged write to every partition. */
+    public void awaitWrites() {
+        require("writes", workload.awaitWrites(TIMEOUT));
+    }
+
+    /** Waits until the cluster is HEALTHY with full ISRs, and writes and commits work. */
+    public void awaitHealed() {
+        cluster.nodes().forEach(NodeProcess::awaitReady);
+        workload.mark(Mark.HEALED, -1, "all nodes run");
+        // Progress comes first: it shows that the health and the ISRs are not from before.
+        awaitProgress();
+        eventually("HEALTHY after " + operation, TIMEOUT, this::isHealthy);
+        require("full ISRs", workload.awaitInSync(plan.replicas(), TIMEOUT));
+    }
+
+    private void awaitProgress() {
+        awaitWrites();
+        require("metadata changes", workload.awaitChange(TIMEOUT));
+        require("commits", workload.awaitCommits(TIMEOUT));
+        require("offset queries", workload.awaitOffsets(TIMEOUT));
+    }
+
+    private boolean isHealthy() {
+        ClusterDescription.Health health = admin.health().join();
+        if (!health.healthy()) {
+            // The last exception is what a wait that times out reports.
+            throw new IllegalStateException(health.problems().toString());
+        }
+        return true;
+    }
+
+    private void require(String what, boolean happened) {
+        assertThat(happened)
+                .as("%s after %s; partitions: %s", what, operation, workload.state())
+                .isTrue();
+    }
+
+    /** Ends the workload, stops the nodes, and checks the history against their disks. */
+    public void checkHistory() throws IOException {
+        assertThat(workload.finish()).as("everything is read at the end").isTrue();
+        cluster.nodes().forEach(NodeProcess::stop);
+        EmbeddedCli kq = EmbeddedCli.against(cluster);
+        Map<Integer, Path> dumps = new TreeMap<>();
+        for (NodeProcess node : cluster.nodes()) {
+            String data = node.dataDirectory().toString();
+            String dump =
+                    kq.output("inspect", data, "--topic", plan.topic(), "--records", "-o", "jsonl");
+            dumps.put(node.id(), Files.writeString(directory.resolve("dump-" + node.id()), dump));
+        }
+        Verdict verdict = HistoryCheck.check(history(), dumps, ACKNOWLEDGED_MIN);
+        ByteArrayOutputStream report = new ByteArrayOutputStream();
+        verdict.print(new PrintStream(report, true, UTF_8));
+        System.out.print(report.toString(UTF_8));
+        assertThat(verdict.exitCode()).as(report.toString(UTF_8)).isZero();
+    }
+
+    private Path history() {
+        return directory.resolve("history.jsonl");
+    }
+
+    /** Ends the clients; the cluster is its owner's to close. */
+    @Override
+    public void close() {
+        admin.close();
+        workload.close();
+    }
+}

@@ -1,0 +1,125 @@
+package io.kq.system.release;
+
+import static io.kq.runtime.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.client.admin.MetadataUpgrade;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.system.harness.Cluster;
+import io.kq.system.harness.ClusterUnderLoad;
+import io.kq.system.harness.Distribution;
+import io.kq.system.harness.NodeProcess;
+import io.kq.system.harness.Ran;
+import io.kq.system.harness.Shell;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Three nodes of the release are upgraded one by one under load. It needs a build of the release,
+ * so it is not named like a test: {@code system-tests/release/rolling-upgrade.sh} runs it.
+ */
+class RollingUpgradeScenario {
+
+    private static final int RELEASED_METADATA_VERSION = 2;
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    private final Path release =
+            Path.of(
+                    Objects.requireNonNull(
+                            System.getProperty("kq.release.home"),
+                            "-Dkq.release.home must name the release's distribution"));
+
+    @Test
+    void clusterIsUpgradedNodeByNodeAndLosesNothing() throws IOException {
+        System.out.println("logs and history, kept on failure: " + directory);
+        try (Cluster cluster = Cluster.prepare(directory.resolve("cluster"), 3)) {
+            cluster.nodes().forEach(node -> node.useDistribution(release));
+            cluster.startDeadNodes();
+            try (ClusterUnderLoad load =
+                    new ClusterUnderLoad(directory, cluster, ClusterUnderLoad.planFor(cluster))) {
+                load.start();
+                Shell shell = Shell.in(directory).against(cluster);
+                ok(shell, released("topics --create --topic old-client --replication-factor 3"));
+                roll(load, shell);
+                finishUpgrade(load, shell);
+                kill(load, load.controller());
+                useReleasedClient(shell, "after-the-upgrade");
+                load.checkHistory();
+            }
+        }
+    }
+
+    private void roll(ClusterUnderLoad load, Shell shell) {
+        Cluster cluster = load.cluster();
+        Path current = Distribution.home();
+        restartFrom(load, cluster.node(0), current);
+        // Until the last step a node may go back: the release must read what this version wrote.
+        restartFrom(load, cluster.node(0), release);
+        restartFrom(load, cluster.node(0), current);
+        restartFrom(load, cluster.node(1), current);
+        // An upgraded controller leads while this node of the release is down, and when it returns.
+        kill(load, cluster.node(2));
+        useReleasedClient(shell, "mixed-versions");
+        assertThat(load.admin().upgradeMetadata(true).join().after())
+                .as("the metadata version that is possible beside a node of the release")
+                .isEqualTo(RELEASED_METADATA_VERSION);
+        restartFrom(load, cluster.node(2), current);
+    }
+
+    private static void restartFrom(ClusterUnderLoad load, NodeProcess node, Path distribution) {
+        load.begin("restart", node);
+        assertThat(node.stop()).isEqualTo(NodeProcess.STOPPED);
+        node.useDistribution(distribution);
+        node.start();
+        node.awaitReady();
+        assertThat(ProcessHandle.of(node.pid()).flatMap(process -> process.info().commandLine()))
+                .hasValueSatisfying(line -> assertThat(line).contains(distribution + "/lib"));
+        load.tookEffect("runs " + distribution);
+        load.awaitHealed();
+    }
+
+    private static void kill(ClusterUnderLoad load, NodeProcess node) {
+        load.begin("kill -9", node);
+        node.kill();
+        load.awaitFailover(node);
+        load.tookEffect("the others lead all partitions");
+        node.start();
+        load.awaitHealed();
+    }
+
+    private static void finishUpgrade(ClusterUnderLoad load, Shell shell) {
+        assertThat(load.admin().upgradeMetadata(true).join().before())
+                .as("the metadata version, which only the operator raises")
+                .isEqualTo(RELEASED_METADATA_VERSION);
+        System.out.print(ok(shell, "kq cluster upgrade --no-input"));
+        eventually(
+                "the metadata version is the latest",
+                () -> {
+                    MetadataUpgrade left = load.admin().upgradeMetadata(true).join();
+                    return left.before() == FeatureLevel.METADATA_LATEST;
+                });
+    }
+
+    /** The release's own client library writes, reads and commits. */
+    private void useReleasedClient(Shell shell, String value) {
+        ok(shell, "echo " + value + " | " + released("produce --topic old-client"));
+        String consume = "consume --topic old-client --group old --from-beginning --until-end";
+        assertThat(ok(shell, released(consume)).lines()).containsExactly(value);
+    }
+
+    private String released(String arguments) {
+        return "'" + release.resolve("bin/kq") + "' " + arguments;
+    }
+
+    private static String ok(Shell shell, String line) {
+        Ran ran = shell.run(line);
+        assertThat(ran.exitCode()).as("%s%n%s", line, ran.err()).isZero();
+        return ran.out();
+    }
+}
