@@ -1,0 +1,76 @@
+package io.kq.system.operations;
+
+import static io.kq.runtime.Eventually.eventually;
+import static io.kq.system.harness.ClusterUnderLoad.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.protocol.rpc.tls.TlsFiles;
+import io.kq.system.harness.Cluster;
+import io.kq.system.harness.ClusterUnderLoad;
+import io.kq.system.harness.NodeProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Makes a cluster outlive the certificates with which its nodes connected to each other. */
+final class CertificateRenewal {
+
+    /** A node looks for new files every ten seconds. */
+    private static final Duration RELOAD = Duration.ofSeconds(11);
+
+    private final Certificates certificates;
+    private final List<Certificates.Issued> longLived = new ArrayList<>();
+
+    /** Gives the nodes, which have not started yet, certificates that outlast the run. */
+    CertificateRenewal(Path directory, Cluster cluster)
+            throws IOException, GeneralSecurityException {
+        certificates = new Certificates(directory);
+        for (NodeProcess node : cluster.nodes()) {
+            longLived.add(certificates.issue(node, Duration.ofDays(1)));
+            certificates.install(node, longLived.get(node.id()));
+        }
+    }
+
+    TlsFiles ofClients() {
+        return certificates.ofClients();
+    }
+
+    /**
+     * @param startup how long this machine took to start the cluster, by which the short-lived
+     *     certificates must last longer
+     */
+    void renew(ClusterUnderLoad load, Roles roles, Duration startup)
+            throws IOException, GeneralSecurityException {
+        List<NodeProcess> nodes = load.cluster().nodes();
+        load.begin("renew certificates", roles.victim());
+        nodes.forEach(NodeProcess::stop);
+        Instant expiry = Instant.MIN;
+        for (NodeProcess node : nodes) {
+            Certificates.Issued shortLived =
+                    certificates.issue(node, startup.multipliedBy(2).plus(RELOAD));
+            certificates.install(node, shortLived);
+            expiry = shortLived.expiry();
+        }
+        load.cluster().startDeadNodes();
+        for (NodeProcess node : nodes) {
+            certificates.install(node, longLived.get(node.id()));
+        }
+        Instant expired = expiry.plusSeconds(1);
+        eventually(
+                "the old certificates expire",
+                TIMEOUT.plus(startup.multipliedBy(2)),
+                () -> Instant.now().isAfter(expired));
+        assertThat(load.workload().awaitInSync(nodes.size(), TIMEOUT)).as("full ISRs").isTrue();
+        NodeProcess controller = load.controller();
+        controller.kill();
+        load.awaitFailover(controller);
+        assertThat(load.workload().awaitCommits(TIMEOUT)).as("commits").isTrue();
+        load.tookEffect(
+                "expired at " + expiry + "; then controller " + controller.id() + " failed over");
+        controller.start();
+    }
+}

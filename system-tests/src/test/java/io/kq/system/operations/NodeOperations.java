@@ -1,0 +1,65 @@
+package io.kq.system.operations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.client.admin.ClusterDescription;
+import io.kq.runtime.FreePorts;
+import io.kq.system.harness.ClusterUnderLoad;
+import io.kq.system.harness.NodeProcess;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Operations on processes and addresses, which leave the disks alone. */
+final class NodeOperations {
+
+    private final ClusterUnderLoad load;
+
+    NodeOperations(ClusterUnderLoad load) {
+        this.load = load;
+    }
+
+    void kill(NodeProcess victim) {
+        load.begin("kill -9", victim);
+        victim.kill();
+        failOverAndRestart(victim);
+    }
+
+    void restart(NodeProcess victim) {
+        load.begin("SIGTERM", victim);
+        assertThat(victim.stop()).isEqualTo(NodeProcess.STOPPED);
+        failOverAndRestart(victim);
+    }
+
+    private void failOverAndRestart(NodeProcess victim) {
+        load.awaitFailover(victim);
+        load.tookEffect("the others lead and write all partitions");
+        victim.start();
+    }
+
+    /** The client ports stay, because the workload's clients must find the cluster again. */
+    void movePorts(Roles roles) {
+        String clusterId = load.admin().describeCluster().join().clusterId();
+        List<String> before = voterAddresses();
+        load.begin("move to new ports", roles.victim());
+        List.of(roles.victim(), roles.second(), roles.third()).forEach(NodeProcess::stop);
+        List<String> peers = new ArrayList<>();
+        for (NodeProcess node : load.cluster().nodes()) {
+            String nodeListener = "127.0.0.1:" + FreePorts.next();
+            node.set("node.listener", nodeListener);
+            node.set("advertised.node.listener", nodeListener);
+            node.set("metadata.listener", "127.0.0.1:" + FreePorts.next());
+            peers.add(node.id() + "@" + nodeListener);
+        }
+        load.cluster().nodes().forEach(node -> node.set("metadata.peers", String.join(",", peers)));
+        load.cluster().startDeadNodes();
+        load.awaitWrites();
+        assertThat(load.admin().describeCluster().join().clusterId()).isEqualTo(clusterId);
+        load.tookEffect("cluster " + clusterId + " left " + before + " and is written at " + peers);
+    }
+
+    private List<String> voterAddresses() {
+        return load.admin().describeQuorum().join().voters().stream()
+                .map(ClusterDescription.Voter::address)
+                .toList();
+    }
+}

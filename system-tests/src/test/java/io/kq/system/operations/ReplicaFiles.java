@@ -1,0 +1,66 @@
+package io.kq.system.operations;
+
+import com.google.gson.JsonObject;
+import io.kq.system.harness.ClusterUnderLoad;
+import io.kq.system.harness.EmbeddedCli;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The segment files of the workload's topic in a data directory that no node has open. */
+final class ReplicaFiles {
+
+    private final List<JsonObject> inspection;
+
+    ReplicaFiles(ClusterUnderLoad load, Path dataDirectory) {
+        inspection =
+                EmbeddedCli.against(load.cluster())
+                        .jsonLines(
+                                "inspect",
+                                dataDirectory.toString(),
+                                "--topic=" + load.plan().topic(),
+                                "--records",
+                                "--output=jsonl");
+    }
+
+    long recordCount() {
+        return inspection.stream().filter(line -> kind(line).equals("record")).count();
+    }
+
+    /**
+     * Cuts each log within its first batch that is not known to be synced, as a volume does that
+     * loses its dirty pages.
+     *
+     * @return how many records are gone
+     */
+    long dropUnsynced() throws IOException {
+        long dropped = 0;
+        long recoveryPoint = 0;
+        String segment = "";
+        for (JsonObject line : inspection) {
+            if (kind(line).equals("partition")) {
+                recoveryPoint = line.get("recoveryPoint").getAsLong();
+            } else if (kind(line).equals("segment")) {
+                segment = line.get("file").getAsString();
+            } else if (kind(line).equals("batch")
+                    && line.get("baseOffset").getAsLong() >= recoveryPoint) {
+                long middle =
+                        line.get("position").getAsLong() + line.get("sizeBytes").getAsLong() / 2;
+                shorten(segment, middle);
+                dropped += line.get("recordCount").getAsLong();
+            }
+        }
+        return dropped;
+    }
+
+    private static void shorten(String segment, long lengthMax) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(segment, "rw")) {
+            file.setLength(Math.min(file.length(), lengthMax));
+        }
+    }
+
+    private static String kind(JsonObject line) {
+        return line.get("kind").getAsString();
+    }
+}

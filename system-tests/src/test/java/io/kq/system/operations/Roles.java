@@ -1,0 +1,15 @@
+package io.kq.system.operations;
+
+import io.kq.system.harness.Cluster;
+import io.kq.system.harness.NodeProcess;
+
+/** The three nodes as one step of a schedule casts them. */
+record Roles(NodeProcess victim, NodeProcess second, NodeProcess third) {
+
+    static Roles of(Schedule.Step step, Cluster cluster) {
+        return new Roles(
+                cluster.node(step.victim()),
+                cluster.node(step.second()),
+                cluster.node(step.third()));
+    }
+}
