@@ -6,6 +6,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.CallHeaders;
 import io.kq.protocol.rpc.RejectionCodec;
+import io.netty.channel.ConnectTimeoutException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
@@ -13,6 +14,8 @@ import java.security.cert.CertPathBuilderException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -34,12 +37,16 @@ public record CallFailure(RejectedException rejection, boolean answered) {
     static final String CLOSED = "closes the connection at once";
     static final String TOO_MANY = "has too many connections";
     static final String NO_CONNECTION = "no connection in time";
+    static final String PROXY_FAILED = "a proxy answered with HTTP status ";
     static final String LOST = "connection lost";
     static final String TLS_ONLY = "speaks TLS only";
     static final String NO_TLS = "does not speak TLS";
     static final String NOT_TRUSTED = "shows a TLS certificate that is not trusted here";
     static final String ANOTHER_HOST = "shows a TLS certificate of another host";
     static final String TLS_FAILED = "agrees on no TLS connection";
+
+    /** In gRPC's description of a response that is not gRPC. */
+    private static final Pattern GATEWAY_STATUS = Pattern.compile("HTTP status code (50[234])");
 
     /** Reasons with which no request has reached anyone. */
     private static final Set<String> NEVER_SENT =
@@ -48,12 +55,9 @@ public record CallFailure(RejectedException rejection, boolean answered) {
                     CONNECT_TIMEOUT,
                     NO_ROUTE,
                     UNKNOWN_HOST,
-                    NO_GRPC,
                     NOT_KQ,
                     SILENT,
                     CLOSED,
-                    TOO_MANY,
-                    TLS_ONLY,
                     NO_TLS,
                     NOT_TRUSTED,
                     ANOTHER_HOST,
@@ -74,11 +78,15 @@ public record CallFailure(RejectedException rejection, boolean answered) {
         if (trailers != null && trailers.containsKey(CallHeaders.REASON)) {
             return new CallFailure(RejectionCodec.fromStatus(status, trailers), true);
         }
-        if (String.valueOf(status.getDescription()).contains("too many connections")) {
-            return unreached(TOO_MANY);
-        }
         if (isNoGrpc(status)) {
-            return unreached(isTlsAlert(status) ? TLS_ONLY : NO_GRPC);
+            // A proxy may have forwarded the request, whatever it answers (RFC 9110, 15.6).
+            return unreached(whyNoGrpc(status), !connected);
+        }
+        String description = String.valueOf(status.getDescription());
+        if (description.contains("too many connections")) {
+            // A node says so in a GOAWAY frame before it reads any request; a proxy's text may be
+            // the same.
+            return unreached(TOO_MANY, !connected || description.contains("GOAWAY"));
         }
         if (RejectionCodec.isBrokenConnection(status)) {
             return unreached(LOST);
@@ -95,10 +103,20 @@ public record CallFailure(RejectedException rejection, boolean answered) {
     }
 
     private static CallFailure unreached(String reason) {
+        return unreached(reason, NEVER_SENT.contains(reason));
+    }
+
+    private static CallFailure unreached(String reason, boolean definite) {
         return new CallFailure(
-                new RejectedException(
-                        ErrorCode.UNREACHABLE, reason, NEVER_SENT.contains(reason), Map.of()),
-                false);
+                new RejectedException(ErrorCode.UNREACHABLE, reason, definite, Map.of()), false);
+    }
+
+    private static String whyNoGrpc(Status status) {
+        if (isTlsAlert(status)) {
+            return TLS_ONLY;
+        }
+        Matcher gateway = GATEWAY_STATUS.matcher(String.valueOf(status.getDescription()));
+        return gateway.find() ? PROXY_FAILED + gateway.group(1) : NO_GRPC;
     }
 
     private static String reasonOf(Status status, boolean connected) {
@@ -107,20 +125,19 @@ public record CallFailure(RejectedException rejection, boolean answered) {
             if (cause instanceof SSLException) {
                 return connected ? LOST : tlsProblem(cause, text);
             }
+            if (cause instanceof ConnectException) {
+                return cause instanceof ConnectTimeoutException ? CONNECT_TIMEOUT : REFUSED;
+            }
+            // An established connection can lose its route too, after the request was sent.
+            if (!connected && cause instanceof NoRouteToHostException) {
+                return NO_ROUTE;
+            }
             if (cause instanceof UnknownHostException || isUnresolved(cause)) {
                 return UNKNOWN_HOST;
             }
-            if (cause instanceof NoRouteToHostException) {
-                return NO_ROUTE;
-            }
-            if (text.contains("connection timed out")) {
-                return CONNECT_TIMEOUT;
-            }
-            if (cause instanceof ConnectException || text.contains(REFUSED)) {
-                return REFUSED;
-            }
         }
-        if (String.valueOf(status.getDescription()).startsWith("Unable to resolve host")) {
+        if (!connected
+                && String.valueOf(status.getDescription()).startsWith("Unable to resolve host")) {
             return UNKNOWN_HOST;
         }
         return connected ? LOST : CLOSED;
@@ -133,7 +150,8 @@ public record CallFailure(RejectedException rejection, boolean answered) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             String reason = String.valueOf(cause.getMessage());
             if (reason.startsWith("No subject alternative")
-                    || reason.startsWith("No name matching")) {
+                    || reason.startsWith("No name matching")
+                    || reason.startsWith("Illegal given domain name")) {
                 return ANOTHER_HOST;
             }
             if (cause instanceof CertPathBuilderException) {

@@ -4,17 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.grpc.internal.GrpcUtil;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.RejectionCodec;
+import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
+import java.io.IOException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CallFailureTest {
 
@@ -68,6 +74,41 @@ class CallFailureTest {
         assertThat(failure.answered()).isFalse();
         assertThat(failure.rejection()).hasMessage(CallFailure.LOST);
         assertThat(failure.rejection().definite()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {404, 408, 429, 500, 502, 503, 504})
+    void anHttpStatusLeavesTheOutcomeOpen(int code) {
+        Status status =
+                GrpcUtil.httpStatusToGrpcStatus(code)
+                        .augmentDescription("invalid content-type: text/html");
+        RejectedException failure = CallFailure.of(status, new Metadata(), true).rejection();
+        assertThat(failure.code()).isEqualTo(ErrorCode.UNREACHABLE);
+        assertThat(failure.definite()).isFalse();
+        assertThat(failure).hasMessageContaining(code >= 502 ? "status " + code : "gRPC");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Connection timed out",
+                "connection refused",
+                "too many connections",
+                "Unable to resolve host"
+            })
+    void noTextMakesAFailureOnAConnectionDefinite(String text) {
+        assertThat(of(new IOException(text), true).definite()).isFalse();
+        assertThat(of(new NoRouteToHostException(text), true).definite()).isFalse();
+        Status fromProxy = Status.UNAVAILABLE.withDescription(text);
+        assertThat(CallFailure.of(fromProxy, new Metadata(), true).rejection().definite())
+                .isFalse();
+    }
+
+    @Test
+    void connectFailuresAreToldApartInAnyLanguage() {
+        assertRefused(new ConnectException("Verbindungsaufbau abgelehnt"), CallFailure.REFUSED);
+        assertRefused(new ConnectTimeoutException("zu lange"), CallFailure.CONNECT_TIMEOUT);
+        assertRefused(new NoRouteToHostException("Keine Route"), CallFailure.NO_ROUTE);
     }
 
     private static RejectedException of(Throwable cause, boolean connected) {
