@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ public final class KqCommand {
 
     /** The process. */
     public static void main(String[] args) {
+        Locale.setDefault(Locale.US); // for the libraries: kq itself never uses the default
         Terminal terminal = Terminal.system();
         int code = new KqCommand(new Shell(terminal, Clients.real())).run(typed(args));
         terminal.interrupts().commandEnded();

@@ -1,10 +1,11 @@
 package io.kq.broker.config;
 
+import io.kq.runtime.io.SystemError;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.Optional;
 
@@ -14,6 +15,8 @@ import java.util.Optional;
  * @param key of the setting that names it
  */
 public record Listener(String key, HostPort address) {
+
+    private static final int PRIVILEGED_PORT_MAX = 1023;
 
     /**
      * To bind to.
@@ -59,32 +62,52 @@ public record Listener(String key, HostPort address) {
 
     /** The same; empty if the failure has nothing to do with a port. */
     public Optional<StartRefusedException> known(IOException failure) {
-        for (Throwable t = failure; t != null; t = t.getCause()) {
-            String message = String.valueOf(t.getMessage());
-            if (message.contains("in use")) {
-                return refusal(
-                        "ADDRESS_IN_USE",
-                        "port "
-                                + address.port()
-                                + " on "
-                                + address.host()
-                                + " is taken by another process",
-                        "stop it, or set " + key + " to another port");
-            }
-            if (message.contains("ermission denied")) {
-                return refusal(
+        if (SystemError.ADDRESS_IN_USE.messageIn(failure).isPresent()) {
+            return refusal(
+                    "ADDRESS_IN_USE",
+                    "port "
+                            + address.port()
+                            + " on "
+                            + address.host()
+                            + " is taken by another process",
+                    "stop it, or set " + key + " to another port");
+        }
+        if (!isBindFailure(failure)) {
+            return Optional.empty();
+        }
+        if (!canBindAnyPort()) {
+            return refusal(
+                    "ADDRESS_UNKNOWN",
+                    address.host() + " is no address of this machine",
+                    "set " + key + " to one that it has, or to 0.0.0.0");
+        }
+        return address.port() > PRIVILEGED_PORT_MAX
+                ? Optional.empty()
+                : refusal(
                         "PERMISSION_DENIED",
                         "port " + address.port() + " may not be opened by this user",
-                        "set " + key + " to a port above 1023");
-            }
-            if (t instanceof BindException || message.contains("annot assign")) {
-                return refusal(
-                        "ADDRESS_UNKNOWN",
-                        address.host() + " is no address of this machine (" + message + ")",
-                        "set " + key + " to one that it has, or to 0.0.0.0");
+                        "set " + key + " to a port above " + PRIVILEGED_PORT_MAX);
+    }
+
+    /** Netty's epoll transport has no type for it, but names the system call. */
+    private static boolean isBindFailure(IOException failure) {
+        for (Throwable t = failure; t != null; t = t.getCause()) {
+            if (t instanceof SocketException
+                    || String.valueOf(t.getMessage()).startsWith("bind(")) {
+                return true;
             }
         }
-        return Optional.empty();
+        return false;
+    }
+
+    /** Tells a wrong host from a wrong port without reading the system's translated message. */
+    private boolean canBindAnyPort() {
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.bind(new InetSocketAddress(address.host(), 0));
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private static Optional<StartRefusedException> refusal(

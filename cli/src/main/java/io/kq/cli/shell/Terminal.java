@@ -3,6 +3,7 @@ package io.kq.cli.shell;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kq.runtime.Clock;
+import io.kq.runtime.io.SystemError;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -194,7 +195,9 @@ public final class Terminal {
 
     private static RuntimeException outputFailed(IOException e) {
         String message = String.valueOf(e.getMessage());
-        boolean readerGone = message.contains("Broken pipe") || message.contains("Stream closed");
+        boolean readerGone =
+                SystemError.BROKEN_PIPE.messageIn(e).isPresent()
+                        || message.contains("Stream closed");
         return readerGone
                 ? new OutputClosedException(e)
                 : new UncheckedIOException("cannot write to standard output: " + message, e);

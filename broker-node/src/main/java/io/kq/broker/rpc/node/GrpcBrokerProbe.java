@@ -6,10 +6,13 @@ import io.kq.broker.rpc.UuidBytes;
 import io.kq.internal.v1.IdentifyResponse;
 import io.kq.metadata.controller.BrokerSessions.BrokerProbe;
 import io.kq.metadata.image.BrokerImage;
+import io.netty.channel.ConnectTimeoutException;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Dials a broker's node port and asks who is there. Only a refused connection proves that the
@@ -18,6 +21,11 @@ import java.util.concurrent.CompletableFuture;
 public final class GrpcBrokerProbe implements BrokerProbe {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+    private static final Pattern ERRNO = Pattern.compile("error\\(-?(\\d+)\\)");
+
+    /** On Linux, the only system with epoll. */
+    private static final String ECONNREFUSED = "111";
 
     private final EventLoops loops;
 
@@ -47,14 +55,24 @@ public final class GrpcBrokerProbe implements BrokerProbe {
                 : Answer.REPLACED;
     }
 
-    private static Answer failed(Throwable failure) {
+    static Answer failed(Throwable failure) {
         for (Throwable t = failure; t != null; t = t.getCause()) {
-            // A connection attempt that timed out is a ConnectException too.
-            if (t instanceof ConnectException
-                    && String.valueOf(t.getMessage()).contains("refused")) {
+            if (t instanceof ConnectException connect && isRefusal(connect)) {
                 return Answer.REFUSED;
             }
         }
         return Answer.SILENT;
+    }
+
+    /**
+     * By type and error number, since the text is translated. Netty's epoll transport throws a
+     * ConnectException for most errors, with the number in its message. NIO throws one for a
+     * refusal, and for the kernel's timeout, which comes long after the probe's own.
+     */
+    private static boolean isRefusal(ConnectException failure) {
+        Matcher errno = ERRNO.matcher(String.valueOf(failure.getMessage()));
+        return errno.find()
+                ? errno.group(1).equals(ECONNREFUSED)
+                : !(failure instanceof ConnectTimeoutException);
     }
 }
