@@ -57,6 +57,12 @@ if "%KQ_NODE%"=="2" (
 
 :options
 set "KQ_OPTS="
+rem The JVM refuses to start with two collectors: the user's replaces the default.
+set "KQ_USER=. %KQ_CLI_OPTS%"
+if "%KQ_KIND%"=="server" set "KQ_USER=. !KQ_HEAP_OPTS! !KQ_JVM_OPTS!"
+set "KQ_USER=!KQ_USER! !JAVA_TOOL_OPTIONS! !JDK_JAVA_OPTIONS! !_JAVA_OPTIONS!"
+set "KQ_OWN_GC="
+for %%G in (Serial Parallel G1 Z Shenandoah Epsilon) do if not "!KQ_USER:+Use%%GGC=!"=="!KQ_USER!" set "KQ_OWN_GC=1"
 if "%KQ_KIND%"=="server" (
   call :add server
   if defined KQ_HEAP_OPTS (set "KQ_OPTS=!KQ_OPTS! %KQ_HEAP_OPTS%") else set "KQ_OPTS=!KQ_OPTS! -Xms128m -Xmx512m"
@@ -83,6 +89,8 @@ exit /b %ERRORLEVEL%
 for /f "usebackq eol=# delims=" %%L in ("%KQ_LIB%\jvm\%1") do (
   set "KQ_LINE=%%L"
   for %%I in ("%KQ_DIST%") do set "KQ_LINE=!KQ_LINE:@home@=%%~I!"
-  set "KQ_OPTS=!KQ_OPTS! "!KQ_LINE!""
+  set "KQ_SKIP="
+  if defined KQ_OWN_GC if "!KQ_LINE:~0,8!!KQ_LINE:~-2!"=="-XX:+UseGC" set "KQ_SKIP=1"
+  if not defined KQ_SKIP set "KQ_OPTS=!KQ_OPTS! "!KQ_LINE!""
 )
 exit /b 0
