@@ -1,5 +1,6 @@
 package io.kq.log.index;
 
+import io.kq.runtime.io.NativeDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -48,15 +49,25 @@ final class NativeLibrary {
     }
 
     private static void load(InputStream library) throws IOException {
-        Path directory = Files.createTempDirectory("kq-rocksdb");
+        Path directory = Files.createTempDirectory(NativeDirectory.choose(), "kq-rocksdb");
         // RocksDB looks for it by another name than it has in the jar.
         Path file = directory.resolve(Environment.getJniLibraryFileName("rocksdbjni"));
         try {
             Files.copy(library, file);
             RocksDB.loadLibrary(List.of(directory.toString()));
         } finally {
+            deleteWhenPossible(directory, file);
+        }
+    }
+
+    /** Windows does not delete a library that is loaded, which is no reason to do without it. */
+    static void deleteWhenPossible(Path directory, Path file) {
+        try {
             Files.deleteIfExists(file);
             Files.delete(directory);
+        } catch (IOException inUse) {
+            directory.toFile().deleteOnExit();
+            file.toFile().deleteOnExit();
         }
     }
 }

@@ -9,8 +9,20 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 class NativeLibraryTest {
+
+    /** A directory that is not empty stands in for a loaded library on Windows. */
+    @Test
+    void fileThatCannotBeDeletedIsNoFailure(@TempDir Path directory) throws IOException {
+        Path library = Files.createDirectory(directory.resolve("library"));
+        Files.createFile(library.resolve("in-use"));
+
+        NativeLibrary.deleteWhenPossible(directory, library);
+
+        assertThat(library).exists();
+    }
 
     /** A process that is killed could not delete it any more. */
     @Test

@@ -17,6 +17,9 @@ public enum CompressionCodec {
     LZ4(3, "lz4"),
     ZSTD(4, "zstd");
 
+    /** Metadata key of a rejection that is this process's fault, not the batch's: the codec. */
+    public static final String UNAVAILABLE_CODEC = "unavailable_codec";
+
     private final int id;
     private final String configName;
 
@@ -73,7 +76,8 @@ public enum CompressionCodec {
      * NONE is a view.
      *
      * @param plainBytesMax bound of what is produced, whatever the input promises
-     * @throws RejectedException CORRUPT_BATCH if the input is malformed or grows over the bound
+     * @throws RejectedException CORRUPT_BATCH if the input is malformed or grows over the bound;
+     *     UNSUPPORTED_COMPRESSION if the codec's native library cannot be loaded
      */
     public ByteBuffer decompress(ByteBuffer compressed, int plainBytesMax) {
         if (this == NONE) {
@@ -86,6 +90,7 @@ public enum CompressionCodec {
             throw new RejectedException(
                     ErrorCode.CORRUPT_BATCH, "nothing is no " + configName + " stream");
         }
+        NativeCodec.require(this);
         HeapBytes bytes = HeapBytes.of(compressed);
         try {
             return switch (this) {
@@ -104,6 +109,7 @@ public enum CompressionCodec {
 
     /** Appends the compressed form to {@code out}. */
     void compress(byte[] plain, int from, int length, ByteAppender out) {
+        NativeCodec.require(this);
         try {
             switch (this) {
                 case NONE -> out.write(plain, from, length);

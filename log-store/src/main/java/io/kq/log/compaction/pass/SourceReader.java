@@ -8,6 +8,7 @@ import io.kq.log.segment.BatchRules;
 import io.kq.log.segment.BatchScanner;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
+import io.kq.protocol.record.CompressionCodec;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.record.RecordReader;
 import java.io.IOException;
@@ -106,6 +107,10 @@ final class SourceReader {
             records.rewind();
             return Optional.of(records);
         } catch (RejectedException unreadable) {
+            if (unreadable.metadata().containsKey(CompressionCodec.UNAVAILABLE_CODEC)) {
+                // Skipping it could remove the tombstone of a value that stays.
+                throw unreadable;
+            }
             return Optional.empty();
         }
     }
