@@ -19,6 +19,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -119,7 +121,35 @@ class LocalizedNamesTest {
 
         assertThat(read()).isEqualTo(newer);
         assertThat(fileNames(directory)).filteredOn(n -> n.endsWith(".displaced")).hasSize(3);
+        assertThat(segments(directory)).hasSize(4);
         requireSound(directory);
+    }
+
+    @Test
+    void displacedRecordsAreAppendedOnce() throws IOException {
+        List<String> all = new ArrayList<>(write(directory, 4, 2).values());
+        all.addAll(hide(10, PERSIAN_ZERO).values());
+
+        try (TestStore test = new TestStore(directory)) {
+            DisplacedRecords.restore(test.open(), 3, NOW);
+            DisplacedRecords.restore(test.open(), 4, NOW);
+        }
+
+        assertThat(read().values()).containsExactlyElementsOf(all);
+        assertThat(fileNames(directory)).noneMatch(name -> name.endsWith(".displaced"));
+        requireSound(directory);
+    }
+
+    @Test
+    void displacedCopyOfTheLogAddsOnlyWhatIsMissing() throws IOException {
+        write(directory, 3, 1);
+        Map<Long, String> whole = hide(10, ARABIC_ZERO);
+
+        try (TestStore test = new TestStore(directory)) {
+            DisplacedRecords.restore(test.open(), 2, NOW);
+        }
+
+        assertThat(read()).isEqualTo(whole);
     }
 
     private Map<Long, String> read() {

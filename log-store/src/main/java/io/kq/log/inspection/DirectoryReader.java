@@ -3,6 +3,7 @@ package io.kq.log.inspection;
 import io.kq.log.io.LogFile;
 import io.kq.log.io.LogFiles;
 import io.kq.log.layout.Checkpoint;
+import io.kq.log.layout.DisplacedName;
 import io.kq.log.layout.LocalizedName;
 import io.kq.log.layout.OffsetFileName;
 import io.kq.log.layout.PartitionCheckpoint;
@@ -98,6 +99,17 @@ public final class DirectoryReader {
             }
         }
         found.sort(Comparator.comparingLong(SegmentOnDisk::baseOffset));
+        return found;
+    }
+
+    /** Those that are not part of the log, and then {@link #segments}. */
+    static List<SegmentOnDisk> segmentsWithDisplaced(Path directory) throws IOException {
+        List<SegmentOnDisk> found = new ArrayList<>();
+        for (Path file : DisplacedName.listIn(directory)) {
+            SegmentName name = DisplacedName.parse(StoreLayout.nameOf(file)).orElseThrow();
+            found.add(new SegmentOnDisk(file, name.baseOffset(), 0, Files.size(file)));
+        }
+        found.addAll(segments(directory));
         return found;
     }
 

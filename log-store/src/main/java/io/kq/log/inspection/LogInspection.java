@@ -38,10 +38,11 @@ public final class LogInspection {
         return looking(layout.partitions(), () -> DirectoryReader.partitions(layout));
     }
 
-    /** A partition's segments, oldest first. */
+    /** A partition's segments, oldest first, after any that are displaced. */
     public static List<SegmentOnDisk> segments(PartitionOnDisk partition) {
         return looking(
-                partition.directory(), () -> DirectoryReader.segments(partition.directory()));
+                partition.directory(),
+                () -> DirectoryReader.segmentsWithDisplaced(partition.directory()));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.kq.log.recovery;
 
 import io.kq.log.io.LogFile;
 import io.kq.log.io.OpenFiles;
+import io.kq.log.layout.DisplacedName;
 import io.kq.log.layout.PartitionCheckpoint;
 import io.kq.log.layout.SegmentName;
 import io.kq.log.layout.StoreLayout;
@@ -64,6 +65,7 @@ public final class LogRecovery {
         UnfinishedCompaction.finish(openFiles.files(), directory);
         LocalizedFiles.rename(openFiles.files(), directory);
         return open(checkpoint, cleanStop)
+                .withDisplaced(DisplacedName.listIn(directory))
                 .withCompactedTo(checkpoint.map(PartitionCheckpoint::compactedTo).orElse(0L));
     }
 

@@ -3,6 +3,8 @@ package io.kq.log.recovery;
 import io.kq.log.producer.ProducerTable;
 import io.kq.log.segment.LogTail;
 import io.kq.log.segment.SegmentList;
+import java.nio.file.Path;
+import java.util.List;
 
 /**
  * A log as it is once opened.
@@ -20,6 +22,17 @@ public record RecoveredLog(
         LogTail durable,
         ProducerTable producers,
         RecoveryReport report) {
+
+    RecoveredLog withDisplaced(List<Path> files) {
+        return new RecoveredLog(
+                segments,
+                logStartOffset,
+                compactedTo,
+                tail,
+                durable,
+                producers,
+                report.withDisplaced(files));
+    }
 
     RecoveredLog withCompactedTo(long offset) {
         return new RecoveredLog(

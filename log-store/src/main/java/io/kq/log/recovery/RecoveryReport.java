@@ -1,5 +1,7 @@
 package io.kq.log.recovery;
 
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,9 +12,33 @@ import java.util.Optional;
  * @param cutBytes bytes cut off as a torn tail
  * @param cut where and why bytes were cut, if any were
  * @param logEndOffset where the log ends now
+ * @param displaced segment files that are not part of the log, by base offset
  */
 public record RecoveryReport(
-        boolean clean, long scannedBytes, long cutBytes, Optional<String> cut, long logEndOffset) {
+        boolean clean,
+        long scannedBytes,
+        long cutBytes,
+        Optional<String> cut,
+        long logEndOffset,
+        List<Path> displaced) {
+
+    public RecoveryReport {
+        displaced = List.copyOf(displaced);
+    }
+
+    /** Of a log without displaced segments. */
+    public RecoveryReport(
+            boolean clean,
+            long scannedBytes,
+            long cutBytes,
+            Optional<String> cut,
+            long logEndOffset) {
+        this(clean, scannedBytes, cutBytes, cut, logEndOffset, List.of());
+    }
+
+    RecoveryReport withDisplaced(List<Path> files) {
+        return new RecoveryReport(clean, scannedBytes, cutBytes, cut, logEndOffset, files);
+    }
 
     /** Nothing was read and nothing cut. */
     public static RecoveryReport cleanAt(long logEndOffset) {

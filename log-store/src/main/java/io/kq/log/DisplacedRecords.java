@@ -1,0 +1,105 @@
+package io.kq.log;
+
+import io.kq.log.PartitionLog.EpochEnd;
+import io.kq.log.io.LogFile;
+import io.kq.log.io.LogFiles;
+import io.kq.log.segment.BatchRules;
+import io.kq.log.segment.BatchScanner;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.record.BatchBytes;
+import io.kq.protocol.record.RecordBatchHeader;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.CRC32C;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Appends the records of {@link io.kq.log.layout.DisplacedName displaced segments} to the end of
+ * their log, at new offsets, so that the offsets that consumers have committed stay valid.
+ *
+ * <p>Only for the sole replica of a partition that is not compacted, when it becomes leader. Among
+ * several replicas each would append its own copy, and in a compacted log an old value would
+ * supersede a newer one.
+ */
+public final class DisplacedRecords {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DisplacedRecords.class);
+    private static final LogFiles FILES = LogFiles.onDisk();
+
+    private DisplacedRecords() {}
+
+    /**
+     * Deletes each file once its records are durable in the log: a failure or crash before that
+     * appends them again the next time. Blocking if there is such a file.
+     */
+    public static void restore(PartitionLog log, int leaderEpoch, long nowMillis) {
+        for (Path file : log.recovery().displaced()) {
+            if (!Files.exists(file)) {
+                continue;
+            }
+            try {
+                long firstOffset = log.logEndOffset();
+                append(file, log, leaderEpoch, nowMillis);
+                log.flush();
+                FILES.deleteDurably(file);
+                LOG.info(
+                        "Restored displaced records file={} fromOffset={} toOffset={}",
+                        file,
+                        firstOffset,
+                        log.logEndOffset());
+            } catch (IOException | RejectedException e) {
+                LOG.warn("Could not restore displaced records file={}", file, e);
+                return;
+            }
+        }
+    }
+
+    /** Stops at a torn tail, as recovery does. */
+    private static void append(Path path, PartitionLog log, int leaderEpoch, long nowMillis)
+            throws IOException {
+        try (LogFile file = FILES.openReadOnly(path)) {
+            BatchScanner scanner =
+                    new BatchScanner(
+                            file,
+                            0,
+                            Files.size(path),
+                            BatchRules.ANY_OFFSET,
+                            -1,
+                            BatchScanner.LONG_READ_BYTES);
+            while (scanner.next() && scanner.crcMatches()) {
+                if (isMissing(scanner.header(), log)) {
+                    ByteBuffer batch = ByteBuffer.allocate(scanner.header().sizeBytes());
+                    file.read(batch, scanner.position());
+                    restamp(batch.flip(), log.logEndOffset(), leaderEpoch);
+                    log.appendAsFollower(List.of(BatchBytes.of(batch)), nowMillis);
+                }
+            }
+        }
+    }
+
+    /** Neither deleted since, nor in the log already: offset and leader epoch identify a batch. */
+    private static boolean isMissing(RecordBatchHeader header, PartitionLog log) {
+        EpochEnd epoch = log.endOffsetForEpoch(header.leaderEpoch());
+        return header.nextOffset() > log.logStartOffset()
+                && !(epoch.leaderEpoch() == header.leaderEpoch()
+                        && epoch.endOffset() >= header.nextOffset());
+    }
+
+    /** Without its producer, whose sequence number would go backwards. */
+    private static void restamp(ByteBuffer batch, long baseOffset, int leaderEpoch) {
+        batch.putLong(RecordBatchHeader.BASE_OFFSET_POSITION, baseOffset)
+                .putInt(RecordBatchHeader.LEADER_EPOCH_POSITION, leaderEpoch)
+                .putLong(RecordBatchHeader.PRODUCER_ID_POSITION, RecordBatchHeader.NO_PRODUCER_ID)
+                .putShort(
+                        RecordBatchHeader.PRODUCER_EPOCH_POSITION,
+                        RecordBatchHeader.NO_PRODUCER_EPOCH)
+                .putInt(RecordBatchHeader.BASE_SEQUENCE_POSITION, RecordBatchHeader.NO_SEQUENCE);
+        CRC32C crc = new CRC32C();
+        crc.update(batch.duplicate().position(RecordBatchHeader.ATTRIBUTES_POSITION));
+        batch.putInt(RecordBatchHeader.CRC_POSITION, (int) crc.getValue());
+    }
+}
