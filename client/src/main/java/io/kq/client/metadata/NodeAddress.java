@@ -1,6 +1,7 @@
 package io.kq.client.metadata;
 
 import io.kq.protocol.ErrorCode;
+import io.kq.protocol.HostNames;
 import io.kq.protocol.RejectedException;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,26 +25,41 @@ public record NodeAddress(String host, int port) {
     }
 
     /**
-     * Reads {@code host:port}, {@code host} or {@code [v6-address]:port}.
+     * Reads {@code host:port}, {@code host} or {@code [v6-address]:port}. A listener name in front,
+     * as in {@code PLAINTEXT://host:port}, is ignored, as by Kafka's clients: it never selects TLS.
      *
      * @throws RejectedException INVALID_ARGUMENT
      */
     public static NodeAddress parse(String text) {
-        String trimmed = text.trim();
+        String trimmed = withoutListenerName(text.trim());
         int colon = trimmed.lastIndexOf(':');
         boolean hasPort = colon > trimmed.lastIndexOf(']') && trimmed.indexOf(':') >= 0;
         String host = hasPort ? trimmed.substring(0, colon) : trimmed;
         if (host.startsWith("[") && host.endsWith("]")) {
             host = host.substring(1, host.length() - 1);
         }
+        if (!HostNames.isWellFormed(host)) {
+            throw notAnAddress(text);
+        }
         try {
             int port = hasPort ? Integer.parseInt(trimmed.substring(colon + 1)) : PORT_DEFAULT;
             return new NodeAddress(host, port);
         } catch (IllegalArgumentException malformed) {
-            throw new RejectedException(
-                    ErrorCode.INVALID_ARGUMENT,
-                    "'" + text + "' is not an address; write it as HOST:PORT");
+            throw notAnAddress(text);
         }
+    }
+
+    private static String withoutListenerName(String text) {
+        int end = text.indexOf("://");
+        return end > 0 && HostNames.isWellFormed(text.substring(0, end))
+                ? text.substring(end + "://".length())
+                : text;
+    }
+
+    private static RejectedException notAnAddress(String text) {
+        return new RejectedException(
+                ErrorCode.INVALID_ARGUMENT,
+                "'" + text + "' is not an address; write it as HOST:PORT");
     }
 
     /** Reads all of them. @throws RejectedException INVALID_ARGUMENT */

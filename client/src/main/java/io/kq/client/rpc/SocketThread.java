@@ -4,6 +4,8 @@ import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.kq.client.metadata.NodeAddress;
+import io.kq.protocol.HostNames;
+import io.kq.protocol.rpc.netty.LenientNames;
 import io.kq.protocol.rpc.netty.TransportSettings;
 import io.kq.protocol.rpc.netty.TunedTransport;
 import io.kq.protocol.rpc.tls.TlsCredentials;
@@ -164,10 +166,12 @@ final class SocketThread {
     private static SslContext newest(TlsCredentials tls) {
         try {
             if (tls.refresh()) {
-                LOG.info("Goes on with new certificates");
+                LOG.info("Reloaded TLS certificates");
             }
         } catch (IOException e) {
-            LOG.warn("Goes on with the former certificates: {}", e.getMessage());
+            LOG.warn(
+                    "Could not reload TLS certificates; using the previous ones: {}",
+                    e.getMessage());
         }
         try {
             return tls.toHosts();
@@ -181,8 +185,12 @@ final class SocketThread {
      * here, on the thread, which has nothing else to do: that saves gRPC's resolver and its thread.
      */
     private NettyChannelBuilder light(NodeAddress address) {
-        return NettyChannelBuilder.forAddress(new InetSocketAddress(address.host(), address.port()))
-                .eventLoopGroup(group)
+        NettyChannelBuilder builder =
+                HostNames.isRejectedByUri(address.host())
+                        ? LenientNames.channel(address.host(), address.port())
+                        : NettyChannelBuilder.forAddress(
+                                new InetSocketAddress(address.host(), address.port()));
+        return builder.eventLoopGroup(group)
                 .channelType(NioSocketChannel.class)
                 .withOption(
                         ChannelOption.CONNECT_TIMEOUT_MILLIS,

@@ -59,7 +59,13 @@ record MetricsPage(
     private String get(String host, int port, boolean https) throws IOException {
         HttpURLConnection connection;
         try {
-            URI page = new URI(https ? "https" : "http", null, host, port, "/metrics", null, null);
+            URI page =
+                    new URI(
+                            https ? "https" : "http",
+                            new NodeAddress(host, port).toString(),
+                            "/metrics",
+                            null,
+                            null);
             connection = (HttpURLConnection) page.toURL().openConnection(Proxy.NO_PROXY);
             if (tls.isPresent() && connection instanceof HttpsURLConnection secured) {
                 secured.setSSLSocketFactory(
