@@ -1,6 +1,7 @@
 package io.kq.broker.config;
 
 import java.util.List;
+import java.util.Locale;
 
 /** Writes docs/reference/config.md. A test holds the file equal to this. */
 public final class ConfigReference {
@@ -39,14 +40,15 @@ public final class ConfigReference {
             String byDefault =
                     key.defaultText().isEmpty() ? key.defaultNote() : "`" + key.defaultText() + "`";
             page.append(
-                    "| `%s`%s | %s | %s | %s | %s |\n"
-                            .formatted(
-                                    key.name(),
-                                    NodeKeys.LIVE.contains(key) ? " *live*" : "",
-                                    key.type().name(),
-                                    byDefault,
-                                    key.type().range(),
-                                    key.doc()));
+                    String.format(
+                            Locale.ROOT,
+                            "| `%s`%s | %s | %s | %s | %s |\n",
+                            key.name(),
+                            NodeKeys.LIVE.contains(key) ? " *live*" : "",
+                            key.type().name(),
+                            byDefault,
+                            key.type().range(),
+                            key.doc()));
         }
         return page.toString();
     }

@@ -15,6 +15,7 @@ import io.kq.runtime.Clock;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -250,10 +251,20 @@ final class ConsumeRun {
         atEnd.remove(jump.partition());
         session.notice(
                 jump.from() < jump.to()
-                        ? "WARNING: offsets %d to %d of %s were deleted before they were read."
-                                .formatted(jump.from(), jump.to() - 1, jump.partition())
-                        : "WARNING: records of %s were lost: goes on at offset %d instead of %d."
-                                .formatted(jump.partition(), jump.to(), jump.from()));
+                        ? String.format(
+                                Locale.ROOT,
+                                "WARNING: offsets %d to %d of %s were deleted before they were"
+                                        + " read.",
+                                jump.from(),
+                                jump.to() - 1,
+                                jump.partition())
+                        : String.format(
+                                Locale.ROOT,
+                                "WARNING: records of %s were lost: goes on at offset %d instead of"
+                                        + " %d.",
+                                jump.partition(),
+                                jump.to(),
+                                jump.from()));
     }
 
     /** Said once for each reason, and not at once: a coordinator that moves is not worth a word. */

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -41,8 +42,12 @@ final class FreePorts {
     private static CommandFailure taken(DevNode node, String setting, int port) {
         return CommandFailure.local(
                         "PORT_IN_USE",
-                        "Port %d is taken; node %d needs it for %s."
-                                .formatted(port, node.id(), setting),
+                        String.format(
+                                Locale.ROOT,
+                                "Port %d is taken; node %d needs it for %s.",
+                                port,
+                                node.id(),
+                                setting),
                         null)
                 .next("stop what listens on it")
                 .next("or choose other ports: kq dev --port-base " + otherBase(node));

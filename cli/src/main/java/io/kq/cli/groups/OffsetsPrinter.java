@@ -9,6 +9,7 @@ import io.kq.client.admin.GroupDescription.Member;
 import io.kq.protocol.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +91,7 @@ final class OffsetsPrinter implements GroupPrinter {
     }
 
     private static String seconds(@Nullable Long millis) {
-        return millis == null ? NONE : String.format("%.1f", millis / 1000.0);
+        return millis == null ? NONE : String.format(Locale.ROOT, "%.1f", millis / 1000.0);
     }
 
     @Override

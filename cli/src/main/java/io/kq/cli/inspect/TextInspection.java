@@ -14,6 +14,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchRecord;
 import io.kq.protocol.record.RecordBatchHeader;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -228,7 +229,7 @@ final class TextInspection implements InspectPrinter {
     }
 
     private static String line(Object... cells) {
-        return String.format("    %-10s %-21s %7s %9s %5s %-7s %-24s %-14s %s", cells)
+        return String.format(Locale.ROOT, "    %-10s %-21s %7s %9s %5s %-7s %-24s %-14s %s", cells)
                 .stripTrailing();
     }
 

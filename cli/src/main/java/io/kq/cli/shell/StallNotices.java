@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -57,7 +58,7 @@ public final class StallNotices {
         List<TopicPartition> ended = told.stream().filter(p -> !stalls.containsKey(p)).toList();
         ended.forEach(told::remove);
         if (anythingPassed) {
-            say(ended, partition -> String.format(over, partition));
+            say(ended, partition -> String.format(Locale.ROOT, over, partition));
         }
         Map<ErrorCode, List<Map.Entry<TopicPartition, Stall>>> news = new LinkedHashMap<>();
         stalls.forEach(
@@ -72,7 +73,8 @@ public final class StallNotices {
 
     private String warning(TopicPartition partition, Stall stall) {
         RejectedException why = stall.why();
-        return String.format(vain, partition, why.getMessage() + " [" + why.code() + "]");
+        return String.format(
+                Locale.ROOT, vain, partition, why.getMessage() + " [" + why.code() + "]");
     }
 
     private <T> void say(List<T> alike, Function<T, String> line) {

@@ -39,7 +39,7 @@ record FrameText(int columns, int rowsMax, Order order, boolean color) {
         lines.add("");
         lines.add(
                 title(
-                        String.format("%-5s%-9s%8s  ", "NODE", "STATE", "LEADERS")
+                        String.format(Locale.ROOT, "%-5s%-9s%8s  ", "NODE", "STATE", "LEADERS")
                                 + titles()
                                 + "  ADDRESS"));
         table(frame.nodes(), nodeRows, this::node, lines);
@@ -56,8 +56,12 @@ record FrameText(int columns, int rowsMax, Order order, boolean color) {
                     title(
                             left("GROUP", columns - GROUP_COLUMNS - 1)
                                     + String.format(
+                                            Locale.ROOT,
                                             " %-12s %7s %10s %10s",
-                                            "STATE", "MEMBERS", "LAG", "LAG/s")));
+                                            "STATE",
+                                            "MEMBERS",
+                                            "LAG",
+                                            "LAG/s")));
             table(
                     frame.groups().stream().sorted(order.groups()).toList(),
                     groupRows,
@@ -94,7 +98,7 @@ record FrameText(int columns, int rowsMax, Order order, boolean color) {
     }
 
     private static String titles() {
-        return String.format(RATES, "IN/s", "IN-B/s", "OUT/s", "OUT-B/s");
+        return String.format(Locale.ROOT, RATES, "IN/s", "IN-B/s", "OUT/s", "OUT-B/s");
     }
 
     private <T> void table(List<T> all, int rows, Function<T, String> write, List<String> lines) {
@@ -107,10 +111,17 @@ record FrameText(int columns, int rowsMax, Order order, boolean color) {
 
     private String node(Frame.Node node) {
         String rates =
-                node.rates().map(FrameText::rates).orElse(String.format(RATES, "-", "-", "-", "-"));
+                node.rates()
+                        .map(FrameText::rates)
+                        .orElse(String.format(Locale.ROOT, RATES, "-", "-", "-", "-"));
         String line =
                 fit(
-                        String.format("%-5d%-9s%8d  ", node.id(), node.state(), node.leaderCount())
+                        String.format(
+                                        Locale.ROOT,
+                                        "%-5d%-9s%8d  ",
+                                        node.id(),
+                                        node.state(),
+                                        node.leaderCount())
                                 + rates
                                 + "  "
                                 + node.address());
@@ -127,12 +138,17 @@ record FrameText(int columns, int rowsMax, Order order, boolean color) {
         return fit(
                 left(group.name(), columns - GROUP_COLUMNS - 1)
                         + String.format(
+                                Locale.ROOT,
                                 " %-12s %7d %10s %10s",
-                                group.state(), group.memberCount(), lag, growth));
+                                group.state(),
+                                group.memberCount(),
+                                lag,
+                                growth));
     }
 
     private static String rates(Rates rates) {
         return String.format(
+                Locale.ROOT,
                 RATES,
                 count(rates.recordsIn()),
                 bytes(rates.bytesIn()),

@@ -7,6 +7,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
@@ -73,8 +74,11 @@ final class CheckedFile {
             if (computed != stored) {
                 throw new IOException(
                         String.format(
+                                Locale.ROOT,
                                 "%s is damaged: crc=%08x, the file says %016x",
-                                file, computed, stored));
+                                file,
+                                computed,
+                                stored));
             }
         }
     }

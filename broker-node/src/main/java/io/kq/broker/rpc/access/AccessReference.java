@@ -65,11 +65,12 @@ public final class AccessReference {
                 .forEach(
                         (method, rule) ->
                                 page.append(
-                                        "| `%s` | %s | %s |\n"
-                                                .formatted(
-                                                        method.replace("kq.v1.", ""),
-                                                        column(rule, AccessReference::right),
-                                                        column(rule, AccessReference::extent))));
+                                        String.format(
+                                                Locale.ROOT,
+                                                "| `%s` | %s | %s |\n",
+                                                method.replace("kq.v1.", ""),
+                                                column(rule, AccessReference::right),
+                                                column(rule, AccessReference::extent))));
         return page.toString();
     }
 

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -69,7 +70,14 @@ record Contents(List<Part> parts, long epochMillis) {
                         + " "
                         + System.getProperty("os.arch"));
         lines.addAll(List.of("", WARNING, ""));
-        there().forEach(part -> lines.add(String.format("%-24s %s", part.name(), part.source())));
+        there().forEach(
+                        part ->
+                                lines.add(
+                                        String.format(
+                                                Locale.ROOT,
+                                                "%-24s %s",
+                                                part.name(),
+                                                part.source())));
         lines.add("");
         lines.addAll(gaps());
         return String.join("\n", lines) + "\n";
