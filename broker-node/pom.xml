@@ -5,6 +5,11 @@
   <parent><groupId>io.kq</groupId><artifactId>kq-parent</artifactId><version>0.1.0</version></parent>
   <artifactId>kq-broker-node</artifactId>
   <name>kq broker-node</name>
+  <properties>
+    <!-- Only with -Pslow: the checks that the simulation finds planted bugs, the exhaustive search, and tests of node processes. -->
+    <quick.unit.tests>**/*Test, !ReplicationCanaryTest, !ExhaustiveReplicationTest</quick.unit.tests>
+    <quick.integration.tests>**/*IT, !BrokerMainIT, !ClusterIT</quick.integration.tests>
+  </properties>
   <dependencies>
     <dependency><groupId>io.kq</groupId><artifactId>kq-runtime</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-protocol</artifactId></dependency>
@@ -29,5 +34,12 @@
       <resource><directory>src/main/resources</directory><filtering>true</filtering></resource>
       <resource><directory>src/main/console</directory><targetPath>console</targetPath></resource>
     </resources>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
+        <!-- These tests mostly wait for nodes to start, and all later modules wait for them. -->
+        <configuration><forkCount>2</forkCount></configuration>
+      </plugin>
+    </plugins>
   </build>
 </project>
