@@ -2,7 +2,7 @@ package io.kq.cli.perf;
 
 import io.kq.cli.shell.JsonText;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicLongArray;
+import org.HdrHistogram.AtomicHistogram;
 
 /**
  * Counts latencies in buckets that grow with the value: exact below 2.048 ms, within a thousandth
@@ -13,54 +13,27 @@ final class LatencyHistogram {
     /** The promise of the product: a record is acknowledged within this, 99 of 100 times. */
     private static final double P99_MILLIS_PROMISED = 10;
 
-    /** A value keeps this many leading bits. */
-    private static final int PRECISION_BITS = 10;
+    private static final long MICROS_MAX = 1L << 41;
+    private static final int SIGNIFICANT_DIGITS = 3;
 
-    private static final int EXACT_BELOW = 1 << (PRECISION_BITS + 1);
-    private static final int EXPONENTS = 30;
+    private final AtomicHistogram histogram = new AtomicHistogram(MICROS_MAX, SIGNIFICANT_DIGITS);
 
-    private final AtomicLongArray counts =
-            new AtomicLongArray(EXACT_BELOW + EXPONENTS * (1 << PRECISION_BITS));
-    private final AtomicLong count = new AtomicLong();
+    // Exact, unlike the histogram's own mean and maximum.
     private final AtomicLong sumMicros = new AtomicLong();
     private final AtomicLong maxMicros = new AtomicLong();
 
     /** Counts one; negative is 0. */
     void record(long nanos) {
         long micros = Math.max(0, nanos / 1_000);
-        counts.incrementAndGet(bucket(micros));
-        count.incrementAndGet();
+        histogram.recordValue(Math.min(micros, MICROS_MAX));
         sumMicros.addAndGet(micros);
         if (micros > maxMicros.get()) {
             maxMicros.accumulateAndGet(micros, Math::max);
         }
     }
 
-    private static int bucket(long micros) {
-        if (micros < EXACT_BELOW) {
-            return (int) micros;
-        }
-        int exponent = 63 - Long.numberOfLeadingZeros(micros) - PRECISION_BITS;
-        if (exponent > EXPONENTS) {
-            return EXACT_BELOW + EXPONENTS * (1 << PRECISION_BITS) - 1;
-        }
-        int leading = (int) (micros >>> exponent) - (1 << PRECISION_BITS);
-        return EXACT_BELOW + (exponent - 1) * (1 << PRECISION_BITS) + leading;
-    }
-
-    /** The largest value that falls into the bucket. */
-    private static long valueOf(int bucket) {
-        if (bucket < EXACT_BELOW) {
-            return bucket;
-        }
-        int above = bucket - EXACT_BELOW;
-        int exponent = above / (1 << PRECISION_BITS) + 1;
-        long leading = above % (1 << PRECISION_BITS) + (1L << PRECISION_BITS);
-        return ((leading + 1) << exponent) - 1;
-    }
-
     long count() {
-        return count.get();
+        return histogram.getTotalCount();
     }
 
     long sumMicros() {
@@ -69,7 +42,7 @@ final class LatencyHistogram {
 
     /** NaN if nothing was recorded. */
     double averageMillis() {
-        return (double) sumMicros.get() / count.get() / 1_000;
+        return (double) sumMicros.get() / count() / 1_000;
     }
 
     double maxMillis() {
@@ -82,15 +55,7 @@ final class LatencyHistogram {
      * @param share in [0, 1]
      */
     double quantileMillis(double share) {
-        long wanted = (long) Math.ceil(share * count.get());
-        long seen = 0;
-        for (int i = 0; i < counts.length(); i++) {
-            seen += counts.get(i);
-            if (seen >= wanted && seen > 0) {
-                return Math.min(valueOf(i), maxMicros.get()) / 1_000.0;
-            }
-        }
-        return maxMillis();
+        return Math.min(histogram.getValueAtPercentile(100 * share), maxMicros.get()) / 1_000.0;
     }
 
     /** Whether the promise of the product held. */
