@@ -2,13 +2,14 @@ package io.kq.broker.config;
 
 import io.kq.broker.config.HostPort.Peer;
 import io.kq.protocol.acl.Principal;
+import io.kq.protocol.config.Quantity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -30,42 +31,6 @@ public record ConfigType<T>(String name, String range, Function<String, T> parse
 
     /** Commas only in the subject of a certificate: {@code User:admin,ops} is a mistake. */
     private static final Pattern ONE_USER = Pattern.compile("User:(?!\\*$)([^;,]+|[^;]*=[^;]*)");
-
-    private static final Map<String, Long> BYTES =
-            Map.of(
-                    "",
-                    1L,
-                    "b",
-                    1L,
-                    "kib",
-                    1L << 10,
-                    "mib",
-                    1L << 20,
-                    "gib",
-                    1L << 30,
-                    "tib",
-                    1L << 40,
-                    "kb",
-                    1_000L,
-                    "mb",
-                    1_000_000L,
-                    "gb",
-                    1_000_000_000L);
-
-    private static final Map<String, Duration> UNITS_OF_TIME =
-            Map.of(
-                    "",
-                    Duration.ofMillis(1),
-                    "ms",
-                    Duration.ofMillis(1),
-                    "s",
-                    Duration.ofSeconds(1),
-                    "m",
-                    Duration.ofMinutes(1),
-                    "h",
-                    Duration.ofHours(1),
-                    "d",
-                    Duration.ofDays(1));
 
     /** Any text without line breaks. */
     public static ConfigType<String> text() {
@@ -153,13 +118,16 @@ public record ConfigType<T>(String name, String range, Function<String, T> parse
                 range,
                 text -> {
                     Matcher parts = parts(text, "is not a duration such as 500ms, 10s or 7d");
-                    Duration unit = UNITS_OF_TIME.get(parts.group(2).toLowerCase(Locale.ROOT));
-                    if (unit == null) {
-                        throw wrong("has an unknown unit; known are ms, s, m, h, d");
+                    OptionalLong unit =
+                            Quantity.millisPerUnit(parts.group(2).toLowerCase(Locale.ROOT));
+                    if (unit.isEmpty()) {
+                        throw wrong("has an unknown unit; known are ms, s, m, h, d, w");
                     }
                     Duration value;
                     try {
-                        value = unit.multipliedBy(Long.parseLong(parts.group(1)));
+                        value =
+                                Duration.ofMillis(unit.getAsLong())
+                                        .multipliedBy(Long.parseLong(parts.group(1)));
                     } catch (NumberFormatException | ArithmeticException e) {
                         throw outOf(range);
                     }
@@ -243,12 +211,12 @@ public record ConfigType<T>(String name, String range, Function<String, T> parse
 
     private static long bytesOf(String text) {
         Matcher parts = parts(text, "is not a size such as 1048576, 64KiB or 1GiB");
-        Long unit = BYTES.get(parts.group(2).toLowerCase(Locale.ROOT));
-        if (unit == null) {
+        OptionalLong unit = Quantity.bytesPerUnit(parts.group(2));
+        if (unit.isEmpty()) {
             throw wrong("has an unknown unit; known are B, KiB, MiB, GiB, TiB, kB, MB, GB");
         }
         try {
-            return Math.multiplyExact(Long.parseLong(parts.group(1)), unit);
+            return Math.multiplyExact(Long.parseLong(parts.group(1)), unit.getAsLong());
         } catch (NumberFormatException | ArithmeticException e) {
             throw wrong("is too large");
         }

@@ -57,7 +57,7 @@ class ConfigTypeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "s", "1w", "-1s", "366d", "99999999999999999999s", "9e18d"})
+    @ValueSource(strings = {"", "s", "1y", "-1s", "366d", "99999999999999999999s", "9e18d"})
     void refusesOtherDurations(String text) {
         assertThatThrownBy(() -> DURATION.parser().apply(text))
                 .isInstanceOf(IllegalArgumentException.class);

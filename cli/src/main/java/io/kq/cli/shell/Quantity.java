@@ -1,12 +1,14 @@
 package io.kq.cli.shell;
 
+import static io.kq.protocol.config.Quantity.millisPerUnit;
+
 import io.kq.cli.failure.CommandFailure;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,23 +17,6 @@ public final class Quantity {
 
     private static final Pattern NUMBER_AND_UNIT =
             Pattern.compile("(\\d+(?:\\.\\d+)?) ?([A-Za-z]*)");
-
-    private static final Map<String, Long> MILLIS =
-            Map.of(
-                    "",
-                    1L,
-                    "ms",
-                    1L,
-                    "s",
-                    1_000L,
-                    "m",
-                    60_000L,
-                    "min",
-                    60_000L,
-                    "h",
-                    3_600_000L,
-                    "d",
-                    86_400_000L);
 
     /** Longer ones are typing errors, or mean for ever; in nanoseconds they would overflow. */
     private static final BigDecimal MILLIS_MAX = BigDecimal.valueOf(36_500L * 86_400_000L);
@@ -49,11 +34,12 @@ public final class Quantity {
         if (!matcher.matches()) {
             return Optional.empty();
         }
-        Long unit = MILLIS.get(matcher.group(2).toLowerCase(Locale.ROOT));
-        if (unit == null || matcher.group(1).length() > 15) {
+        OptionalLong unit = millisPerUnit(matcher.group(2).toLowerCase(Locale.ROOT));
+        if (unit.isEmpty() || matcher.group(1).length() > 15) {
             return Optional.empty();
         }
-        BigDecimal millis = new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(unit));
+        BigDecimal millis =
+                new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(unit.getAsLong()));
         return millis.compareTo(MILLIS_MAX) > 0
                 ? Optional.empty()
                 : Optional.of(Duration.ofMillis(millis.longValue()));

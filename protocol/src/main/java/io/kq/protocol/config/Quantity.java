@@ -1,6 +1,8 @@
 package io.kq.protocol.config;
 
-import java.util.Map;
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,44 +14,6 @@ public final class Quantity {
 
     private static final Pattern FORM = Pattern.compile("(-?[0-9]{1,19})\\s*([A-Za-z]*)");
 
-    private static final Map<String, Long> BYTES =
-            Map.of(
-                    "",
-                    1L,
-                    "B",
-                    1L,
-                    "KiB",
-                    1L << 10,
-                    "MiB",
-                    1L << 20,
-                    "GiB",
-                    1L << 30,
-                    "TiB",
-                    1L << 40,
-                    "kB",
-                    1_000L,
-                    "MB",
-                    1_000_000L,
-                    "GB",
-                    1_000_000_000L);
-
-    private static final Map<String, Long> MILLIS =
-            Map.of(
-                    "",
-                    1L,
-                    "ms",
-                    1L,
-                    "s",
-                    1_000L,
-                    "m",
-                    60_000L,
-                    "h",
-                    3_600_000L,
-                    "d",
-                    86_400_000L,
-                    "w",
-                    604_800_000L);
-
     private Quantity() {}
 
     /**
@@ -60,7 +24,7 @@ public final class Quantity {
     public static long bytes(String text) {
         return parse(
                 text,
-                BYTES,
+                Quantity::bytesPerUnit,
                 "a size is a number of bytes, or has the unit KiB, MiB, GiB, TiB, kB, MB or GB");
     }
 
@@ -72,18 +36,50 @@ public final class Quantity {
     public static long millis(String text) {
         return parse(
                 text,
-                MILLIS,
+                Quantity::millisPerUnit,
                 "a duration is a number of milliseconds, or has the unit ms, s, m, h, d or w");
     }
 
-    private static long parse(String text, Map<String, Long> units, String forms) {
+    /** The bytes in one {@code unit}, in upper or lower case; empty if it is not a unit of size. */
+    public static OptionalLong bytesPerUnit(String unit) {
+        return switch (unit.toLowerCase(Locale.ROOT)) {
+            case "", "b" -> OptionalLong.of(1);
+            case "kib" -> OptionalLong.of(1L << 10);
+            case "mib" -> OptionalLong.of(1L << 20);
+            case "gib" -> OptionalLong.of(1L << 30);
+            case "tib" -> OptionalLong.of(1L << 40);
+            case "kb" -> OptionalLong.of(1_000);
+            case "mb" -> OptionalLong.of(1_000_000);
+            case "gb" -> OptionalLong.of(1_000_000_000);
+            default -> OptionalLong.empty();
+        };
+    }
+
+    /**
+     * The milliseconds in one {@code unit}; empty if it is not a unit of time. Lower case only: a
+     * retention of {@code 1M} that is meant as a month must not become a minute.
+     */
+    public static OptionalLong millisPerUnit(String unit) {
+        return switch (unit) {
+            case "", "ms" -> OptionalLong.of(1);
+            case "s" -> OptionalLong.of(1_000);
+            case "m", "min" -> OptionalLong.of(60_000);
+            case "h" -> OptionalLong.of(3_600_000);
+            case "d" -> OptionalLong.of(86_400_000);
+            case "w" -> OptionalLong.of(604_800_000);
+            default -> OptionalLong.empty();
+        };
+    }
+
+    private static long parse(String text, Function<String, OptionalLong> units, String forms) {
         Matcher matcher = FORM.matcher(text.strip());
-        Long unit = matcher.matches() ? units.get(matcher.group(2)) : null;
-        if (unit == null) {
+        OptionalLong unit =
+                matcher.matches() ? units.apply(matcher.group(2)) : OptionalLong.empty();
+        if (unit.isEmpty()) {
             throw new IllegalArgumentException(forms + "; this is '" + text + "'");
         }
         try {
-            return Math.multiplyExact(Long.parseLong(matcher.group(1)), unit);
+            return Math.multiplyExact(Long.parseLong(matcher.group(1)), unit.getAsLong());
         } catch (ArithmeticException | NumberFormatException tooLarge) {
             throw new IllegalArgumentException("'" + text + "' is out of range", tooLarge);
         }
