@@ -69,6 +69,13 @@
     <lint.options>all,-processing,-requires-automatic,-classfile</lint.options>
     <fast>false</fast>
     <test.jvm.options/>
+
+    <!-- What plain `mvn verify` runs. A module narrows the first two; the profile `slow` runs everything. -->
+    <quick.unit.tests>**/*Test</quick.unit.tests>
+    <quick.integration.tests>**/*IT</quick.integration.tests>
+    <unit.tests>${quick.unit.tests}</unit.tests>
+    <integration.tests>${quick.integration.tests}</integration.tests>
+    <excluded.tags>slow</excluded.tags>
   </properties>
 
   <dependencyManagement>
@@ -156,6 +163,16 @@
         <plugin>
           <groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId><version>3.10.2</version>
         </plugin>
+        <plugin>
+          <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version>
+          <configuration>
+            <java>
+              <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include></includes>
+              <googleJavaFormat><version>${google-java-format.version}</version><style>AOSP</style><reflowLongStrings>true</reflowLongStrings></googleJavaFormat>
+              <removeUnusedImports/>
+            </java>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -173,12 +190,22 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
-        <configuration><trimStackTrace>false</trimStackTrace><argLine>${test.jvm.options}</argLine></configuration>
+        <configuration>
+          <includes><include>${unit.tests}</include></includes>
+          <trimStackTrace>false</trimStackTrace>
+          <!-- Unit tests and simulations run on one thread; a concurrent collector only adds work. -->
+          <argLine>${test.jvm.options} -XX:+UseSerialGC</argLine>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
         <!-- These wait, or other processes do their work, from which the optimizing compiler would only take the processors. -->
-        <configuration><trimStackTrace>false</trimStackTrace><argLine>${test.jvm.options} -XX:TieredStopAtLevel=1</argLine></configuration>
+        <configuration>
+          <includes><include>${integration.tests}</include></includes>
+          <excludedGroups>${excluded.tags}</excludedGroups>
+          <trimStackTrace>false</trimStackTrace>
+          <argLine>${test.jvm.options} -XX:TieredStopAtLevel=1</argLine>
+        </configuration>
         <executions>
           <execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution>
         </executions>
@@ -205,27 +232,34 @@
 
   <profiles>
     <profile>
+      <!-- All tests, also those that take long or need more than a JDK. -->
+      <id>slow</id>
+      <properties>
+        <unit.tests>**/*Test</unit.tests>
+        <integration.tests>**/*IT</integration.tests>
+        <excluded.tags/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A test that -Dit.test names runs whatever its tags are. -->
+      <id>named-tests</id>
+      <activation><property><name>it.test</name></property></activation>
+      <properties><excluded.tags/></properties>
+    </profile>
+    <profile>
       <!-- The same as deploy/src/main/dist/lib/jvm/java-24, for the JVMs of the tests. -->
       <id>java-24</id>
       <activation><jdk>[24,)</jdk></activation>
       <properties><test.jvm.options>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.options></properties>
     </profile>
     <profile>
-      <!-- Formatting and static analysis: their newest versions that run on JDK 17. Other JDKs compile and test. -->
+      <!-- `mvn -Dchecks clean test-compile`: formatting and static analysis, in their newest versions that run on JDK 17. -->
       <id>static-checks</id>
-      <activation><jdk>[17,18)</jdk></activation>
+      <activation><property><name>checks</name></property><jdk>[17,18)</jdk></activation>
       <build>
         <plugins>
           <plugin>
-            <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version>
-            <configuration>
-              <java>
-                <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include></includes>
-                <googleJavaFormat><version>${google-java-format.version}</version><style>AOSP</style><reflowLongStrings>true</reflowLongStrings></googleJavaFormat>
-                <removeUnusedImports/>
-              </java>
-              <skip>${fast}</skip>
-            </configuration>
+            <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId>
             <executions><execution><phase>process-sources</phase><goals><goal>check</goal></goals></execution></executions>
           </plugin>
           <plugin>
@@ -238,19 +272,9 @@
               <sourceDirectories><sourceDirectory>${project.basedir}/src/main/java</sourceDirectory></sourceDirectories>
               <violationSeverity>warning</violationSeverity>
               <consoleOutput>true</consoleOutput>
-              <skip>${fast}</skip>
             </configuration>
             <executions><execution><phase>process-sources</phase><goals><goal>check</goal></goals></execution></executions>
           </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- Error Prone and NullAway; -Dfast leaves them out of an inner loop, .ci/run never does. -->
-      <id>error-prone</id>
-      <activation><property><name>!fast</name></property><jdk>[17,18)</jdk></activation>
-      <build>
-        <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
             <configuration>
