@@ -15,10 +15,14 @@ public final class ProducerRoom {
 
     private static final int PRODUCER_BYTES = 400;
 
-    /** A log may know so many, whatever others do. */
+    /** A log may know so many, whatever others do, unless the logs are too many for that. */
     static final int LEAST = 100;
 
+    /** What all logs may know that way is at most so many times {@link #max}. */
+    private static final int GUARANTEED_TIMES = 2;
+
     private final int max;
+    private final AtomicInteger logs = new AtomicInteger();
     private final AtomicInteger taken = new AtomicInteger();
 
     ProducerRoom(int max) {
@@ -32,7 +36,12 @@ public final class ProducerRoom {
 
     /** A log's part; nothing yet. */
     public Share share() {
+        logs.incrementAndGet();
         return new Share();
+    }
+
+    private int guaranteed() {
+        return (int) Math.max(1, Math.min(LEAST, (long) GUARANTEED_TIMES * max / logs.get()));
     }
 
     /** For whoever holds the log's lock. */
@@ -48,7 +57,7 @@ public final class ProducerRoom {
             }
             int others = taken.get() - held;
             if (table.size() > held && others + table.size() > max) {
-                table.forgetAllBut(Math.max(LEAST, max - others));
+                table.forgetAllBut(Math.max(guaranteed(), max - others));
             }
             taken.addAndGet(table.size() - held);
             held = table.size();
@@ -56,6 +65,9 @@ public final class ProducerRoom {
 
         /** The log is of no use any more. Idempotent. */
         public void leave() {
+            if (!over) {
+                logs.decrementAndGet();
+            }
             taken.addAndGet(-held);
             held = 0;
             over = true;

@@ -8,6 +8,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.RecordBatchHeader;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** I1 to I3 of the invariants, and KIP-98's table of verdicts. */
@@ -122,6 +123,22 @@ class ProducerTableTest {
             others.hold(other);
         }
         assertThat(other.size()).isEqualTo(1_000);
+    }
+
+    @Test
+    void manyLogsTogetherKnowABoundedNumberOfProducers() {
+        ProducerRoom room = new ProducerRoom(1_000);
+        int known = 0;
+        for (ProducerRoom.Share share : Stream.generate(room::share).limit(200).toList()) {
+            ProducerTable log = new ProducerTable();
+            for (int id = 0; id < ProducerRoom.LEAST; id++) {
+                log.appended(header(id, (short) 0, 0, 1), id);
+                share.hold(log);
+            }
+            assertThat(log.size()).isGreaterThanOrEqualTo(10);
+            known += log.size();
+        }
+        assertThat(known).isLessThanOrEqualTo(3_000);
     }
 
     @Test

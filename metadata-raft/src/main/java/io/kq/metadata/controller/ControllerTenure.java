@@ -3,6 +3,7 @@ package io.kq.metadata.controller;
 import io.kq.metadata.decision.ClusterDecisions;
 import io.kq.metadata.decision.Turn;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.MetadataImage.RequestResult;
 import io.kq.metadata.placement.BrokerLoads;
 import io.kq.metadata.record.AppliedEntry;
 import io.kq.metadata.record.MetadataBatch;
@@ -75,7 +76,7 @@ final class ControllerTenure {
                 new RequestMemory(
                         config.requestTtl().toNanos(),
                         config.requestCountMax(),
-                        image().requests().keySet(),
+                        image().requests(),
                         lastCommitNanos);
     }
 
@@ -272,7 +273,10 @@ final class ControllerTenure {
                 applied.index(),
                 entry.index());
         for (UUID id : batch.answeredRequests()) {
-            requests.add(id, lastCommitNanos);
+            RequestResult reply = applied.requests().get(id);
+            if (reply != null) {
+                requests.add(id, reply, lastCommitNanos);
+            }
         }
         batch.answerAll();
         scheduleTurn();

@@ -1,10 +1,11 @@
 package io.kq.metadata.controller;
 
+import io.kq.metadata.image.MetadataImage.RequestResult;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 /**
@@ -14,7 +15,10 @@ import java.util.UUID;
  */
 final class RequestMemory {
 
-    private record Seen(UUID requestId, long atNanos) {}
+    private record Seen(UUID requestId, int replyBytes, long atNanos) {}
+
+    /** Most replies are a few bytes; that of deleted ACLs lists them all. */
+    static final long REPLY_BYTES_MAX = 8 << 20;
 
     /** Oldest first. Invariant: the same requests as in the committed image. */
     private final Deque<Seen> seen = new ArrayDeque<>();
@@ -22,14 +26,18 @@ final class RequestMemory {
     private final long ttlNanos;
     private final int countMax;
 
-    RequestMemory(long ttlNanos, int countMax, Collection<UUID> known, long nowNanos) {
+    /** Of all in {@link #seen}. */
+    private long replyBytes;
+
+    RequestMemory(long ttlNanos, int countMax, Map<UUID, RequestResult> known, long nowNanos) {
         this.ttlNanos = ttlNanos;
         this.countMax = countMax;
-        known.forEach(id -> add(id, nowNanos));
+        known.forEach((id, reply) -> add(id, reply, nowNanos));
     }
 
-    void add(UUID requestId, long nowNanos) {
-        seen.add(new Seen(requestId, nowNanos));
+    void add(UUID requestId, RequestResult reply, long nowNanos) {
+        seen.add(new Seen(requestId, reply.result().length, nowNanos));
+        replyBytes += reply.result().length;
     }
 
     /**
@@ -38,12 +46,14 @@ final class RequestMemory {
     List<UUID> due(long nowNanos, int limit) {
         List<UUID> due = new ArrayList<>();
         int over = seen.size() - countMax;
+        long bytesOver = replyBytes - REPLY_BYTES_MAX;
         for (Seen request : seen) {
             boolean old = nowNanos - request.atNanos() >= ttlNanos;
-            if (due.size() == limit || (!old && due.size() >= over)) {
+            if (due.size() == limit || (!old && due.size() >= over && bytesOver <= 0)) {
                 break;
             }
             due.add(request.requestId());
+            bytesOver -= request.replyBytes();
         }
         return due;
     }
@@ -51,7 +61,7 @@ final class RequestMemory {
     /** The oldest {@code count} are no longer in the image. */
     void forgotten(int count) {
         for (int i = 0; i < count; i++) {
-            seen.remove();
+            replyBytes -= seen.remove().replyBytes();
         }
     }
 }

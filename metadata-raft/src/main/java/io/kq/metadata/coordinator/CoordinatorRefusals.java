@@ -41,6 +41,17 @@ final class CoordinatorRefusals {
                         + " metadata, or give the voters more heap.");
     }
 
+    static RejectedException groupsTooLarge(long bytesMax) {
+        return new RejectedException(
+                        ErrorCode.LIMIT_EXCEEDED,
+                        "The groups, members and assignments of this coordination shard have"
+                                + " reached their limit of "
+                                + (bytesMax >> 10)
+                                + " KiB of heap. Delete unused groups, lower offsets.retention, or"
+                                + " give the voters more heap (KQ_HEAP_OPTS).")
+                .with("limit", Long.toString(bytesMax));
+    }
+
     static RejectedException groupNotFound(String groupId) {
         return new RejectedException(
                 ErrorCode.GROUP_NOT_FOUND, "Consumer group '" + groupId + "' does not exist.");

@@ -7,6 +7,7 @@ import io.kq.metadata.group.GroupChange;
 import io.kq.metadata.group.GroupMember;
 import io.kq.metadata.group.HandOver;
 import io.kq.metadata.group.KnownTopics;
+import io.kq.metadata.group.MemberInfo;
 import io.kq.metadata.group.TopicIndex;
 import io.kq.metadata.shard.CommittedOffset;
 import io.kq.metadata.shard.GroupImage;
@@ -74,6 +75,18 @@ public final class GroupDecisions {
         }
     }
 
+    /**
+     * Groups and members may take half as much memory as committed offsets.
+     *
+     * @throws RejectedException LIMIT_EXCEEDED: they take that much already
+     */
+    void requireMemory(ShardImage image) {
+        long bytesMax = offsetBytesMax.getAsLong() / 2;
+        if (image.groupBytes() >= bytesMax) {
+            throw CoordinatorRefusals.groupsTooLarge(bytesMax);
+        }
+    }
+
     /** Topics as they are now. */
     TopicIndex topics() {
         return topics.get();
@@ -126,6 +139,23 @@ public final class GroupDecisions {
                             change.before(), membership.memberId(), membership.info().instanceId());
                 }
                 change.join(membership.memberId(), membership.info());
+            }
+
+            /** A member that reconnects, or replaces a static one, takes nothing more. */
+            @Override
+            public boolean mayGrow(ConsumerGroup group) {
+                MemberInfo info = membership.info();
+                return group.members().values().stream()
+                        .filter(
+                                member ->
+                                        member.id().equals(membership.memberId())
+                                                || (info.isStatic()
+                                                        && info.instanceId()
+                                                                .equals(
+                                                                        member.info()
+                                                                                .instanceId())))
+                        .noneMatch(
+                                member -> member.info().subscription().equals(info.subscription()));
             }
 
             @Override
@@ -310,13 +340,16 @@ public final class GroupDecisions {
                         set.put(partition, offset);
                         ids.add(partition.topicId());
                     });
-            if (validateOnly) {
-                return new Decided<>(List.of(), false);
-            }
             GroupImage known = image.groupOrEmpty(groupId);
             List<ShardRecord> records =
                     new ArrayList<>(
                             topicsKnown(known, known.topics().afterOffsetsOf(ids, topics.get())));
+            if (!records.isEmpty()) {
+                requireMemory(image);
+            }
+            if (validateOnly) {
+                return new Decided<>(List.of(), false);
+            }
             records.addAll(committed(groupId, set));
             return new Decided<>(records, !set.isEmpty());
         };

@@ -24,6 +24,11 @@ public interface GroupOperation<R> {
      */
     void addTo(GroupChange change);
 
+    /** Whether it may add a member or a subscription to {@code group}, and so take more memory. */
+    default boolean mayGrow(ConsumerGroup group) {
+        return false;
+    }
+
     /** What is written besides. */
     default List<ShardRecord> besides(GroupImage known) {
         return List.of();

@@ -116,6 +116,9 @@ final class TurnBatch {
         confirmed = true;
         try {
             GroupDecisions.requireRoom(scratch, operation.groupId());
+            if (operation.mayGrow(pending.known.group())) {
+                decisions.requireMemory(scratch);
+            }
             operation.addTo(pending.change);
             pending.besides.addAll(operation.besides(pending.known));
             pending.replies.add(new Reply(reply, after -> answer(operation, after, reply)));

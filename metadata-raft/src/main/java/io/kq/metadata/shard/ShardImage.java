@@ -25,16 +25,18 @@ import org.pcollections.TreePMap;
  * @param lastBatchSequence of the newest batch that was not ignored
  * @param groups by id
  * @param offsetBytes what all that they have committed takes of each voter's memory
+ * @param groupBytes what the groups and their members take besides
  */
 public record ShardImage(
         long index,
         long term,
         long lastBatchSequence,
         PSortedMap<String, GroupImage> groups,
-        long offsetBytes) {
+        long offsetBytes,
+        long groupBytes) {
 
     /** Before the first entry. */
-    public static final ShardImage EMPTY = new ShardImage(-1, 0, 0, TreePMap.empty(), 0);
+    public static final ShardImage EMPTY = new ShardImage(-1, 0, 0, TreePMap.empty(), 0, 0);
 
     /** What {@link #records} and the rest of a snapshot say. */
     public static ShardImage restored(
@@ -59,7 +61,8 @@ public record ShardImage(
     }
 
     private ShardImage at(long entryIndex, long entryTerm, long batchSequence) {
-        return new ShardImage(entryIndex, entryTerm, batchSequence, groups, offsetBytes);
+        return new ShardImage(
+                entryIndex, entryTerm, batchSequence, groups, offsetBytes, groupBytes);
     }
 
     /** A group with all that is kept of it; an empty one if there is none. */
@@ -72,12 +75,14 @@ public record ShardImage(
         Map<String, GroupTransition> open = new LinkedHashMap<>();
         PSortedMap<String, GroupImage> next = groups;
         long nextBytes = offsetBytes;
+        long nextGroupBytes = groupBytes;
         for (ShardRecord record : records) {
             String id = record.groupId();
             if (record instanceof GroupRemoved) {
                 open.remove(id);
                 GroupImage gone = next.get(id);
                 nextBytes -= gone == null ? 0 : gone.offsetBytes();
+                nextGroupBytes += GroupSize.growth(gone, null);
                 next = next.minus(id);
             } else {
                 GroupTransition transition = open.get(id);
@@ -91,10 +96,12 @@ public record ShardImage(
             }
         }
         for (Map.Entry<String, GroupTransition> group : open.entrySet()) {
-            next = next.plus(group.getKey(), group.getValue().done());
+            GroupImage after = group.getValue().done();
+            nextGroupBytes += GroupSize.growth(next.get(group.getKey()), after);
+            next = next.plus(group.getKey(), after);
             nextBytes += group.getValue().addedBytes();
         }
-        return new ShardImage(index, term, lastBatchSequence, next, nextBytes);
+        return new ShardImage(index, term, lastBatchSequence, next, nextBytes, nextGroupBytes);
     }
 
     /** Facts that make this image of an empty one: what a snapshot holds. */

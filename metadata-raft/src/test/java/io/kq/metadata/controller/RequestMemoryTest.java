@@ -2,7 +2,10 @@ package io.kq.metadata.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.metadata.image.MetadataImage.RequestResult;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -13,10 +16,26 @@ class RequestMemoryTest {
         return IntStream.range(from, to).mapToObj(i -> new UUID(0, i)).toList();
     }
 
+    private static Map<UUID, RequestResult> replies(int count, long bytesEach) {
+        Map<UUID, RequestResult> replies = new TreeMap<>();
+        ids(0, count)
+                .forEach(id -> replies.put(id, new RequestResult(new byte[(int) bytesEach], 0)));
+        return replies;
+    }
+
+    @Test
+    void largeRepliesMakeTheOldestDueBeforeTheirTime() {
+        RequestMemory memory =
+                new RequestMemory(100, 1_000, replies(6, RequestMemory.REPLY_BYTES_MAX / 4), 0);
+        assertThat(memory.due(1, 10)).isEqualTo(ids(0, 2));
+        memory.forgotten(2);
+        assertThat(memory.due(1, 10)).isEmpty();
+    }
+
     @Test
     void oldOnesAreDueAndYoungOnesAreNot() {
-        RequestMemory memory = new RequestMemory(100, 1_000, ids(0, 3), 10);
-        memory.add(new UUID(0, 3), 50);
+        RequestMemory memory = new RequestMemory(100, 1_000, replies(3, 1), 10);
+        memory.add(new UUID(0, 3), new RequestResult(new byte[1], 0), 50);
         assertThat(memory.due(109, 10)).isEmpty();
         assertThat(memory.due(110, 10)).isEqualTo(ids(0, 3));
         assertThat(memory.due(110, 10)).isEqualTo(ids(0, 3));
@@ -27,13 +46,13 @@ class RequestMemoryTest {
 
     @Test
     void tooManyMakeTheOldestDueBeforeTheirTime() {
-        RequestMemory memory = new RequestMemory(100, 5, ids(0, 8), 0);
+        RequestMemory memory = new RequestMemory(100, 5, replies(8, 1), 0);
         assertThat(memory.due(1, 10)).isEqualTo(ids(0, 3));
     }
 
     @Test
     void onesAtATimeAreLimited() {
-        RequestMemory memory = new RequestMemory(100, 1_000, ids(0, 8), 0);
+        RequestMemory memory = new RequestMemory(100, 1_000, replies(8, 1), 0);
         assertThat(memory.due(500, 5)).isEqualTo(ids(0, 5));
     }
 }

@@ -140,6 +140,32 @@ class GroupDecisionsTest {
     }
 
     @Test
+    void groupsAndMembersAreLimitedByMemoryAndThoseThatExistGoOn() {
+        int epoch = join("m1").epoch();
+        long oneMember = image.groupBytes();
+        offsetBytesMax = 2 * oneMember;
+        MemberInfo wantsMore = SampleMembers.of("", Set.of("a", "b"));
+        assertThat(
+                        List.of(
+                                refusal(decisions.join(new Membership("g", "m2", false, WANTS_A))),
+                                refusal(decisions.join(new Membership("h", "m1", false, WANTS_A))),
+                                refusal(decisions.join(new Membership("g", "m1", true, wantsMore))),
+                                refusal(
+                                        decisions.setOffsets(
+                                                "h", Map.of(A0, new Commit(1, 3, "")), false))))
+                .containsOnly(ErrorCode.LIMIT_EXCEEDED);
+        assertThat(join("m1").epoch()).isEqualTo(epoch);
+        assertThat(commit("m1", epoch, A0, 5)).isEmpty();
+        assertThat(image.groupBytes()).isEqualTo(oneMember);
+
+        decide(decisions.leave("g", Set.of("m1"), "left"));
+        assertThat(join("m2").assigned()).hasSize(2);
+        decide(decisions.leave("g", Set.of("m2"), "left"));
+        decide(decisions.delete("g"));
+        assertThat(image.groupBytes()).isZero();
+    }
+
+    @Test
     void whoJoinsIsToldWhatItMayRead() {
         assertThat(join("m1").assigned().keySet()).containsExactly(A0, A1);
         assertThat(join("m2").assigned()).isEmpty();

@@ -25,7 +25,8 @@ public final class AclDecisions {
     private AclDecisions() {}
 
     /** Checks all, then makes those that are not there. */
-    public static Decision<Integer> create(CreateAcls operation, MetadataImage image) {
+    public static Decision<Integer> create(
+            CreateAcls operation, MetadataImage image, AccessLimit limit) {
         checkCount(operation.bindings().size());
         for (AclBinding binding : operation.bindings()) {
             binding.problem()
@@ -41,6 +42,7 @@ public final class AclDecisions {
                                 .filter(binding -> !image.acls().bindings().contains(binding))
                                 .<MetadataRecord>map(AclCreated::new)
                                 .toList();
+        limit.check("ACLs", image.acls().bindings().size(), records.size());
         return operation.validateOnly()
                 ? Decision.nothing(records.size())
                 : Decision.of(records, records.size());

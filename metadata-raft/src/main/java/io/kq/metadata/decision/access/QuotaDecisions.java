@@ -20,7 +20,8 @@ public final class QuotaDecisions {
     private QuotaDecisions() {}
 
     /** Checks all of it, then changes what is different. Replies how many that are. */
-    public static Decision<Integer> alter(AlterQuotas operation, MetadataImage image) {
+    public static Decision<Integer> alter(
+            AlterQuotas operation, MetadataImage image, AccessLimit limit) {
         QuotaEntity entity = operation.entity();
         entity.problem()
                 .ifPresent(
@@ -39,6 +40,8 @@ public final class QuotaDecisions {
                                 records.add(new QuotaChanged(entity, name, rate));
                             }
                         });
+        boolean isNew = now.isEmpty() && !records.isEmpty();
+        limit.check("entities with quotas", image.quotas().byEntity().size(), isNew ? 1 : 0);
         return operation.validateOnly()
                 ? Decision.nothing(records.size())
                 : Decision.of(records, records.size());

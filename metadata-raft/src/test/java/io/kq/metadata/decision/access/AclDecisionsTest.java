@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 
 class AclDecisionsTest {
 
+    private static final AccessLimit LIMIT = new AccessLimit(100_000);
     private static final AclBinding ORDERS = binding("orders");
     private static final AclBinding PAYMENTS = binding("payments");
 
@@ -54,7 +55,8 @@ class AclDecisionsTest {
     void createsWhatIsNotThere() {
         List<AclBinding> bindings = List.of(PAYMENTS, ORDERS, PAYMENTS);
 
-        Decision<Integer> decision = AclDecisions.create(new CreateAcls(bindings, false), image);
+        Decision<Integer> decision =
+                AclDecisions.create(new CreateAcls(bindings, false), image, LIMIT);
 
         assertThat(decision.records()).containsExactly(new AclCreated(PAYMENTS));
         assertThat(decision.reply()).isEqualTo(1);
@@ -66,7 +68,8 @@ class AclDecisionsTest {
 
         RejectedException refusal =
                 catchThrowableOfType(
-                        RejectedException.class, () -> AclDecisions.create(operation, image));
+                        RejectedException.class,
+                        () -> AclDecisions.create(operation, image, LIMIT));
 
         assertThat(refusal.code()).isEqualTo(ErrorCode.INVALID_ARGUMENT);
         assertThat(refusal.getMessage()).contains("character 4");
@@ -87,7 +90,7 @@ class AclDecisionsTest {
     @Test
     void trialsTellAndChangeNothing() {
         Decision<Integer> creation =
-                AclDecisions.create(new CreateAcls(List.of(PAYMENTS), true), image);
+                AclDecisions.create(new CreateAcls(List.of(PAYMENTS), true), image, LIMIT);
         Decision<List<AclBinding>> deletion =
                 AclDecisions.delete(new DeleteAcls(List.of(AclFilter.ALL), true), image);
 
@@ -113,7 +116,7 @@ class AclDecisionsTest {
         CreateAcls creation = new CreateAcls(List.copyOf(many.bindings()), false);
         DeleteAcls deletion = new DeleteAcls(List.of(AclFilter.ALL), true);
 
-        assertThatThrownBy(() -> AclDecisions.create(creation, image))
+        assertThatThrownBy(() -> AclDecisions.create(creation, image, LIMIT))
                 .hasMessageContaining("5001 ACLs");
         assertThatThrownBy(() -> AclDecisions.delete(deletion, full))
                 .hasMessageContaining("5001 ACLs");
@@ -124,5 +127,17 @@ class AclDecisionsTest {
         List<AclFilter> many = Collections.nCopies(DeleteAcls.FILTERS_MAX + 1, AclFilter.ALL);
 
         assertThatThrownBy(() -> new DeleteAcls(many, false)).isInstanceOf(RejectedException.class);
+    }
+
+    @Test
+    void totalIsLimitedAndWhatExistsCanBeCreatedAgain() {
+        AccessLimit one = new AccessLimit(1);
+        for (boolean validateOnly : List.of(true, false)) {
+            CreateAcls more = new CreateAcls(List.of(PAYMENTS), validateOnly);
+            assertThatThrownBy(() -> AclDecisions.create(more, image, one))
+                    .hasMessageContaining("would have 2 ACLs; the limit is 1");
+        }
+        CreateAcls again = new CreateAcls(List.of(ORDERS), false);
+        assertThat(AclDecisions.create(again, image, new AccessLimit(0)).reply()).isZero();
     }
 }

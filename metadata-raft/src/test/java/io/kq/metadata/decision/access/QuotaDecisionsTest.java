@@ -21,7 +21,8 @@ class QuotaDecisionsTest {
 
     private static Decision<Integer> alter(
             MetadataImage image, QuotaEntity entity, Map<String, Optional<Long>> changes) {
-        return QuotaDecisions.alter(new AlterQuotas(entity, changes, false), image);
+        return QuotaDecisions.alter(
+                new AlterQuotas(entity, changes, false), image, new AccessLimit(1));
     }
 
     @Test
@@ -44,6 +45,21 @@ class QuotaDecisionsTest {
         assertThat(less.records()).hasSize(1);
         assertThat(ImageTransition.applyStrictly(set, less.records()).after().quotas().of(ALICE))
                 .isEqualTo(Map.of("consumer_byte_rate", 2L));
+    }
+
+    @Test
+    void entitiesAreLimitedAndThoseThatExistCanChange() {
+        Map<String, Optional<Long>> rate = Map.of("producer_byte_rate", Optional.of(1L));
+        MetadataImage full =
+                ImageTransition.applyStrictly(
+                                MetadataImage.EMPTY,
+                                alter(MetadataImage.EMPTY, ALICE, rate).records())
+                        .after();
+        QuotaEntity bob = new QuotaEntity(Optional.of("bob"), Optional.empty());
+        assertThatThrownBy(() -> alter(full, bob, rate))
+                .hasMessageContaining("would have 2 entities with quotas; the limit is 1");
+        assertThat(alter(full, ALICE, Map.of("consumer_byte_rate", Optional.of(2L))).reply())
+                .isEqualTo(1);
     }
 
     @Test

@@ -1,0 +1,41 @@
+package io.kq.metadata.decision.access;
+
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+
+/**
+ * How many ACLs a cluster may have, and how many entities with quotas. Every node keeps them in
+ * memory.
+ */
+public record AccessLimit(long countMax) {
+
+    /** An entry takes some hundred bytes, and about 2 KB with the longest names. */
+    private static final int HEAP_BYTES_PER_ENTRY = 16 << 10;
+
+    /** The limit of a controller with this maximum heap size. */
+    public static AccessLimit forHeap(long heapBytes) {
+        return new AccessLimit(heapBytes / HEAP_BYTES_PER_ENTRY);
+    }
+
+    /**
+     * Checks growth only, so that a cluster over the limit can still change and delete entries.
+     *
+     * @throws RejectedException LIMIT_EXCEEDED
+     */
+    void check(String entries, int present, int added) {
+        long total = (long) present + added;
+        if (added > 0 && total > countMax) {
+            throw new RejectedException(
+                            ErrorCode.LIMIT_EXCEEDED,
+                            "The cluster would have "
+                                    + total
+                                    + " "
+                                    + entries
+                                    + "; the limit is "
+                                    + countMax
+                                    + ". Delete unused ones, or give the nodes more heap"
+                                    + " (KQ_HEAP_OPTS).")
+                    .with("limit", Long.toString(countMax));
+        }
+    }
+}

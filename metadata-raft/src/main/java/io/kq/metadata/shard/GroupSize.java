@@ -1,0 +1,66 @@
+package io.kq.metadata.shard;
+
+import io.kq.metadata.group.ConsumerGroup;
+import io.kq.metadata.group.GroupMember;
+import io.kq.metadata.group.MemberInfo;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Estimates the heap that a group takes on each voter, apart from its committed offsets. Pure. */
+final class GroupSize {
+
+    private static final int GROUP_BYTES = 400;
+    private static final int MEMBER_BYTES = 800;
+
+    /** A partition is held twice: by its owner and in the target assignment. */
+    private static final int PARTITION_BYTES = 160;
+
+    /** A string or topic id with its place in a collection. */
+    private static final int ELEMENT_BYTES = 80;
+
+    private GroupSize() {}
+
+    /** How much more a group takes after a change; null: there is no group. */
+    @SuppressWarnings("ReferenceEquality")
+    static long growth(@Nullable GroupImage before, @Nullable GroupImage after) {
+        if (before != null
+                && after != null
+                && before.group() == after.group()
+                && before.topics() == after.topics()) {
+            // A commit, which must not cost a walk over all members.
+            return 0;
+        }
+        return (after == null ? 0 : of(after)) - (before == null ? 0 : of(before));
+    }
+
+    private static long of(GroupImage image) {
+        ConsumerGroup group = image.group();
+        long bytes = (long) GROUP_BYTES + group.id().length() + group.reason().length();
+        bytes += of(image.topics().names()) + of(image.topics().patterns());
+        bytes +=
+                (long) ELEMENT_BYTES
+                        * (group.partitionCounts().size()
+                                + image.topics().partitionCounts().size());
+        for (GroupMember member : group.members().values()) {
+            MemberInfo info = member.info();
+            bytes += MEMBER_BYTES + of(info.subscription().topicNames());
+            bytes +=
+                    of(
+                            List.of(
+                                    info.instanceId(),
+                                    info.clientId(),
+                                    info.subscription().topicPattern()));
+            bytes += (long) PARTITION_BYTES * (member.assigned().size() + member.revoking().size());
+        }
+        return bytes;
+    }
+
+    private static long of(Collection<String> texts) {
+        long bytes = 0;
+        for (String text : texts) {
+            bytes += ELEMENT_BYTES + text.length();
+        }
+        return bytes;
+    }
+}
