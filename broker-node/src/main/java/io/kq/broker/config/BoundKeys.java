@@ -1,5 +1,7 @@
 package io.kq.broker.config;
 
+import io.kq.metadata.decision.BrokerCapacity;
+
 /** Settings of how much clients may take of a node; part of {@link NodeKeys#ALL}. */
 public final class BoundKeys {
 
@@ -18,6 +20,30 @@ public final class BoundKeys {
                     ConfigType.integer(1, 1_000_000),
                     "half of `max.connections`",
                     "The same from one address. Clients behind one gateway or proxy count as one.");
+
+    public static final ConfigKey<Integer> MAX_BROKER_PARTITIONS =
+            ConfigKey.absent(
+                    "max.broker.partitions",
+                    ConfigType.integer(1, 100_000_000),
+                    "one per 16 KiB of heap",
+                    "The maximum number of partition replicas on this broker. The controller"
+                            + " rejects new partitions and reassignments that would exceed it.");
+
+    public static final ConfigKey<Integer> MAX_PARTITIONS =
+            ConfigKey.absent(
+                    "max.partitions",
+                    ConfigType.integer(1, 100_000_000),
+                    "one per 4 KiB of heap",
+                    "The maximum number of partitions in the cluster. Every node keeps the metadata"
+                        + " of all partitions in memory, so the lowest value of any node applies.");
+
+    /** The partition limits of this node: as set, otherwise derived from its heap size. */
+    public static BrokerCapacity capacity(Settings settings) {
+        BrokerCapacity byHeap = BrokerCapacity.forHeap(Runtime.getRuntime().maxMemory());
+        return new BrokerCapacity(
+                settings.find(MAX_BROKER_PARTITIONS).orElse(byHeap.replicasMax()),
+                settings.find(MAX_PARTITIONS).orElse(byHeap.partitionsMax()));
+    }
 
     private BoundKeys() {}
 }

@@ -40,6 +40,7 @@ public final class Explanation {
                     "give the topic a larger max.message.bytes: kq configs --alter --topic T"
                             + " --add-config max.message.bytes=2MiB";
             case TOPIC_NOT_FOUND -> "kq topics --list";
+            case LIMIT_EXCEEDED -> "see docs/reference/limits.md";
             case PARTITION_NOT_FOUND -> "kq topics --describe (shows which partitions there are)";
             case BROKER_NOT_FOUND,
                     INSUFFICIENT_BROKERS,

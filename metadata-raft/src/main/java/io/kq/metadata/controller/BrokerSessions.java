@@ -1,7 +1,9 @@
 package io.kq.metadata.controller;
 
+import io.kq.metadata.decision.BrokerCapacity;
 import io.kq.metadata.decision.Registration;
 import io.kq.metadata.image.BrokerImage;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -24,6 +26,9 @@ public interface BrokerSessions {
      */
     CompletableFuture<HeartbeatAnswer> heartbeat(
             int brokerId, long brokerEpoch, long appliedIndex, boolean wantsShutdown);
+
+    /** Notes what a registered broker can hold; empty: its version reports nothing. */
+    void reportCapacity(int brokerId, Optional<BrokerCapacity> capacity);
 
     /** The broker's stream broke: it is probed at once, and fenced if its port refuses. */
     void streamBroken(int brokerId, long brokerEpoch);

@@ -1,5 +1,6 @@
 package io.kq.metadata.controller;
 
+import io.kq.metadata.decision.BrokerCapacity;
 import io.kq.metadata.decision.TopicDefaults;
 import java.time.Duration;
 
@@ -17,6 +18,7 @@ import java.time.Duration;
  *     and takes no operations: it may have been replaced
  * @param requestTtl repetitions of a request are recognised for at least so long
  * @param requestCountMax and for at most as many requests
+ * @param assumedCapacity of a broker that has not reported its own
  */
 public record ControllerConfig(
         TopicDefaults topicDefaults,
@@ -26,7 +28,8 @@ public record ControllerConfig(
         Duration idleNoOp,
         Duration commitStall,
         Duration requestTtl,
-        int requestCountMax) {
+        int requestCountMax,
+        BrokerCapacity assumedCapacity) {
 
     /** One partition, one replica, one coordination shard, sessions of 3 s. */
     public static final ControllerConfig DEFAULT =
@@ -38,7 +41,8 @@ public record ControllerConfig(
                     Duration.ofSeconds(3),
                     Duration.ofSeconds(2),
                     Duration.ofMinutes(10),
-                    10_000);
+                    10_000,
+                    BrokerCapacity.UNLIMITED);
 
     /** The same with other defaults for new topics. */
     public ControllerConfig withTopicDefaults(TopicDefaults defaults) {
@@ -50,7 +54,8 @@ public record ControllerConfig(
                 idleNoOp,
                 commitStall,
                 requestTtl,
-                requestCountMax);
+                requestCountMax,
+                assumedCapacity);
     }
 
     /** The same with another number of coordination shards. */
@@ -63,7 +68,22 @@ public record ControllerConfig(
                 idleNoOp,
                 commitStall,
                 requestTtl,
-                requestCountMax);
+                requestCountMax,
+                assumedCapacity);
+    }
+
+    /** The same with another capacity for brokers that have not reported theirs. */
+    public ControllerConfig withAssumedCapacity(BrokerCapacity capacity) {
+        return new ControllerConfig(
+                topicDefaults,
+                coordinationShardCount,
+                brokerSession,
+                preferredLeaderPause,
+                idleNoOp,
+                commitStall,
+                requestTtl,
+                requestCountMax,
+                capacity);
     }
 
     /** The same with another session. */
@@ -76,6 +96,7 @@ public record ControllerConfig(
                 idleNoOp,
                 commitStall,
                 requestTtl,
-                requestCountMax);
+                requestCountMax,
+                assumedCapacity);
     }
 }

@@ -1,11 +1,13 @@
 package io.kq.metadata.controller;
 
+import io.kq.metadata.decision.BrokerCapacity;
 import io.kq.metadata.decision.BrokerDecisions;
 import io.kq.metadata.decision.ClusterDecisions;
 import io.kq.metadata.decision.MetadataOperation;
 import io.kq.metadata.decision.MetadataOperation.ElectLeaders;
+import io.kq.metadata.decision.PartitionLimits;
 import io.kq.metadata.decision.Registration;
-import io.kq.metadata.decision.TopicDecisions;
+import io.kq.metadata.decision.ValidatedTopics;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.placement.ReplicaRules;
 import io.kq.protocol.RejectedException;
@@ -44,6 +46,9 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
     private final BrokerDecisions brokerDecisions;
     private final OperationHandlers handlers;
 
+    /** Outlives a tenure: the last report of a broker beats none. Loop thread only. */
+    private final PartitionLimits limits;
+
     /** The present tenure and its sessions. Loop thread only. */
     private @Nullable Reign reign;
 
@@ -72,9 +77,9 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
         this.config = config;
         this.ports = ports;
         this.brokerDecisions = new BrokerDecisions(partitionsPerBatchMax, rules);
+        this.limits = new PartitionLimits(config.assumedCapacity());
         this.handlers =
-                new OperationHandlers(
-                        new TopicDecisions(config.topicDefaults()), brokerDecisions, rules);
+                new OperationHandlers(config.topicDefaults(), limits, brokerDecisions, rules);
     }
 
     /** This node leads the quorum and has applied the first entry of {@code term}. Any thread. */
@@ -99,7 +104,8 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
     public <R> CompletableFuture<R> submit(
             Optional<UUID> requestId, MetadataOperation<R> operation) {
         CompletableFuture<R> reply = new CompletableFuture<>();
-        ports.loop().submit(() -> take(requestId, operation, Outcome.to(reply)));
+        ports.loop()
+                .submit(() -> take(requestId, operation, new ValidatedTopics(), Outcome.to(reply)));
         return reply;
     }
 
@@ -108,18 +114,22 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
             Map<UUID, ? extends MetadataOperation<R>> byRequestId) {
         List<CompletableFuture<R>> replies = new ArrayList<>();
         List<Runnable> takes = new ArrayList<>();
+        ValidatedTopics validated = new ValidatedTopics();
         byRequestId.forEach(
                 (id, operation) -> {
                     CompletableFuture<R> reply = new CompletableFuture<>();
                     replies.add(reply);
-                    takes.add(() -> take(Optional.of(id), operation, Outcome.to(reply)));
+                    takes.add(() -> take(Optional.of(id), operation, validated, Outcome.to(reply)));
                 });
         ports.loop().submit(() -> takes.forEach(Runnable::run));
         return replies;
     }
 
     private <R> void take(
-            Optional<UUID> requestId, MetadataOperation<R> operation, Outcome<R> outcome) {
+            Optional<UUID> requestId,
+            MetadataOperation<R> operation,
+            ValidatedTopics validated,
+            Outcome<R> outcome) {
         Reign present = reign;
         if (present == null) {
             outcome.onRefusal().accept(Refusals.notController());
@@ -131,9 +141,12 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
                                     present.tenure()
                                             .enqueue(
                                                     handlers.pending(
-                                                            requestId, same(surveyed), outcome)));
+                                                            requestId,
+                                                            same(surveyed),
+                                                            validated,
+                                                            outcome)));
         } else {
-            present.tenure().enqueue(handlers.pending(requestId, operation, outcome));
+            present.tenure().enqueue(handlers.pending(requestId, operation, validated, outcome));
         }
     }
 
@@ -184,6 +197,11 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
                             }
                         });
         return reply;
+    }
+
+    @Override
+    public void reportCapacity(int brokerId, Optional<BrokerCapacity> capacity) {
+        ports.loop().submit(() -> limits.report(brokerId, capacity));
     }
 
     @Override

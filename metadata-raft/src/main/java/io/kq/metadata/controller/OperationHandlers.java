@@ -28,8 +28,12 @@ import io.kq.metadata.decision.MetadataOperation.UnregisterBroker;
 import io.kq.metadata.decision.MetadataOperation.UpgradeMetadata;
 import io.kq.metadata.decision.MetadataOperation.WriteCoordinators;
 import io.kq.metadata.decision.MetadataOperation.WriteVoters;
+import io.kq.metadata.decision.PartitionLimits;
 import io.kq.metadata.decision.ReassignmentDecisions;
 import io.kq.metadata.decision.TopicDecisions;
+import io.kq.metadata.decision.TopicDefaults;
+import io.kq.metadata.decision.ValidatedTopics;
+import io.kq.metadata.decision.access.AccessLimit;
 import io.kq.metadata.decision.access.AclDecisions;
 import io.kq.metadata.decision.access.QuotaDecisions;
 import io.kq.metadata.placement.ReplicaRules;
@@ -48,18 +52,26 @@ final class OperationHandlers {
     private final DrainDecisions drains;
     private final IsrDecisions isrs;
     private final ReassignmentDecisions reassignments;
+    private final AccessLimit accessLimit = AccessLimit.forHeap(Runtime.getRuntime().maxMemory());
 
-    OperationHandlers(TopicDecisions topics, BrokerDecisions brokers, ReplicaRules rules) {
-        this.topics = topics;
+    OperationHandlers(
+            TopicDefaults defaults,
+            PartitionLimits limits,
+            BrokerDecisions brokers,
+            ReplicaRules rules) {
+        this.topics = new TopicDecisions(defaults, limits);
         this.brokers = brokers;
         this.drains = new DrainDecisions(brokers);
         this.isrs = new IsrDecisions(rules);
-        this.reassignments = new ReassignmentDecisions(rules);
+        this.reassignments = new ReassignmentDecisions(rules, limits);
     }
 
     <R> PendingOperation<R> pending(
-            Optional<UUID> requestId, MetadataOperation<R> operation, Outcome<R> outcome) {
-        Handler<?> untyped = operation.accept(new Handlers());
+            Optional<UUID> requestId,
+            MetadataOperation<R> operation,
+            ValidatedTopics validated,
+            Outcome<R> outcome) {
+        Handler<?> untyped = operation.accept(new Handlers(validated));
         // The visitor's method for a MetadataOperation<R> makes a Handler<R>.
         @SuppressWarnings("unchecked")
         Handler<R> handler = (Handler<R>) untyped;
@@ -77,11 +89,17 @@ final class OperationHandlers {
 
     private final class Handlers implements MetadataOperation.Visitor<Handler<?>> {
 
+        private final ValidatedTopics validated;
+
+        Handlers(ValidatedTopics validated) {
+            this.validated = validated;
+        }
+
         @Override
         public Handler<TopicCreation> onCreateTopic(CreateTopic operation) {
             return new Handler<>(
                     RequestReplies.TOPIC_CREATION,
-                    (image, turn) -> topics.create(operation, image, turn));
+                    (image, turn) -> topics.create(operation, validated, image, turn));
         }
 
         @Override
@@ -135,7 +153,7 @@ final class OperationHandlers {
         public Handler<Integer> onAlterReplicas(AlterReplicas operation) {
             return new Handler<>(
                     RequestReplies.REPLICAS_ALTERED,
-                    (image, turn) -> reassignments.alter(operation, image));
+                    (image, turn) -> reassignments.alter(operation, image, turn));
         }
 
         @Override
@@ -177,7 +195,7 @@ final class OperationHandlers {
         public Handler<Integer> onCreateAcls(CreateAcls operation) {
             return new Handler<>(
                     RequestReplies.ACLS_CREATED,
-                    (image, turn) -> AclDecisions.create(operation, image));
+                    (image, turn) -> AclDecisions.create(operation, image, accessLimit));
         }
 
         @Override
@@ -197,7 +215,8 @@ final class OperationHandlers {
         @Override
         public Handler<Integer> onAlterQuotas(AlterQuotas operation) {
             return new Handler<>(
-                    RequestReplies.QUOTAS, (image, turn) -> QuotaDecisions.alter(operation, image));
+                    RequestReplies.QUOTAS,
+                    (image, turn) -> QuotaDecisions.alter(operation, image, accessLimit));
         }
     }
 }

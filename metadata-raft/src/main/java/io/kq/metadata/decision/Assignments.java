@@ -8,6 +8,8 @@ import io.kq.metadata.record.PartitionState;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 
@@ -19,27 +21,32 @@ final class Assignments {
 
     private Assignments() {}
 
+    /** The partitions to place. */
+    record Shape(int partitionCount, int replicationFactor, int minIsr) {}
+
     /**
-     * Places partitions on active brokers; where these are too few but enough to commit, others are
-     * taken too and catch up later, so that topics can be made while a broker restarts.
+     * Places partitions on active brokers that have capacity; where the active ones are too few but
+     * enough to commit, others are taken too and catch up later, so that topics can be made while a
+     * broker restarts.
      *
      * @param ofTopic what the topic has already
-     * @throws RejectedException INVALID_REPLICATION_FACTOR, INSUFFICIENT_BROKERS
+     * @param loads not changed
+     * @throws RejectedException INVALID_REPLICATION_FACTOR, INSUFFICIENT_BROKERS, LIMIT_EXCEEDED
      */
     static List<List<Integer>> place(
             MetadataImage image,
             BrokerLoads ofTopic,
             BrokerLoads loads,
-            int partitionCount,
-            int replicationFactor,
-            int minIsr) {
+            Shape shape,
+            PartitionLimits limits) {
+        int replicationFactor = shape.replicationFactor();
         checkReplicationFactor(replicationFactor, image);
         List<BrokerImage> active = new ArrayList<>();
         List<BrokerImage> spare = new ArrayList<>();
         for (BrokerImage broker : image.allBrokers()) {
             (image.isActive(broker.id()) ? active : spare).add(broker);
         }
-        if (active.size() < Math.min(replicationFactor, Math.max(1, minIsr))) {
+        if (active.size() < Math.min(replicationFactor, Math.max(1, shape.minIsr()))) {
             throw new RejectedException(
                     ErrorCode.INSUFFICIENT_BROKERS,
                     "Unable to replicate the partition "
@@ -50,8 +57,74 @@ final class Assignments {
                             + image.brokers().size()
                             + " registered broker(s) are up and not drained.");
         }
-        return ReplicaPlacementPolicy.place(
-                active, spare, ofTopic, loads, partitionCount, replicationFactor);
+        limits.checkCluster(shape.partitionCount(), loads, image);
+        // A broker that is down or drained never stands in for an active one that is full.
+        int onActive = Math.min(replicationFactor, active.size());
+        BrokerLoads placed = loads.copy();
+        List<List<Integer>> assignments = new ArrayList<>(shape.partitionCount());
+        for (int left = shape.partitionCount(); left > 0; left--) {
+            Candidates first = new Candidates(active, placed, limits);
+            Candidates second = new Candidates(spare, placed, limits);
+            if (!first.canHost(left, onActive)) {
+                throw first.noCapacity(shape, loads);
+            }
+            if (!second.canHost(left, replicationFactor - onActive)) {
+                throw second.noCapacity(shape, loads);
+            }
+            assignments.addAll(
+                    ReplicaPlacementPolicy.place(
+                            first.notFull(),
+                            second.notFull(),
+                            ofTopic,
+                            placed,
+                            1,
+                            replicationFactor));
+        }
+        return assignments;
+    }
+
+    /** Brokers that may get replicas, with the loads that they have so far. */
+    private record Candidates(
+            List<BrokerImage> brokers, BrokerLoads loads, PartitionLimits limits) {
+
+        private int free(BrokerImage broker) {
+            return limits.freeReplicas(broker.id(), loads);
+        }
+
+        /** A broker hosts at most one replica of each partition. */
+        boolean canHost(int partitionCount, int replicasEach) {
+            long free = 0;
+            for (BrokerImage broker : brokers) {
+                free += Math.min(partitionCount, free(broker));
+            }
+            return free >= (long) partitionCount * replicasEach;
+        }
+
+        List<BrokerImage> notFull() {
+            return brokers.stream().filter(broker -> free(broker) > 0).toList();
+        }
+
+        RejectedException noCapacity(Shape shape, BrokerLoads present) {
+            BrokerImage fullest = Collections.min(brokers, Comparator.comparingInt(this::free));
+            return limits.noCapacity(
+                    shape.partitionCount(), shape.replicationFactor(), fullest.id(), present);
+        }
+    }
+
+    /**
+     * Checks that the brokers can hold the given partitions besides {@code loads}.
+     *
+     * @throws RejectedException LIMIT_EXCEEDED
+     */
+    static void checkCapacity(
+            List<List<Integer>> assignments,
+            MetadataImage image,
+            BrokerLoads loads,
+            PartitionLimits limits) {
+        limits.checkCluster(assignments.size(), loads, image);
+        BrokerLoads after = loads.copy();
+        assignments.forEach(after::add);
+        limits.checkBrokers(loads, after, image);
     }
 
     /**

@@ -5,6 +5,7 @@ import io.kq.metadata.decision.MetadataOperation.AlterReplicas.Reassignment;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.placement.BrokerLoads;
 import io.kq.metadata.placement.BrokerStates;
 import io.kq.metadata.placement.PartitionChange;
 import io.kq.metadata.placement.ReplicaRules;
@@ -17,8 +18,10 @@ import java.util.List;
 public final class ReassignmentDecisions {
 
     private final ReplicaRules rules;
+    private final PartitionLimits limits;
 
-    public ReassignmentDecisions(ReplicaRules rules) {
+    public ReassignmentDecisions(ReplicaRules rules, PartitionLimits limits) {
+        this.limits = limits;
         this.rules = rules;
     }
 
@@ -27,8 +30,9 @@ public final class ReassignmentDecisions {
      *
      * @return how many partitions are different by it
      */
-    public Decision<Integer> alter(AlterReplicas operation, MetadataImage image) {
+    public Decision<Integer> alter(AlterReplicas operation, MetadataImage image, Turn turn) {
         PartitionEdits edits = new PartitionEdits(image);
+        BrokerLoads after = turn.loads(image).copy();
         int changed = 0;
         for (Reassignment reassignment : operation.reassignments()) {
             TopicPartition id = reassignment.partition();
@@ -57,12 +61,17 @@ public final class ReassignmentDecisions {
                             .build();
             if (isDifferent(partition, next)) {
                 edits.put(topic, id.partition(), next);
+                after.remove(partition.replicas());
+                after.add(next.replicas());
                 changed++;
             }
         }
-        return operation.validateOnly()
-                ? Decision.nothing(changed)
-                : Decision.of(edits.records(), changed);
+        limits.checkBrokers(turn.loads(image), after, image);
+        if (operation.validateOnly()) {
+            return Decision.nothing(changed);
+        }
+        turn.forgetLoads();
+        return Decision.of(edits.records(), changed);
     }
 
     private static PartitionChange change(

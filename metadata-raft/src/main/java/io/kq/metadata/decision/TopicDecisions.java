@@ -30,12 +30,20 @@ public final class TopicDecisions {
     private static final UUID NO_TOPIC = new UUID(0, 0);
 
     private final TopicDefaults defaults;
+    private final PartitionLimits limits;
 
-    public TopicDecisions(TopicDefaults defaults) {
+    public TopicDecisions(TopicDefaults defaults, PartitionLimits limits) {
         this.defaults = defaults;
+        this.limits = limits;
     }
 
-    public Decision<TopicCreation> create(CreateTopic operation, MetadataImage image, Turn turn) {
+    /**
+     * Creates a topic.
+     *
+     * @param validated the validate-only topics of the same request
+     */
+    public Decision<TopicCreation> create(
+            CreateTopic operation, ValidatedTopics validated, MetadataImage image, Turn turn) {
         String name = operation.name();
         checkName(name);
         Optional<TopicImage> existing = image.topic(name);
@@ -48,17 +56,19 @@ public final class TopicDecisions {
         }
         checkCollision(name, image);
         Map<String, String> configs = TopicConfig.normalizeAll(operation.configs());
+        BrokerLoads loads =
+                operation.validateOnly()
+                        ? turn.loads(image).plus(validated.loadsWithout(name))
+                        : turn.loads(image);
         List<List<Integer>> assignments =
                 operation.assignments().isEmpty()
-                        ? placed(operation, configs, image, turn)
-                        : given(operation, image);
+                        ? placed(operation, configs, image, loads)
+                        : given(operation, image, loads);
         if (operation.validateOnly()) {
+            validated.add(name, assignments);
             return Decision.nothing(new TopicCreation(NO_TOPIC, name, false, assignments));
         }
-        if (!operation.assignments().isEmpty()) {
-            BrokerLoads loads = turn.loads(image);
-            assignments.forEach(loads::add);
-        }
+        assignments.forEach(loads::add);
         UUID id = unusedId(image, turn);
         return Decision.of(
                 List.of(
@@ -84,16 +94,15 @@ public final class TopicDecisions {
         int added = operation.partitionCount() - present;
         int replicationFactor = topic.replicationFactor();
         List<List<Integer>> assignments = operation.assignments();
-        BrokerLoads loads = operation.validateOnly() ? BrokerLoads.of(image) : turn.loads(image);
+        BrokerLoads loads = turn.loads(image);
         if (assignments.isEmpty()) {
             assignments =
                     Assignments.place(
                             image,
                             BrokerLoads.of(topic),
                             loads,
-                            added,
-                            replicationFactor,
-                            topic.minIsr());
+                            new Assignments.Shape(added, replicationFactor, topic.minIsr()),
+                            limits);
         } else if (assignments.size() != added) {
             throw new RejectedException(
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT,
@@ -104,6 +113,9 @@ public final class TopicDecisions {
                             + " new partition(s).");
         } else {
             Assignments.check(assignments, present, replicationFactor, image);
+            Assignments.checkCapacity(assignments, image, loads, limits);
+        }
+        if (!operation.validateOnly()) {
             assignments.forEach(loads::add);
         }
         TopicCreation reply =
@@ -191,7 +203,10 @@ public final class TopicDecisions {
     }
 
     private List<List<Integer>> placed(
-            CreateTopic operation, Map<String, String> configs, MetadataImage image, Turn turn) {
+            CreateTopic operation,
+            Map<String, String> configs,
+            MetadataImage image,
+            BrokerLoads loads) {
         int partitionCount =
                 operation.partitionCount() == 0
                         ? defaults.partitionCount()
@@ -201,14 +216,15 @@ public final class TopicDecisions {
                 operation.replicationFactor() == 0
                         ? defaults.replicationFactor(image.brokers().size())
                         : operation.replicationFactor();
-        BrokerLoads loads = operation.validateOnly() ? BrokerLoads.of(image) : turn.loads(image);
         return Assignments.place(
                 image,
                 new BrokerLoads(),
                 loads,
-                partitionCount,
-                replicationFactor,
-                TopicConfig.minInsyncReplicas(configs, replicationFactor));
+                new Assignments.Shape(
+                        partitionCount,
+                        replicationFactor,
+                        TopicConfig.minInsyncReplicas(configs, replicationFactor)),
+                limits);
     }
 
     private static void checkPartitionCount(int count) {
@@ -224,7 +240,8 @@ public final class TopicDecisions {
         }
     }
 
-    private List<List<Integer>> given(CreateTopic operation, MetadataImage image) {
+    private List<List<Integer>> given(
+            CreateTopic operation, MetadataImage image, BrokerLoads loads) {
         if (operation.partitionCount() != 0 || operation.replicationFactor() != 0) {
             throw new RejectedException(
                     ErrorCode.INVALID_ARGUMENT,
@@ -234,6 +251,7 @@ public final class TopicDecisions {
         List<List<Integer>> assignments = operation.assignments();
         checkPartitionCount(assignments.size());
         Assignments.check(assignments, 0, assignments.get(0).size(), image);
+        Assignments.checkCapacity(assignments, image, loads, limits);
         return assignments;
     }
 

@@ -44,7 +44,7 @@ public final class BrokerLoads {
     }
 
     /** Counts one partition less, as it was counted. */
-    void remove(List<Integer> replicas) {
+    public void remove(List<Integer> replicas) {
         count(replicas, -1);
     }
 
@@ -58,7 +58,31 @@ public final class BrokerLoads {
         }
     }
 
-    int replicas(int brokerId) {
+    /** A new count of these loads together with {@code other}. */
+    public BrokerLoads plus(BrokerLoads other) {
+        BrokerLoads sum = copy();
+        other.counts.forEach(
+                (id, more) -> {
+                    int[] count = sum.counts.computeIfAbsent(id, absent -> new int[2]);
+                    count[REPLICAS] += more[REPLICAS];
+                    count[LEADERS] += more[LEADERS];
+                });
+        return sum;
+    }
+
+    /** A count that changes independently of this one. */
+    public BrokerLoads copy() {
+        BrokerLoads copy = new BrokerLoads();
+        counts.forEach((id, count) -> copy.counts.put(id, count.clone()));
+        return copy;
+    }
+
+    /** How many partitions were counted: each has one preferred leader. */
+    public int partitions() {
+        return counts.values().stream().mapToInt(count -> count[LEADERS]).sum();
+    }
+
+    public int replicas(int brokerId) {
         int[] count = counts.get(brokerId);
         return count == null ? 0 : count[REPLICAS];
     }

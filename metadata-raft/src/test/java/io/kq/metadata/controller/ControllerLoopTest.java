@@ -64,7 +64,7 @@ class ControllerLoopTest {
         assertThat(image().isUp(1)).isTrue();
     }
 
-    private static Registration registration(int id) {
+    static Registration registration(int id) {
         return new Registration(
                 id,
                 new UUID(5, id),

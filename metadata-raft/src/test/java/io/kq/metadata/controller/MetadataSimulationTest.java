@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.metadata.codec.BatchCodec;
 import io.kq.metadata.controller.BrokerSessions.BrokerProbe.Answer;
+import io.kq.metadata.decision.BrokerCapacity;
 import io.kq.metadata.decision.MetadataOperation;
 import io.kq.metadata.decision.MetadataOperation.AllocateProducerIds;
 import io.kq.metadata.decision.MetadataOperation.CreateAcls;
@@ -124,7 +125,8 @@ class MetadataSimulationTest {
                             Duration.ofSeconds(3),
                             Duration.ofSeconds(2),
                             Duration.ofMinutes(1),
-                            60);
+                            60,
+                            BrokerCapacity.UNLIMITED);
             quorum = new SimulatedQuorum(3, config, random, 7);
             quorum.nodes.forEach(node -> checkers.add(new InvariantChecker()));
             quorum.onApplied(

@@ -18,6 +18,7 @@ import io.kq.metadata.record.PartitionState;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
+import io.kq.runtime.RandomSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,13 @@ import org.junit.jupiter.api.Test;
 
 class ReassignmentDecisionsTest {
 
-    private final ReassignmentDecisions decisions = new ReassignmentDecisions(ReplicaRules.STRICT);
+    private final ReassignmentDecisions decisions =
+            new ReassignmentDecisions(
+                    ReplicaRules.STRICT, new PartitionLimits(BrokerCapacity.UNLIMITED));
+
+    private Decision<Integer> alter(AlterReplicas operation, MetadataImage image) {
+        return decisions.alter(operation, image, new Turn(0, 0, RandomSource.seeded(1), null));
+    }
 
     private static MetadataImage image(List<Integer> replicas, List<Integer> isr, int leader) {
         PartitionState state = new PartitionState(replicas, isr, List.of(), leader, 5, 9);
@@ -48,7 +55,7 @@ class ReassignmentDecisionsTest {
     }
 
     private MetadataImage after(MetadataImage image, AlterReplicas operation) {
-        Decision<Integer> decision = decisions.alter(operation, image);
+        Decision<Integer> decision = alter(operation, image);
         assertThat(decision.reply()).isEqualTo(decision.records().isEmpty() ? 0 : 1);
         return with(image, decision.records().toArray(MetadataRecord[]::new));
     }
@@ -60,9 +67,7 @@ class ReassignmentDecisionsTest {
     }
 
     private ErrorCode refused(MetadataImage image, AlterReplicas operation) {
-        return catchThrowableOfType(
-                        RejectedException.class, () -> decisions.alter(operation, image))
-                .code();
+        return catchThrowableOfType(RejectedException.class, () -> alter(operation, image)).code();
     }
 
     @Test
@@ -110,7 +115,7 @@ class ReassignmentDecisionsTest {
     @Test
     void sameReplicasAreNoChange() {
         MetadataImage image = image(List.of(1, 2), List.of(1, 2), 1);
-        assertThat(decisions.alter(to(1, 2), image).records()).isEmpty();
+        assertThat(alter(to(1, 2), image).records()).isEmpty();
     }
 
     @Test
@@ -200,7 +205,7 @@ class ReassignmentDecisionsTest {
     @Test
     void validationChangesNothing() {
         MetadataImage image = image(List.of(1, 2), List.of(1, 2), 1);
-        Decision<Integer> decision = decisions.alter(one(Optional.of(List.of(3)), true), image);
+        Decision<Integer> decision = alter(one(Optional.of(List.of(3)), true), image);
         assertThat(decision.records()).isEmpty();
         assertThat(decision.reply()).isEqualTo(1);
     }
@@ -218,7 +223,7 @@ class ReassignmentDecisionsTest {
                                 new TopicCreated(
                                         TOPIC, "t", List.of(first, second), Map.of(), false, 1));
         MetadataImage after =
-                with(image, decisions.alter(to(1), image).records().toArray(MetadataRecord[]::new));
+                with(image, alter(to(1), image).records().toArray(MetadataRecord[]::new));
         TopicImage topic = after.topic("t").orElseThrow();
         assertThat(topic.partitions().get(0).elr()).isEmpty();
         assertThat(topic.minIsr(topic.partitions().get(0))).isEqualTo(1);

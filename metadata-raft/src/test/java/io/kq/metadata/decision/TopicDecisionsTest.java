@@ -34,10 +34,11 @@ import org.junit.jupiter.api.Test;
 class TopicDecisionsTest {
 
     private static final UUID ID = new UUID(3, 1);
+    private static final PartitionLimits NO_LIMITS = new PartitionLimits(BrokerCapacity.UNLIMITED);
 
     private final MetadataImage one = withBrokers(0);
     private final MetadataImage three = withBrokers(0, 1, 2);
-    private final TopicDecisions decisions = new TopicDecisions(new TopicDefaults(1, 1));
+    private final TopicDecisions decisions = new TopicDecisions(new TopicDefaults(1, 1), NO_LIMITS);
     private final Turn turn = new Turn(5_000, 7, RandomSource.seeded(1), null);
 
     private static CreateTopic create(String name, int partitions, int replicas) {
@@ -49,7 +50,7 @@ class TopicDecisionsTest {
     }
 
     private Decision<TopicCreation> decide(CreateTopic operation, MetadataImage image) {
-        return decisions.create(operation, image, turn);
+        return decisions.create(operation, new ValidatedTopics(), image, turn);
     }
 
     private RejectedException refused(CreateTopic operation, MetadataImage image) {
@@ -87,21 +88,26 @@ class TopicDecisionsTest {
 
     @Test
     void defaultsAreTheClusters() {
-        TopicDecisions defaults = new TopicDecisions(new TopicDefaults(6, 1));
-        TopicCreated record = only(defaults.create(create("t", 0, 0), three, turn));
+        TopicDecisions defaults = new TopicDecisions(new TopicDefaults(6, 1), NO_LIMITS);
+        TopicCreated record =
+                only(defaults.create(create("t", 0, 0), new ValidatedTopics(), three, turn));
         assertThat(record.partitions()).hasSize(6);
     }
 
     @Test
     void replicationFactorFollowsTheBrokersUnlessItIsSet() {
         TopicDecisions byBrokers =
-                new TopicDecisions(new TopicDefaults(1, TopicDefaults.BY_BROKERS));
+                new TopicDecisions(new TopicDefaults(1, TopicDefaults.BY_BROKERS), NO_LIMITS);
         for (int brokers = 1; brokers <= 5; brokers++) {
             MetadataImage image = withBrokers(IntStream.range(0, brokers).toArray());
-            TopicCreated record = only(byBrokers.create(create("t", 0, 0), image, turn));
+            TopicCreated record =
+                    only(byBrokers.create(create("t", 0, 0), new ValidatedTopics(), image, turn));
             assertThat(record.partitions().get(0).replicas()).hasSize(Math.min(3, brokers));
         }
-        assertThat(only(byBrokers.create(create("t", 0, 1), three, turn)).partitions())
+        assertThat(
+                        only(byBrokers.create(
+                                        create("t", 0, 1), new ValidatedTopics(), three, turn))
+                                .partitions())
                 .allSatisfy(p -> assertThat(p.replicas()).hasSize(1));
     }
 

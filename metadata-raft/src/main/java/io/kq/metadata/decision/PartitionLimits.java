@@ -1,0 +1,125 @@
+package io.kq.metadata.decision;
+
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.placement.BrokerLoads;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Rejects partitions that the brokers cannot hold (ADR 52). Capacities are soft state: each broker
+ * reports its own when it opens a session. Only growth is checked, so a cluster that is over a
+ * limit keeps running and can shrink. Loop thread only.
+ */
+public final class PartitionLimits {
+
+    private static final String BROKER_SETTING = "max.broker.partitions";
+    private static final String CLUSTER_SETTING = "max.partitions";
+
+    private final BrokerCapacity assumed;
+    private final Map<Integer, BrokerCapacity> reported = new HashMap<>();
+
+    /**
+     * No broker has reported yet.
+     *
+     * @param assumed for a broker that is down or of a version that reports nothing
+     */
+    public PartitionLimits(BrokerCapacity assumed) {
+        this.assumed = assumed;
+    }
+
+    /** Replaces what the broker reported last; empty: its version reports nothing. */
+    public void report(int brokerId, Optional<BrokerCapacity> capacity) {
+        reported.put(brokerId, capacity.orElse(assumed));
+    }
+
+    private BrokerCapacity of(int brokerId) {
+        return reported.getOrDefault(brokerId, assumed);
+    }
+
+    /** How many more replicas the broker can host. */
+    int freeReplicas(int brokerId, BrokerLoads loads) {
+        return Math.max(0, of(brokerId).replicasMax() - loads.replicas(brokerId));
+    }
+
+    /**
+     * Checks that every node can keep the metadata of {@code added} more partitions.
+     *
+     * @throws RejectedException LIMIT_EXCEEDED
+     */
+    void checkCluster(int added, BrokerLoads loads, MetadataImage image) {
+        long total = (long) loads.partitions() + added;
+        for (int brokerId : image.brokers().keySet()) {
+            int limit = of(brokerId).partitionsMax();
+            if (total > limit) {
+                throw exceeded(
+                        "The cluster would have " + total + " partitions",
+                        brokerId,
+                        CLUSTER_SETTING,
+                        limit,
+                        "Delete topics");
+            }
+        }
+    }
+
+    /**
+     * Checks each broker that gains replicas.
+     *
+     * @throws RejectedException LIMIT_EXCEEDED
+     */
+    void checkBrokers(BrokerLoads before, BrokerLoads after, MetadataImage image) {
+        for (int brokerId : image.brokers().keySet()) {
+            int replicas = after.replicas(brokerId);
+            int limit = of(brokerId).replicasMax();
+            if (replicas > before.replicas(brokerId) && replicas > limit) {
+                throw exceeded(
+                        "Broker " + brokerId + " would host " + replicas + " partition replicas",
+                        brokerId,
+                        BROKER_SETTING,
+                        limit,
+                        "Delete topics, assign replicas to other brokers");
+            }
+        }
+    }
+
+    /** The error for partitions that cannot be placed because {@code brokerId} would overflow. */
+    RejectedException noCapacity(
+            int partitionCount, int replicationFactor, int brokerId, BrokerLoads loads) {
+        return exceeded(
+                "The brokers have no capacity for "
+                        + partitionCount
+                        + " more partition(s) with replication factor "
+                        + replicationFactor
+                        + ": broker "
+                        + brokerId
+                        + " hosts "
+                        + loads.replicas(brokerId)
+                        + " partition replicas",
+                brokerId,
+                BROKER_SETTING,
+                of(brokerId).replicasMax(),
+                "Delete topics, add brokers");
+    }
+
+    private static RejectedException exceeded(
+            String problem, int brokerId, String setting, int limit, String remedy) {
+        return new RejectedException(
+                        ErrorCode.LIMIT_EXCEEDED,
+                        problem
+                                + "; the limit of broker "
+                                + brokerId
+                                + " is "
+                                + setting
+                                + "="
+                                + limit
+                                + ". "
+                                + remedy
+                                + ", or raise the limit: it follows the heap size (KQ_HEAP_OPTS)"
+                                + " unless it is set.")
+                .with("limit", Integer.toString(limit))
+                .with("setting", setting)
+                .with("broker", Integer.toString(brokerId));
+    }
+}
