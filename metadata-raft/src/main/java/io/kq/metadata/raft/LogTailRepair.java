@@ -1,164 +1,99 @@
 package io.kq.metadata.raft;
 
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
-import java.io.EOFException;
+import io.kq.metadata.raft.GroupDirectory.Segment;
+import io.kq.metadata.raft.SegmentReader.Tail;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.OptionalLong;
-import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repairs what a power cut can leave in the open segment of a Raft log: the length of an entry that
- * was being written, and zeros where the rest of it would be. Ratis takes that for damage and
- * refuses to start. The entry was never synced, so it was never acknowledged, and cutting it off
- * loses nothing. Anything else that is wrong stays as it is, and Ratis refuses to start rightly:
- * this voter's disk is then to be treated as lost.
+ * Truncates what a power cut left of an unsynced write to the open segment of a Raft log. The
+ * sectors of that write reach the disk in any order, and the others keep their preallocated zeros;
+ * Ratis takes that for damage and refuses to start. The entries were never acknowledged, so
+ * truncating them loses nothing.
  *
- * <p>A segment is a magic, then entries: length (varint), bytes, CRC32C of both; zeros fill the
- * preallocated rest. Blocking; before Ratis starts.
+ * <p>A tail counts as torn only if it begins after the {@link SyncPoint} and its first bad entry
+ * lacks a sector. Without a sync point it must be zeros to the end. Anything else stays as it is,
+ * and the voter does not start. Blocking; before Ratis starts.
  */
 final class LogTailRepair {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogTailRepair.class);
 
-    static final byte[] MAGIC = {'R', 'a', 'f', 't', 'L', 'o', 'g', '1'};
-    private static final int CRC_BYTES = 4;
+    /** The smallest unit that a disk writes whole. */
+    private static final int SECTOR_BYTES = 512;
 
     private LogTailRepair() {}
 
-    /** Looks at the open segment of each group below {@code raftDirectory}. */
-    static void repair(Path raftDirectory) throws IOException {
-        if (!Files.isDirectory(raftDirectory)) {
+    /**
+     * Repairs the open segment of a group, if it has one.
+     *
+     * @throws IOException synced entries are damaged or missing
+     */
+    static void repair(GroupDirectory group) throws IOException {
+        Optional<Segment> open = group.openSegment();
+        if (open.isEmpty()) {
             return;
         }
-        try (DirectoryStream<Path> groups = Files.newDirectoryStream(raftDirectory)) {
-            for (Path group : groups) {
-                Path current = group.resolve("current");
-                if (Files.isDirectory(current)) {
-                    repairOpenSegments(current);
-                }
+        Segment segment = open.get();
+        Optional<SyncPoint> synced = SyncPoint.read(group, segment);
+        try (SegmentReader reader = new SegmentReader(segment.file())) {
+            Tail tail = reader.tail();
+            long firstBad = segment.firstIndex() + reader.entries();
+            if (synced.isPresent() && firstBad <= synced.get().index()) {
+                throw damaged(group, segment, firstBad, synced.get());
+            }
+            if (tail == Tail.UNFINISHED
+                    || (tail == Tail.BROKEN
+                            && synced.isPresent()
+                            && lacksASector(segment, reader.position(), reader.frameEnd()))) {
+                truncate(segment, reader.position());
             }
         }
     }
 
-    private static void repairOpenSegments(Path directory) throws IOException {
-        try (DirectoryStream<Path> segments =
-                Files.newDirectoryStream(directory, "log_inprogress_*")) {
-            for (Path segment : segments) {
-                OptionalLong end = endBeforeTornEntry(segment);
-                if (end.isPresent()) {
-                    LOG.warn(
-                            "Cut an entry that was never synced off segment={} position={}",
-                            segment,
-                            end.getAsLong());
-                    try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
-                        file.setLength(end.getAsLong());
-                        file.getFD().sync();
-                    }
+    private static IOException damaged(
+            GroupDirectory group, Segment segment, long firstBad, SyncPoint synced) {
+        return new IOException(
+                "the Raft log segment "
+                        + segment.file()
+                        + " is damaged: entry "
+                        + firstBad
+                        + " is unreadable, but the entries up to "
+                        + synced.index()
+                        + " were synced. Treat the disk as lost (kq cluster replace-voter). On the"
+                        + " only voter, deleting "
+                        + SyncPoint.file(group)
+                        + " accepts the loss of entries at the end of the log");
+    }
+
+    /** Whether a sector that holds part of the frame is zeros from the frame's start on. */
+    private static boolean lacksASector(Segment segment, long frameStart, long frameEnd)
+            throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(segment.file().toFile(), "r")) {
+            byte[] sector = new byte[SECTOR_BYTES];
+            file.seek(frameStart);
+            for (long at = frameStart; at < frameEnd; at = file.getFilePointer()) {
+                int length = (int) Math.min(SECTOR_BYTES - at % SECTOR_BYTES, file.length() - at);
+                file.readFully(sector, 0, length);
+                if (SegmentReader.isZeros(sector, 0, length)) {
+                    return true;
                 }
             }
+            return false;
         }
     }
 
-    /** Where the torn entry begins; empty: there is none, or what is wrong is something else. */
-    static OptionalLong endBeforeTornEntry(Path segment) throws IOException {
-        try (DataInputStream in =
-                new DataInputStream(
-                        new BufferedInputStream(Files.newInputStream(segment), 1 << 16))) {
-            byte[] magic = in.readNBytes(MAGIC.length);
-            if (!Arrays.equals(magic, MAGIC)) {
-                return OptionalLong.empty();
-            }
-            long position = MAGIC.length;
-            while (true) {
-                Entry entry = Entry.read(in);
-                if (entry == null) {
-                    return OptionalLong.empty();
-                }
-                if (!entry.isIntact()) {
-                    return entry.hasZeroChecksum() && onlyZeros(in)
-                            ? OptionalLong.of(position)
-                            : OptionalLong.empty();
-                }
-                position += entry.bytes();
-            }
-        } catch (EOFException cutShort) {
-            // A file that ends inside an entry is one that Ratis repairs itself.
-            return OptionalLong.empty();
-        }
-    }
-
-    private static boolean onlyZeros(DataInputStream in) throws IOException {
-        byte[] buffer = new byte[1 << 16];
-        for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
-            for (int i = 0; i < n; i++) {
-                if (buffer[i] != 0) {
-                    return false;
-                }
-            }
-        }
-        return true;
-    }
-
-    /**
-     * One frame as it stands in the file.
-     *
-     * @param bytes of all of it
-     * @param body the entry; nobody changes it
-     */
-    @SuppressWarnings("ArrayRecordComponent")
-    record Entry(int bytes, byte[] body, long computedCrc, long storedCrc) {
-
-        /** Null: the segment's entries end here. */
-        static @Nullable Entry read(DataInputStream in) throws IOException {
-            int first = in.read();
-            if (first <= 0) {
-                return null;
-            }
-            CRC32C crc = new CRC32C();
-            int length = 0;
-            int shift = 0;
-            int lengthBytes = 0;
-            for (int next = first; ; next = in.readUnsignedByte()) {
-                crc.update(next);
-                length |= (next & 0x7f) << shift;
-                shift += 7;
-                lengthBytes++;
-                if ((next & 0x80) == 0) {
-                    break;
-                }
-                if (lengthBytes == 5) {
-                    return damaged(lengthBytes);
-                }
-            }
-            if (length < 0 || length > RaftSettings.ENTRY_MAX.getSizeInt()) {
-                return damaged(lengthBytes);
-            }
-            byte[] body = new byte[length];
-            in.readFully(body);
-            crc.update(body, 0, length);
-            long stored = in.readInt() & 0xffffffffL;
-            return new Entry(lengthBytes + length + CRC_BYTES, body, crc.getValue(), stored);
-        }
-
-        private static Entry damaged(int bytes) {
-            return new Entry(bytes, new byte[0], 0, 1);
-        }
-
-        boolean isIntact() {
-            return computedCrc == storedCrc;
-        }
-
-        boolean hasZeroChecksum() {
-            return storedCrc == 0;
+    private static void truncate(Segment segment, long position) throws IOException {
+        LOG.warn(
+                "Truncated an unsynced write from the Raft log segment={} position={}",
+                segment.file(),
+                position);
+        try (RandomAccessFile file = new RandomAccessFile(segment.file().toFile(), "rw")) {
+            file.setLength(position);
+            file.getFD().sync();
         }
     }
 }

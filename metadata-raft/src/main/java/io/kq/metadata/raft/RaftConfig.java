@@ -17,7 +17,9 @@ import java.util.Optional;
  * @param bindHost never empty: Ratis would bind every interface
  * @param electionTimeoutMin a follower that hears nothing for a time between this and {@code
  *     electionTimeoutMax} stands for election
- * @param snapshotThreshold entries applied since the last snapshot that make the next one
+ * @param snapshotThreshold entries applied since the last snapshot that make the next one, at most
+ * @param shardCount coordination shards that share the heap with the metadata group
+ * @param heapBytes of this process; segment sizes and snapshot intervals follow from it
  * @param tls whom the voters know each other by; empty: they do not, and speak in the clear
  */
 public record RaftConfig(
@@ -28,6 +30,8 @@ public record RaftConfig(
         Duration electionTimeoutMin,
         Duration electionTimeoutMax,
         int snapshotThreshold,
+        int shardCount,
+        long heapBytes,
         Optional<TlsCredentials> tls) {
 
     public RaftConfig {
@@ -54,6 +58,8 @@ public record RaftConfig(
                 Duration.ofMillis(500),
                 Duration.ofSeconds(1),
                 50_000,
+                1,
+                Runtime.getRuntime().maxMemory(),
                 Optional.empty());
     }
 
@@ -67,6 +73,8 @@ public record RaftConfig(
                 timeout,
                 timeout.multipliedBy(2),
                 snapshotThreshold,
+                shardCount,
+                heapBytes,
                 tls);
     }
 
@@ -80,7 +88,32 @@ public record RaftConfig(
                 electionTimeoutMin,
                 electionTimeoutMax,
                 threshold,
+                shardCount,
+                heapBytes,
                 tls);
+    }
+
+    /** The same with a heap of this size, shared with as many coordination shards. */
+    public RaftConfig withMemory(long heap, int shards) {
+        return new RaftConfig(
+                voters,
+                directory,
+                bindHost,
+                bindPort,
+                electionTimeoutMin,
+                electionTimeoutMax,
+                snapshotThreshold,
+                shards,
+                heap,
+                tls);
+    }
+
+    /**
+     * The setting for the shards takes effect at cluster bootstrap only: the disk may have more.
+     */
+    RaftLogBudget budget(int groupsOnDisk) {
+        return RaftLogBudget.of(
+                heapBytes, Math.max(1 + shardCount, groupsOnDisk), snapshotThreshold);
     }
 
     /** The same over connections that are encrypted and between nodes only. */
@@ -93,6 +126,8 @@ public record RaftConfig(
                 electionTimeoutMin,
                 electionTimeoutMax,
                 snapshotThreshold,
+                shardCount,
+                heapBytes,
                 credentials);
     }
 }

@@ -27,13 +27,15 @@ final class RaftSettings {
      */
     static final SizeInBytes FREE_SPACE_MIN = SizeInBytes.valueOf("8MB");
 
+    static final int SNAPSHOTS_RETAINED = 2;
+
     private RaftSettings() {}
 
-    static RaftProperties of(RaftConfig config) {
+    static RaftProperties of(RaftConfig config, RaftLogBudget budget) {
         RaftProperties properties = new RaftProperties();
         rpc(properties, config);
-        log(properties);
-        snapshots(properties, config);
+        log(properties, budget);
+        snapshots(properties);
         grpc(properties, config);
         // Exactly one: with more, recovery would not format an empty one.
         RaftServerConfigKeys.setStorageDir(properties, List.of(config.directory().toFile()));
@@ -65,16 +67,17 @@ final class RaftSettings {
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, millis(Duration.ofSeconds(10)));
     }
 
-    private static void log(RaftProperties properties) {
+    private static void log(RaftProperties properties, RaftLogBudget budget) {
         // Would follow each entry with another one, which tells that it is committed: twice the
         // writes to all disks, also for groups in which nobody waits for it (announceCommitted).
         Log.setLogMetadataEnabled(properties, false);
         Log.setAppendEntriesComposeEnabled(properties, false);
-        Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("16MB"));
+        Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(budget.segmentBytes()));
         // A file that grows costs milliseconds for each sync.
-        Log.setPreallocatedSize(properties, SizeInBytes.valueOf("4MB"));
-        Log.setSegmentCacheNumMax(properties, 2);
-        Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf("32MB"));
+        Log.setPreallocatedSize(
+                properties, SizeInBytes.valueOf(Math.min(4 << 20, budget.segmentBytes())));
+        // Closed segments stay cached only while they are being applied or sent to a follower.
+        Log.setSegmentCacheNumMax(properties, 0);
         Log.setWriteBufferSize(properties, SizeInBytes.valueOf(ENTRY_MAX.getSize() + (64 << 10)));
         Log.Appender.setBufferByteLimit(properties, ENTRY_MAX);
         Log.Appender.setWaitTimeMin(properties, TimeDuration.ONE_MILLISECOND);
@@ -87,15 +90,17 @@ final class RaftSettings {
         Log.setCorruptionPolicy(properties, Log.CorruptionPolicy.EXCEPTION);
         // A voter that is down does not keep the others' logs from being purged.
         Log.setPurgeUptoSnapshotIndex(properties, true);
-        Log.setPurgePreservationLogNum(properties, 20_000);
+        // Both count entries, whatever their size. RatisStateMachine decides what is retained.
+        Log.setPurgePreservationLogNum(properties, 0);
+        Log.setPurgeGap(properties, 1);
     }
 
-    private static void snapshots(RaftProperties properties, RaftConfig config) {
-        // Off by default, and without snapshots the log grows for ever.
+    private static void snapshots(RaftProperties properties) {
+        // Enabled for the snapshot at a stop only: RatisStateMachine triggers the others.
         Snapshot.setAutoTriggerEnabled(properties, true);
-        Snapshot.setAutoTriggerThreshold(properties, config.snapshotThreshold());
+        Snapshot.setAutoTriggerThreshold(properties, Long.MAX_VALUE);
         Snapshot.setTriggerWhenStopEnabled(properties, true);
-        Snapshot.setRetentionFileNum(properties, 2);
+        Snapshot.setRetentionFileNum(properties, SNAPSHOTS_RETAINED);
     }
 
     private static void grpc(RaftProperties properties, RaftConfig config) {

@@ -19,6 +19,7 @@ final class RatisMachines {
     private final String clusterId;
     private final ClientId ownClient;
     private final IntFunction<ShardEvents> shardEvents;
+    private final RaftLogBudget budget;
     private final FaultHandler faults;
     private final MetadataState metadata;
     private final Map<RaftGroupId, RatisStateMachine> machines = new ConcurrentHashMap<>();
@@ -29,7 +30,9 @@ final class RatisMachines {
             ClientId ownClient,
             RaftEvents events,
             IntFunction<ShardEvents> shardEvents,
+            RaftLogBudget budget,
             FaultHandler faults) {
+        this.budget = budget;
         this.clusterId = clusterId;
         this.ownClient = ownClient;
         this.shardEvents = shardEvents;
@@ -37,7 +40,7 @@ final class RatisMachines {
         this.metadata = new MetadataState(events);
         machines.put(
                 RaftNames.groupId(clusterId),
-                new RatisStateMachine(ownClient, metadata, events, faults));
+                new RatisStateMachine(ownClient, metadata, events, budget, faults));
     }
 
     MetadataState metadata() {
@@ -62,7 +65,7 @@ final class RatisMachines {
         ShardEvents events = shardEvents.apply(shard);
         ShardState state = new ShardState(shard, events::onApplied);
         shards.put(shard, state);
-        return new RatisStateMachine(ownClient, state, events, faults);
+        return new RatisStateMachine(ownClient, state, events, budget, faults);
     }
 
     /** What Ratis asks for. */

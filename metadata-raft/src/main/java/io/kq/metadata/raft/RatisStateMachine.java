@@ -5,9 +5,12 @@ import io.kq.metadata.snapshot.FirstState;
 import io.kq.runtime.FaultHandler;
 import io.kq.runtime.io.DurableFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -28,6 +31,7 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.IOUtils;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,7 +40,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Ratis' view of a replicated state: applies entries on the updater's thread, in the order of the
  * log. All decisions are elsewhere; here are the places where Ratis would go on as half a server,
- * and the process must end instead.
+ * and the process must end instead, and those where it would count on files that it has not synced
+ * (ADR 52).
  */
 final class RatisStateMachine extends BaseStateMachine {
 
@@ -57,6 +62,18 @@ final class RatisStateMachine extends BaseStateMachine {
     private final FaultHandler faults;
     private final SnapshotWriter snapshots;
     private final RaftState state;
+    private final RaftLogBudget budget;
+
+    /** Both are set by {@link #initialize}, before Ratis reads or writes the log. */
+    private volatile @Nullable GroupDirectory directory;
+
+    private volatile @Nullable LogSync logSync;
+
+    /** The last entry of the newest snapshot that was loaded or begun. Updater's thread. */
+    private long snapshotBegunIndex = RaftLog.INVALID_LOG_INDEX;
+
+    /** Of the entries applied after it. Updater's thread. */
+    private long bytesSinceSnapshot;
 
     /** Of the last configuration entry: the first entry of a leader's term is one. */
     private long configurationTerm;
@@ -64,7 +81,12 @@ final class RatisStateMachine extends BaseStateMachine {
     private volatile Stopping stopping = Stopping.NOT;
 
     RatisStateMachine(
-            ClientId ownClient, RaftState state, GroupEvents events, FaultHandler faults) {
+            ClientId ownClient,
+            RaftState state,
+            GroupEvents events,
+            RaftLogBudget budget,
+            FaultHandler faults) {
+        this.budget = budget;
         this.ownClient = ownClient;
         this.state = state;
         this.events = events;
@@ -86,18 +108,31 @@ final class RatisStateMachine extends BaseStateMachine {
             throws IOException {
         super.initialize(server, groupId, raftStorage);
         storage.init(raftStorage);
+        GroupDirectory group =
+                new GroupDirectory(raftStorage.getStorageDir().getRoot().toPath().toAbsolutePath());
+        directory = group;
+        logSync = new LogSync(group);
+        Path raftDirectory = group.root().resolveSibling("");
+        for (Path created :
+                List.of(
+                        group.log(),
+                        group.root(),
+                        raftDirectory,
+                        raftDirectory.resolveSibling(""))) {
+            DurableFile.syncDirectory(created);
+        }
         getLifeCycle()
                 .startAndTransition(
                         () -> {
-                            beginRestored(raftStorage.getStorageDir().getRoot().toPath());
+                            beginRestored(raftDirectory);
                             load();
                         },
                         IOException.class);
     }
 
     /** A log that has no snapshot yet begins with what its cluster was restored from, if it was. */
-    private void beginRestored(Path group) throws IOException {
-        Path first = FirstState.of(group.resolveSibling(""), state.name());
+    private void beginRestored(Path raftDirectory) throws IOException {
+        Path first = FirstState.of(raftDirectory, state.name());
         if (storage.getLatestSnapshot() == null && Files.exists(first)) {
             snapshots.writeNow(
                     file -> DurableFile.replace(file, out -> Files.copy(first, out)),
@@ -105,14 +140,26 @@ final class RatisStateMachine extends BaseStateMachine {
         }
     }
 
+    @Override
+    public DataApi data() {
+        LogSync initialized = logSync;
+        return initialized == null ? DataApi.DEFAULT : initialized;
+    }
+
     /** Asked before each heartbeat: a storage that has none yet would look for files each time. */
     @Override
     public @Nullable SnapshotInfo getLatestSnapshot() {
+        if (getLifeCycleState() == LifeCycle.State.PAUSED) {
+            // The only call between the rename that installs a snapshot and the purge of the log.
+            sync("installed snapshot", group -> DurableFile.syncDirectory(group.root()));
+        }
         return snapshots.isAnyDurable() ? storage.getLatestSnapshot() : null;
     }
 
+    /** A snapshot was received and is about to replace the older ones. */
     @Override
     public void pause() {
+        sync("received snapshot", group -> GroupDirectory.syncTree(group.incoming()));
         getLifeCycle().transition(LifeCycle.State.PAUSING);
         getLifeCycle().transition(LifeCycle.State.PAUSED);
     }
@@ -120,6 +167,7 @@ final class RatisStateMachine extends BaseStateMachine {
     /** The leader sent a snapshot. The cached one is older: it must be looked for. */
     @Override
     public void reinitialize() throws IOException {
+        sync("installed snapshot", group -> DurableFile.syncDirectory(group.root()));
         storage.loadLatestSnapshot();
         load();
         getLifeCycle().transition(LifeCycle.State.STARTING);
@@ -133,7 +181,9 @@ final class RatisStateMachine extends BaseStateMachine {
         }
         state.load(latest.getFile().getPath());
         setLastAppliedTermIndex(latest.getTermIndex());
-        snapshots.startsFrom(latest.getIndex());
+        snapshots.startsFrom(latest.getIndex(), latest.getFile().getPath());
+        snapshotBegunIndex = latest.getIndex();
+        bytesSinceSnapshot = 0;
         LOG.info("Loaded snapshot of={} index={}", state.name(), latest.getIndex());
     }
 
@@ -160,6 +210,7 @@ final class RatisStateMachine extends BaseStateMachine {
             boolean ignored =
                     state.apply(content.asReadOnlyByteBuffer(), entry.getIndex(), entry.getTerm());
             updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+            snapshotIfDue(entry);
             return CompletableFuture.completedFuture(
                     EntryReply.toMessage(
                             new AppliedEntry(entry.getIndex(), entry.getTerm(), ignored)));
@@ -170,20 +221,50 @@ final class RatisStateMachine extends BaseStateMachine {
         }
     }
 
+    /**
+     * The log is purged up to the snapshot before the new one, so a follower that lags by less than
+     * one interval catches up from the log.
+     */
+    private void snapshotIfDue(LogEntryProto applied) {
+        bytesSinceSnapshot += applied.getSerializedSize();
+        if (stopping != Stopping.NOT
+                || snapshots.isWriting()
+                || !budget.isSnapshotDue(
+                        applied.getIndex() - snapshotBegunIndex,
+                        bytesSinceSnapshot,
+                        snapshots.durableBytes())) {
+            return;
+        }
+        if (snapshots.isAnyDurable()) {
+            purge(snapshots.durableIndex());
+        }
+        snapshotBegunIndex = applied.getIndex();
+        bytesSinceSnapshot = 0;
+        snapshots.writeLater(state.capture(), TermIndex.valueOf(applied));
+    }
+
+    private void purge(long index) {
+        syncLogDirectory("voter set");
+        try {
+            // Ratis logs a purge that fails; the next one covers the same segments.
+            var unused = getServer().join().getDivision(getGroupId()).getRaftLog().purge(index);
+        } catch (IOException e) {
+            LOG.debug("Skipped a purge of a group that is being removed of={}", state.name(), e);
+        }
+    }
+
+    /** Called at a stop only. Ratis purges the log up to the index that this returns. */
     @Override
     public long takeSnapshot() throws IOException {
         TermIndex applied = getLastAppliedTermIndex();
-        if (state.appliedIndex() < 0) {
+        if (state.appliedIndex() < 0 || stopping != Stopping.CLEANLY) {
             return RaftLog.INVALID_LOG_INDEX;
         }
-        return switch (stopping) {
-            case NOT -> snapshots.writeLater(state.capture(), applied);
-            case CLEANLY -> {
-                snapshots.close();
-                yield snapshots.writeNow(state.capture(), applied);
-            }
-            case ABRUPTLY -> RaftLog.INVALID_LOG_INDEX;
-        };
+        snapshots.close();
+        long previous = snapshots.durableIndex();
+        snapshots.writeNow(state.capture(), applied);
+        syncLogDirectory("voter set");
+        return previous;
     }
 
     @Override
@@ -203,9 +284,13 @@ final class RatisStateMachine extends BaseStateMachine {
         events.onNotLeader();
     }
 
-    /** Under Ratis' own lock: hand over, nothing else. */
+    /**
+     * Under Ratis' own lock, before this node acts in the leader's term: that term, and a leader's
+     * vote for itself, must survive a power cut. Events are only handed over.
+     */
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, @Nullable RaftPeerId leader) {
+        syncLogDirectory("term");
         events.onLeaderChanged();
     }
 
@@ -222,7 +307,28 @@ final class RatisStateMachine extends BaseStateMachine {
     @Override
     public void close() {
         snapshots.close();
+        IOUtils.cleanup(LOG, logSync);
         closedByRatis();
+    }
+
+    private interface Sync {
+        void run(GroupDirectory group) throws IOException;
+    }
+
+    private void syncLogDirectory(String what) {
+        sync(what, group -> DurableFile.syncDirectory(group.log()));
+    }
+
+    /**
+     * For callbacks that cannot throw an IOException. Ratis must not go on as if it were synced.
+     */
+    private void sync(String what, Sync sync) {
+        try {
+            sync.run(Objects.requireNonNull(directory, "not initialized"));
+        } catch (IOException e) {
+            fatal(state.name() + " sync of " + what, e);
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void closedByRatis() {

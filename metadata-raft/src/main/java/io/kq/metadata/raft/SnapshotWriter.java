@@ -2,7 +2,9 @@ package io.kq.metadata.raft;
 
 import io.kq.runtime.FaultHandler;
 import io.kq.runtime.Threads;
+import io.kq.runtime.io.DurableFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -10,19 +12,25 @@ import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.MD5FileUtil;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Writes snapshots of immutable states beside apply, one at a time. Ratis asks again with every
- * entry until it is told a newer index, so a request while one is being written does nothing.
- */
+/** Writes snapshots of immutable states beside apply, one at a time. */
 final class SnapshotWriter implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotWriter.class);
+
+    private static final SnapshotRetentionPolicy RETENTION =
+            new SnapshotRetentionPolicy() {
+                @Override
+                public int getNumSnapshotsRetained() {
+                    return RaftSettings.SNAPSHOTS_RETAINED;
+                }
+            };
 
     private final SimpleStateMachineStorage storage;
     private final String name;
@@ -31,6 +39,9 @@ final class SnapshotWriter implements AutoCloseable {
 
     /** Index of the newest snapshot that is durable. Grows. */
     private volatile long durableIndex = RaftLog.INVALID_LOG_INDEX;
+
+    /** Size of that snapshot's file. */
+    private volatile long durableBytes;
 
     /** Set by the updater's thread, cleared by the writer's. */
     private volatile boolean writing;
@@ -43,8 +54,23 @@ final class SnapshotWriter implements AutoCloseable {
     }
 
     /** A snapshot was loaded, or installed by the leader. */
-    void startsFrom(long index) {
-        durableIndex = Math.max(durableIndex, index);
+    synchronized void startsFrom(long index, Path file) throws IOException {
+        if (index > durableIndex) {
+            durableBytes = Files.size(file);
+            durableIndex = index;
+        }
+    }
+
+    long durableIndex() {
+        return durableIndex;
+    }
+
+    long durableBytes() {
+        return durableBytes;
+    }
+
+    boolean isWriting() {
+        return writing;
     }
 
     /** Any thread. */
@@ -52,40 +78,41 @@ final class SnapshotWriter implements AutoCloseable {
         return durableIndex != RaftLog.INVALID_LOG_INDEX;
     }
 
-    /** Begins to write unless at it. Updater's thread. Answers the newest durable index. */
-    long writeLater(RaftState.Snapshot snapshot, TermIndex applied) {
-        if (!writing && applied.getIndex() > durableIndex) {
-            writing = true;
-            executor.execute(
-                    () -> {
-                        try {
-                            writeNow(snapshot, applied);
-                        } catch (IOException e) {
-                            // The log still has everything; the next entry asks again.
-                            LOG.warn(
-                                    "Could not write a snapshot, will try again: {}", e.toString());
-                        } catch (RuntimeException | Error bug) {
-                            faults.onFault(name + " snapshot", bug);
-                        } finally {
-                            writing = false;
-                        }
-                    });
-        }
-        return durableIndex;
+    /** Begins to write; none may be in progress. Updater's thread. */
+    void writeLater(RaftState.Snapshot snapshot, TermIndex applied) {
+        writing = true;
+        executor.execute(
+                () -> {
+                    try {
+                        writeNow(snapshot, applied);
+                    } catch (IOException e) {
+                        LOG.warn(
+                                "Could not write a snapshot; the log is kept until the next one"
+                                        + " of={} cause={}",
+                                name,
+                                e.toString());
+                    } catch (RuntimeException | Error bug) {
+                        faults.onFault(name + " snapshot", bug);
+                    } finally {
+                        writing = false;
+                    }
+                });
     }
 
-    /** Writes on the caller's thread: when the node stops. Answers the newest durable index. */
-    long writeNow(RaftState.Snapshot snapshot, TermIndex applied) throws IOException {
+    /** Writes on the caller's thread. */
+    void writeNow(RaftState.Snapshot snapshot, TermIndex applied) throws IOException {
         if (applied.getIndex() <= durableIndex) {
-            return durableIndex;
+            return;
         }
         Path file = storage.getSnapshotFile(applied.getTerm(), applied.getIndex()).toPath();
         snapshot.write(file);
         MD5Hash md5 = MD5FileUtil.computeAndSaveMd5ForFile(file.toFile());
+        // Ratis prefers an older snapshot to one whose checksum file is missing.
+        DurableFile.syncDirectory(file.resolveSibling(""));
         storage.updateLatestSnapshot(new SingleFileSnapshotInfo(new FileInfo(file, md5), applied));
-        startsFrom(applied.getIndex());
+        startsFrom(applied.getIndex(), file);
+        storage.cleanupOldSnapshots(RETENTION);
         LOG.info("Wrote snapshot of={} index={}", name, applied.getIndex());
-        return durableIndex;
     }
 
     /** Waits for the one that is being written. */

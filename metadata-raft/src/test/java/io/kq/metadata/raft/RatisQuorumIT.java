@@ -272,6 +272,7 @@ class RatisQuorumIT {
                         ClientId.randomId(),
                         new MetadataState(new NoEvents()),
                         new NoEvents(),
+                        config.budget(1),
                         (where, cause) -> faults.add(cause));
         assertThatThrownBy(() -> machine.applyTransaction(Entries.of(machine, 5, "no batch")))
                 .isInstanceOf(RuntimeException.class);
@@ -291,6 +292,7 @@ class RatisQuorumIT {
                                 closed.incrementAndGet();
                             }
                         },
+                        config.budget(1),
                         (where, cause) -> faults.add(cause));
         machine.notifyLogFailed(new IOException("disk"), null);
         assertThat(faults).hasSize(1);

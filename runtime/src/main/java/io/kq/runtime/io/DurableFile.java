@@ -101,6 +101,13 @@ public final class DurableFile {
         }
     }
 
+    /** Makes the content of a file that others wrote durable. */
+    public static void sync(Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.force(true);
+        }
+    }
+
     /**
      * Makes creations, renames and deletions in {@code directory} durable. A platform without that
      * (Windows) does nothing.

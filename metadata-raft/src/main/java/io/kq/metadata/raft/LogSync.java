@@ -1,0 +1,144 @@
+package io.kq.metadata.raft;
+
+import io.kq.metadata.raft.GroupDirectory.Segment;
+import io.kq.runtime.io.DurableFile;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.statemachine.StateMachine;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds to each flush of a group's log what Ratis leaves out: it syncs the directory before the
+ * first entry of a new segment is acknowledged, and it advances the {@link SyncPoint}. Ratis calls
+ * {@link #flush} on its log worker just before it syncs the segment. Any thread.
+ */
+final class LogSync implements StateMachine.DataApi, Closeable {
+
+    /**
+     * The segment whose directory entry is durable.
+     *
+     * @param pin keeps the inode from being reused by a new segment of the same name
+     */
+    private record Known(Segment segment, InputStream pin, @Nullable Object fileKey) {}
+
+    private final GroupDirectory group;
+    private final RandomAccessFile syncPoint;
+    private @Nullable Known known;
+
+    /** The last entry of the previous flush, which is complete when the next one begins. */
+    private long flushedIndex;
+
+    /** The known segment is about to lose entries: no sync point is written for it. */
+    private boolean truncating;
+
+    private boolean closed;
+
+    LogSync(GroupDirectory group) throws IOException {
+        this.group = group;
+        this.syncPoint = new RandomAccessFile(SyncPoint.file(group).toFile(), "rw");
+    }
+
+    @Override
+    public synchronized CompletableFuture<Void> flush(long logIndex) {
+        if (closed) {
+            // The log worker outlives the state machine by a moment; nothing may be acknowledged
+            // that is not durable.
+            return attempt(() -> DurableFile.syncDirectory(group.log()));
+        }
+        return attempt(
+                () -> {
+                    Known segment = known;
+                    if (segment == null || !isStillOpen(segment)) {
+                        adoptOpenSegment();
+                    } else if (!truncating) {
+                        // Not synced: a stale sync point is still a lower bound.
+                        write(new SyncPoint(segment.segment().firstIndex(), flushedIndex));
+                    }
+                    flushedIndex = logIndex;
+                });
+    }
+
+    /** Called before the truncation is queued. It always closes or deletes the open segment. */
+    @Override
+    public synchronized CompletableFuture<Void> truncate(long logIndex) {
+        truncating = true;
+        return attempt(
+                () -> {
+                    if (!closed) {
+                        writeDurably(SyncPoint.NONE);
+                    }
+                });
+    }
+
+    private static boolean isStillOpen(Known known) throws IOException {
+        try {
+            return Objects.equals(fileKey(known.segment().file()), known.fileKey());
+        } catch (NoSuchFileException rolled) {
+            return false;
+        }
+    }
+
+    private void adoptOpenSegment() throws IOException {
+        Segment open =
+                group.openSegment()
+                        .orElseThrow(() -> new IOException("no open segment in " + group.log()));
+        DurableFile.syncDirectory(group.log());
+        boolean recovered = known == null && SyncPoint.read(group, open).isPresent();
+        if (!recovered) {
+            writeDurably(new SyncPoint(open.firstIndex(), open.firstIndex() - 1));
+        }
+        unpin();
+        known = new Known(open, Files.newInputStream(open.file()), fileKey(open.file()));
+        truncating = false;
+    }
+
+    private static @Nullable Object fileKey(Path file) throws IOException {
+        return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+    }
+
+    private void write(SyncPoint point) throws IOException {
+        syncPoint.seek(0);
+        syncPoint.write(point.toBytes());
+    }
+
+    private void writeDurably(SyncPoint point) throws IOException {
+        write(point);
+        syncPoint.getFD().sync();
+    }
+
+    private void unpin() throws IOException {
+        if (known != null) {
+            known.pin().close();
+        }
+    }
+
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    /** A failure fails the log task, as an error of the segment itself would. */
+    private static CompletableFuture<Void> attempt(Step step) {
+        try {
+            step.run();
+            return CompletableFuture.completedFuture(null);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        closed = true;
+        try (syncPoint) {
+            unpin();
+        }
+    }
+}
