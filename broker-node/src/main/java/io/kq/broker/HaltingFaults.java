@@ -23,15 +23,32 @@ final class HaltingFaults implements FaultHandler {
     public void onFault(String where, Throwable cause) {
         int exitCode = EXIT_FAULT;
         try {
-            log.error("Halting: a fault that cannot be answered where={}", where, cause);
             Optional<StartRefusedException> tooOld = tooOld(cause);
             if (tooOld.isPresent()) {
                 exitCode = tooOld.get().exitCode();
-                System.err.println(tooOld.get().forPeople());
+            }
+            try {
+                log.error("Halting: unrecoverable error where={}", where, cause);
+            } finally {
+                // Also if the log cannot be written, and for a supervisor that sees only this
+                // stream.
+                System.err.println(
+                        tooOld.map(StartRefusedException::forPeople)
+                                .orElseGet(() -> summary(where, cause)));
             }
         } finally {
             Runtime.getRuntime().halt(exitCode);
         }
+    }
+
+    private static String summary(String where, Throwable cause) {
+        return "error: the node halts: "
+                + cause
+                + " ("
+                + where
+                + "). [INTERNAL]"
+                + System.lineSeparator()
+                + "  next: read the stack trace in its log, then restart it";
     }
 
     /** Nothing is wrong but the program: the other nodes run a newer one, and the cluster too. */

@@ -166,6 +166,9 @@ final class DevCluster {
         DevNode node = ended.node();
         say.accept(
                 "kq dev: node " + node.id() + " ended (" + ending(ended) + "); " + left(running));
+        for (String line : processOf(node.id()).fatalError()) {
+            say.accept("node " + node.id() + "| " + line);
+        }
         if (running > 0) {
             say.accept("  restart it: kq server start --config " + node.configFile());
         } else {

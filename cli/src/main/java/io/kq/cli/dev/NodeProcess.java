@@ -82,6 +82,19 @@ final class NodeProcess {
         return said.isEmpty() ? tailOf(node.logDirectory().resolve("kq.log")) : said;
     }
 
+    /**
+     * The cause of a fatal exit, as the node printed it on stderr: an error line and its advice.
+     */
+    List<String> fatalError() {
+        List<String> said = tailOf(node.stderrFile());
+        for (int i = said.size() - 1; i >= 0; i--) {
+            if (said.get(i).startsWith("error: ")) {
+                return said.subList(i, Math.min(said.size(), i + 2));
+            }
+        }
+        return List.of();
+    }
+
     private void listen() {
         try (BufferedReader lines =
                 new BufferedReader(

@@ -114,6 +114,20 @@ class DevClusterIT {
     }
 
     @Test
+    void showsTheCauseOfAFatalExit() throws Exception {
+        start(1, List.of("fake=fail"));
+        cluster.awaitReady();
+
+        cluster.watch();
+
+        assertThat(said)
+                .startsWith(
+                        "kq dev: node 0 ended (exit 3); none is left",
+                        "node 0| error: the node exits. [OUT_OF_MEMORY]",
+                        "node 0|   next: more heap");
+    }
+
+    @Test
     void nodesDoNotOutliveAProcessThatHasNoChanceToStopThem() throws Exception {
         DevNode node = nodes(1).get(0);
         Files.createDirectories(node.logDirectory());

@@ -27,6 +27,13 @@ public final class FakeNode {
                 System.err.println("error: this disk belongs to another cluster. [FOREIGN_DISK]");
                 System.exit(2);
             }
+            case "fail" -> {
+                ready(settings);
+                System.err.println("warning: something earlier");
+                System.err.println("error: the node exits. [OUT_OF_MEMORY]");
+                System.err.println("  next: more heap");
+                System.exit(3);
+            }
             case "hang" -> endOfInput();
             case "stubborn" -> {
                 Runtime.getRuntime().addShutdownHook(new Thread(LockSupport::park));
