@@ -1,0 +1,141 @@
+package io.kq.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.broker.config.ConfigKey;
+import io.kq.broker.config.NodeKeys;
+import io.kq.metadata.decision.BrokerCapacity;
+import io.kq.metadata.decision.access.AccessLimit;
+import io.kq.protocol.ErrorCode;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Holds docs/reference/limits.md to the constants, settings and error codes of the code. */
+class LimitsDocumentTest {
+
+    private static final Path PAGE = Path.of("../docs/reference/limits.md");
+    private static final long DEFAULT_HEAP = 512 << 20;
+    private static final Map<String, Long> UNITS = Map.of("KiB", 1L << 10, "MiB", 1L << 20);
+
+    /** The start of a row, and the constant below io.kq that its value states. */
+    private static final String CONSTANTS =
+            """
+            Partitions of a topic=metadata.decision.TopicDecisions#PARTITION_COUNT_MAX
+            Replication factor=metadata.decision.Assignments#REPLICATION_FACTOR_MAX
+            Topic name=protocol.TopicName#LENGTH_MAX
+            Topics created=broker.rpc.admin.TopicCreations#TOPICS_MAX
+            Partitions reassigned=metadata.decision.MetadataOperation$AlterReplicas#REASSIGNMENTS_MAX
+            Metadata written=metadata.controller.Batch#BYTES_ALONE_MAX
+            Batch that the broker=broker.fetch.PlainCursor#BATCH_BYTES_MAX
+            Batch of a compacted=log.compaction.RecordChoice#PLAIN_BYTES_MAX
+            Timestamp ahead=log.AppendChecks#CLOCK_AHEAD_MAX
+            Batches per producer=log.producer.ProducerState#BATCHES_MAX
+            Groups in a shard=metadata.coordinator.GroupDecisions#GROUPS_MAX
+            Coordination shards=metadata.raft.RatisMachines#SHARDS_MAX
+            Group, instance=broker.rpc.group.GroupChecks#NAME_MAX
+            Metadata of a committed=broker.rpc.group.GroupChecks#COMMIT_METADATA_MAX
+            Topics in a subscription=broker.rpc.group.GroupChecks#TOPICS_MAX
+            Topic pattern=broker.rpc.group.GroupChecks#PATTERN_MAX
+            Product of the counted=broker.rpc.group.GroupChecks#REPETITIONS_MAX
+            Session and rebalance=broker.rpc.group.GroupChecks#TIMEOUT_MILLIS_MAX
+            One commit=metadata.coordinator.TurnBatch#BYTES_MAX
+            Operations waiting for a=metadata.coordinator.CoordinatorTenure#QUEUE_MAX
+            ACLs created=metadata.decision.access.AclDecisions#BINDINGS_MAX
+            ACL filters=metadata.decision.MetadataOperation$DeleteAcls#FILTERS_MAX
+            Resource name=protocol.acl.AclBinding#NAME_MAX
+            Principal in an ACL=protocol.acl.AclBinding#PRINCIPAL_MAX
+            User or client id=protocol.quota.QuotaEntity#NAME_MAX
+            Principal from=broker.access.CallerName#LENGTH_MAX
+            Operations waiting for the=metadata.controller.ControllerTenure#QUEUE_MAX
+            Responses kept=metadata.controller.RequestMemory#REPLY_BYTES_MAX
+            Backup file=protocol.backup.BackupFile#BYTES_MAX
+            Concurrent calls=broker.rpc.EventLoops#CALLS_PER_CONNECTION_MAX
+            gRPC headers=broker.rpc.EventLoops#METADATA_BYTES_MAX
+            Partitions in a fetch=broker.fetch.PartitionReads#SUBSCRIPTIONS_MAX
+            Partitions that a follower=broker.replication.ReplicaSession#SUBSCRIPTIONS_MAX
+            Metadata watches=broker.rpc.admin.MetadataWatch#WATCHERS_MAX
+            Producers waiting=broker.rpc.node.ControllerProducerIds#WAITING_MAX
+            Response of a unary=broker.rpc.log.FetchOnceCall#BYTES_MAX
+            Wait of a unary=broker.rpc.log.FetchOnceCall#WAIT_MILLIS_MAX
+            Page of a listing=broker.rpc.PageToken#SIZE_MAX
+            HTTP request body=broker.rpc.http.HttpConnection#BODY_BYTES_MAX
+            HTTP request line=broker.rpc.http.HttpPort#LINE_BYTES_MAX
+            Live console=broker.console.Console#WATCHERS_MAX
+            Records in a console=broker.console.rpc.RecordRoutes#LIMIT_MAX
+            """;
+
+    /** The second cell of the one row that starts so. */
+    private static String value(String row) throws IOException {
+        List<String> rows =
+                Files.readAllLines(PAGE).stream()
+                        .filter(line -> line.startsWith("| " + row))
+                        .toList();
+        assertThat(rows).as(row).hasSize(1);
+        return rows.get(0).split("\\|", -1)[2].strip();
+    }
+
+    /** Durations are stated in minutes. */
+    private static long constant(String reference) throws ReflectiveOperationException {
+        String[] parts = reference.split("#", -1);
+        Field field = Class.forName("io.kq." + parts[0]).getDeclaredField(parts[1]);
+        field.setAccessible(true);
+        return field.get(null) instanceof Duration duration
+                ? duration.toMinutes()
+                : field.getLong(null);
+    }
+
+    @Test
+    void fixedLimitsAreThoseOfTheCode() throws Exception {
+        for (String line : CONSTANTS.lines().toList()) {
+            String[] parts = line.split("=", -1);
+            String[] words = value(parts[0]).split(" ", -1);
+            long stated =
+                    Long.parseLong(words[0].replace(",", ""))
+                            * UNITS.getOrDefault(words[words.length - 1], 1L);
+            assertThat(stated).as(parts[0]).isEqualTo(constant(parts[1]));
+        }
+    }
+
+    @Test
+    void defaultsFollowFromTheDefaultHeap() throws IOException {
+        BrokerCapacity capacity = BrokerCapacity.forHeap(DEFAULT_HEAP);
+        long entries = AccessLimit.forHeap(DEFAULT_HEAP).countMax();
+        assertThat(value("Partition replicas")).endsWith(byDefault(capacity.replicasMax()));
+        assertThat(value("Partitions in the cluster"))
+                .endsWith(byDefault(capacity.partitionsMax()));
+        assertThat(value("ACLs in the cluster")).endsWith(byDefault(entries));
+        assertThat(value("Users and client ids")).endsWith(byDefault(entries));
+    }
+
+    private static String byDefault(long count) {
+        return String.format(Locale.ROOT, ": %,d by default", count);
+    }
+
+    @Test
+    void settingsAndErrorsExist() throws IOException {
+        List<String> settings = NodeKeys.ALL.stream().map(ConfigKey::name).toList();
+        assertThat(quoted("[a-z.]+"))
+                .isSubsetOf(settings)
+                .containsAll(settings.stream().filter(name -> name.startsWith("max.")).toList());
+        assertThat(quoted("[A-Z_]+"))
+                .isNotEmpty()
+                .isSubsetOf(Arrays.stream(ErrorCode.values()).map(Enum::name).toList());
+    }
+
+    private static List<String> quoted(String regex) throws IOException {
+        return Pattern.compile("`(" + regex + ")`")
+                .matcher(Files.readString(PAGE))
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+}
