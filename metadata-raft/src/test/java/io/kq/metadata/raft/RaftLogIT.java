@@ -8,6 +8,7 @@ import io.kq.metadata.raft.GroupDirectory.Segment;
 import io.kq.metadata.record.MetadataBatch;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
+import io.kq.metadata.record.MetadataRecord.ClusterCreated;
 import io.kq.metadata.record.VoterSet.Voter;
 import io.kq.runtime.FreePorts;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -78,8 +80,13 @@ class RaftLogIT {
                         (where, cause) -> faults.add(new IllegalStateException(where, cause))));
     }
 
+    private RatisQuorum voter(int id) {
+        return Objects.requireNonNull(running.get(id));
+    }
+
     private void kill(int id) {
-        running.remove(id).abandon();
+        voter(id).abandon();
+        running.remove(id);
     }
 
     private Path raft(int id) {
@@ -106,15 +113,19 @@ class RaftLogIT {
                         BrokerConfigChanged.ALL, "k", Optional.of("x".repeat(ENTRY_BYTES)));
         for (int i = 0; i < entries; i++) {
             long sequence = leader.image().cluster().lastBatchSequence() + 1;
-            leader.append(new MetadataBatch(term, sequence, 1, List.of(record)))
-                    .get(30, TimeUnit.SECONDS);
+            // Only the snapshot of a cluster that exists holds the batch sequence.
+            List<MetadataRecord> records =
+                    sequence == 1
+                            ? List.of(new ClusterCreated("cluster", 1, 1, 0), record)
+                            : List.of(record);
+            leader.append(new MetadataBatch(term, sequence, 1, records)).get(30, TimeUnit.SECONDS);
         }
     }
 
     private void awaitApplied(int id, long batches) {
         eventually(
                 batches + " batches",
-                () -> running.get(id).image().cluster().lastBatchSequence() == batches);
+                () -> voter(id).image().cluster().lastBatchSequence() == batches);
     }
 
     private List<Long> segmentSizes(int id) throws IOException {
@@ -144,7 +155,7 @@ class RaftLogIT {
         bootstrap(1, SMALL_HEAP);
         for (int restart = 0; restart < 4; restart++) {
             append(15);
-            running.remove(0).close();
+            voter(0).close();
             start(0, SMALL_HEAP);
         }
         awaitApplied(0, 60);

@@ -9,9 +9,11 @@ import io.grpc.stub.ClientResponseObserver;
 import io.kq.broker.membership.SessionConnector;
 import io.kq.broker.rpc.NodeChannels;
 import io.kq.internal.v1.BrokerHeartbeat;
+import io.kq.internal.v1.BrokerLimits;
 import io.kq.internal.v1.ControllerServiceGrpc;
 import io.kq.internal.v1.SessionRequest;
 import io.kq.internal.v1.SessionResponse;
+import io.kq.metadata.decision.BrokerCapacity;
 import io.kq.metadata.decision.Registration;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -23,9 +25,15 @@ import org.jspecify.annotations.Nullable;
 public final class GrpcSessionConnector implements SessionConnector {
 
     private final NodeChannels channels;
+    private final BrokerLimits limits;
 
-    public GrpcSessionConnector(NodeChannels channels) {
+    public GrpcSessionConnector(NodeChannels channels, BrokerCapacity capacity) {
         this.channels = channels;
+        this.limits =
+                BrokerLimits.newBuilder()
+                        .setReplicasMax(capacity.replicasMax())
+                        .setPartitionsMax(capacity.partitionsMax())
+                        .build();
     }
 
     @Override
@@ -48,7 +56,9 @@ public final class GrpcSessionConnector implements SessionConnector {
                                 stream));
         stream.send(
                 SessionRequest.newBuilder()
-                        .setRegistration(RegistrationCodec.toProto(registration))
+                        .setRegistration(
+                                RegistrationCodec.toProto(registration).toBuilder()
+                                        .setLimits(limits))
                         .build());
         return stream;
     }

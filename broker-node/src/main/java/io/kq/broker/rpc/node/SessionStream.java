@@ -3,13 +3,16 @@ package io.kq.broker.rpc.node;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.kq.internal.v1.BrokerHeartbeat;
+import io.kq.internal.v1.BrokerLimits;
 import io.kq.internal.v1.SessionRequest;
 import io.kq.internal.v1.SessionResponse;
 import io.kq.metadata.controller.BrokerSessions;
 import io.kq.metadata.controller.BrokerSessions.HeartbeatAnswer;
+import io.kq.metadata.decision.BrokerCapacity;
 import io.kq.metadata.decision.Registration;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +49,10 @@ final class SessionStream implements StreamObserver<SessionRequest> {
     @Override
     public void onNext(SessionRequest request) {
         switch (request.getMessageCase()) {
-            case REGISTRATION -> register(RegistrationCodec.fromProto(request.getRegistration()));
+            case REGISTRATION ->
+                    register(
+                            RegistrationCodec.fromProto(request.getRegistration()),
+                            capacity(request.getRegistration().getLimits()));
             case HEARTBEAT -> heartbeat(request.getHeartbeat());
             case MESSAGE_NOT_SET -> {
                 // A message of a newer version: nothing that this one could answer.
@@ -70,7 +76,15 @@ final class SessionStream implements StreamObserver<SessionRequest> {
         }
     }
 
-    private void register(Registration said) {
+    /** An older broker sends no limits, which read as zeros. */
+    private static Optional<BrokerCapacity> capacity(BrokerLimits limits) {
+        return limits.getReplicasMax() > 0 && limits.getPartitionsMax() > 0
+                ? Optional.of(
+                        new BrokerCapacity(limits.getReplicasMax(), limits.getPartitionsMax()))
+                : Optional.empty();
+    }
+
+    private void register(Registration said, Optional<BrokerCapacity> capacity) {
         if (registration != null) {
             throw new RejectedException(
                     ErrorCode.INVALID_ARGUMENT,
@@ -84,6 +98,7 @@ final class SessionStream implements StreamObserver<SessionRequest> {
                                     if (failure != null) {
                                         fail(failure);
                                     } else {
+                                        sessions.reportCapacity(said.brokerId(), capacity);
                                         registered(said.brokerId(), epoch);
                                     }
                                 });
