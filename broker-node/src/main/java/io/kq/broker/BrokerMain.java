@@ -60,6 +60,10 @@ public final class BrokerMain {
     /** Runs until the process is stopped. */
     public static void main(String[] arguments) {
         Logging.configure(LoggingConfig.initial());
+        // The JVM would print it on standard error, which need not be the log.
+        Thread.setDefaultUncaughtExceptionHandler(
+                (thread, failure) ->
+                        log.error("Uncaught exception thread={}", thread.getName(), failure));
         // Names of nodes move to other addresses, and come to life after this process does.
         Security.setProperty("networkaddress.cache.ttl", NAME_TTL_SECONDS);
         System.setProperty("networkaddress.cache.ttl", NAME_TTL_SECONDS); // gRPC looks here
@@ -84,7 +88,7 @@ public final class BrokerMain {
         } catch (StartRefusedException refused) {
             err.println(refused.forPeople());
             return refused.exitCode();
-        } catch (RuntimeException bug) {
+        } catch (RuntimeException | Error bug) {
             log.error("Cannot start", bug);
             err.println("error: the node cannot start: " + bug + ". [INTERNAL]");
             err.println("  next: this is a bug of kq; its log says where");
@@ -202,10 +206,18 @@ public final class BrokerMain {
             node = Node.start(config, NodeEnvironment.ofProcess(host), stop);
         } catch (RuntimeException e) {
             stop.run();
-            throw DiskFull.message(e)
-                    .<RuntimeException>map(
-                            full -> StartRefusedException.diskFull(config.dataDirectory(), full))
-                    .orElse(e);
+            RuntimeException failure =
+                    DiskFull.message(e)
+                            .<RuntimeException>map(
+                                    full ->
+                                            StartRefusedException.diskFull(
+                                                    config.dataDirectory(), full))
+                            .orElse(e);
+            if (failure instanceof StartRefusedException refused
+                    && config.own().logDirectory().isPresent()) {
+                log.error("Cannot start: {}", refused.forPeople());
+            }
+            throw failure;
         }
         String client = node.addresses().client().toString();
         log.info("Ready cluster={} client={}", node.clusterId(), client);
@@ -284,7 +296,7 @@ public final class BrokerMain {
         var halt =
                 watchdog.schedule(
                         () -> {
-                            log.error("Halting: did not stop in time bound={}", bound);
+                            log.error("Halting: shutdown timed out timeout={}", bound);
                             Runtime.getRuntime().halt(HaltingFaults.EXIT_FAULT);
                         },
                         bound.toMillis(),

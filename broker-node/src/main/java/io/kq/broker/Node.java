@@ -2,6 +2,7 @@ package io.kq.broker;
 
 import io.kq.broker.StopSequence.Stage;
 import io.kq.broker.compaction.LogCleaner;
+import io.kq.broker.config.BoundKeys;
 import io.kq.broker.config.HostPort.Peer;
 import io.kq.broker.config.LiveSettings;
 import io.kq.broker.config.NodeKeys;
@@ -99,7 +100,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote) {
                 new BrokerLifecycle(
                         membership(config, born, addresses, storage.keptEverything()),
                         metadata,
-                        new GrpcSessionConnector(channels),
+                        new GrpcSessionConnector(channels, BoundKeys.capacity(config.settings())),
                         new BrokerEvents(health, partitions, leaders),
                         born.control(),
                         clock,

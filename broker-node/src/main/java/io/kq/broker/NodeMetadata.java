@@ -3,6 +3,7 @@ package io.kq.broker;
 import io.kq.broker.StopSequence.Stage;
 import io.kq.broker.birth.DirectoryIdentity;
 import io.kq.broker.birth.DirectoryIdentity.Voter;
+import io.kq.broker.config.BoundKeys;
 import io.kq.broker.config.HostPort;
 import io.kq.broker.config.Listener;
 import io.kq.broker.config.NodeKeys;
@@ -163,6 +164,9 @@ record NodeMetadata(
                                 born.raftListener().host(),
                                 born.raftListener().port())
                         .withElectionTimeout(config.quorum().electionTimeout())
+                        .withMemory(
+                                Runtime.getRuntime().maxMemory(),
+                                config.settings().get(NodeKeys.COORDINATION_SHARDS))
                         .withTls(born.sockets().tls().map(NodeTls::credentials));
         ControllerConfig controller =
                 ControllerConfig.DEFAULT
@@ -171,6 +175,7 @@ record NodeMetadata(
                                         config.topics().partitionCount(),
                                         config.topics().replicationFactor()))
                         .withCoordinationShards(config.settings().get(NodeKeys.COORDINATION_SHARDS))
+                        .withAssumedCapacity(BoundKeys.capacity(config.settings()))
                         .withBrokerSession(config.sessions().sessionTimeout());
         return MetadataQuorum.start(
                 new MetadataConfig(

@@ -49,6 +49,11 @@ public enum ErrorCode {
             Retry.NEVER,
             Status.FAILED_PRECONDITION,
             "There are fewer brokers than replicas were asked for."),
+    LIMIT_EXCEEDED(
+            Retry.NEVER,
+            Status.FAILED_PRECONDITION,
+            "The cluster cannot hold more of what the request would add. The message names the"
+                    + " limit and how to raise it."),
     UNSUPPORTED(
             Retry.NEVER,
             Status.UNIMPLEMENTED,

@@ -450,6 +450,8 @@ public final class NodeKeys {
                     MAX_INFLIGHT_BYTES,
                     BoundKeys.MAX_CONNECTIONS,
                     BoundKeys.MAX_CONNECTIONS_PER_IP,
+                    BoundKeys.MAX_BROKER_PARTITIONS,
+                    BoundKeys.MAX_PARTITIONS,
                     FORWARD_ENABLED,
                     BROKER_SESSION_TIMEOUT,
                     BROKER_HEARTBEAT_INTERVAL,

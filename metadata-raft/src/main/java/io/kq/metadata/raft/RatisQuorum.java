@@ -130,12 +130,13 @@ public final class RatisQuorum implements AutoCloseable {
             throws IOException {
         keepRatisFromEndingTheProcess();
         requireSpace(config.directory());
-        LogTailRepair.repair(config.directory());
+        RaftLogBudget budget = RaftRecovery.recover(config);
         ClientId clientId = ClientId.randomId();
         RatisMachines machines =
-                new RatisMachines(clusterId, clientId, events, shardEvents, faults);
+                new RatisMachines(clusterId, clientId, events, shardEvents, budget, faults);
         Parameters parameters = new Parameters();
-        GrpcConfigKeys.Server.setServicesCustomizer(parameters, new RaftPortGuard(config.tls()));
+        GrpcConfigKeys.Server.setServicesCustomizer(
+                parameters, new VoteSync(config.directory(), new RaftPortGuard(config.tls())));
         config.tls()
                 .ifPresent(
                         tls ->
@@ -148,7 +149,7 @@ public final class RatisQuorum implements AutoCloseable {
                         .setServerId(RaftNames.peerId(nodeId, directoryId))
                         .setGroup(RaftNames.group(clusterId, config))
                         .setStateMachineRegistry(machines::of)
-                        .setProperties(RaftSettings.of(config))
+                        .setProperties(RaftSettings.of(config, budget))
                         .setParameters(parameters)
                         // The builder's default would wipe the directory.
                         .setOption(RaftStorage.StartupOption.RECOVER)

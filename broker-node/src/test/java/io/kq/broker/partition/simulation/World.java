@@ -6,6 +6,7 @@ import io.kq.broker.partition.core.leader.IsrProposal;
 import io.kq.broker.partition.core.leader.LagBounds;
 import io.kq.broker.partition.core.leader.LeaderCore;
 import io.kq.metadata.controller.ControllerConfig;
+import io.kq.metadata.decision.BrokerCapacity;
 import io.kq.metadata.decision.MetadataOperation;
 import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.metadata.decision.TopicDefaults;
@@ -128,7 +129,8 @@ final class World {
                 Duration.ofSeconds(3),
                 Duration.ofMillis(900),
                 Duration.ofMinutes(10),
-                100);
+                100,
+                BrokerCapacity.UNLIMITED);
     }
 
     private final class NodeDisks implements PartitionTruth.Disks {
