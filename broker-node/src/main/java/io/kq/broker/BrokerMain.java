@@ -4,6 +4,7 @@ import io.kq.broker.config.ConfigKey;
 import io.kq.broker.config.ConfigSources;
 import io.kq.broker.config.Host;
 import io.kq.broker.config.KernelKeys;
+import io.kq.broker.config.NativeCheck;
 import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.Settings;
 import io.kq.broker.config.Settings.Origin;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -59,6 +61,7 @@ public final class BrokerMain {
 
     /** Runs until the process is stopped. */
     public static void main(String[] arguments) {
+        Locale.setDefault(Locale.US); // for the libraries: kq itself never uses the default
         Logging.configure(LoggingConfig.initial());
         // The JVM would print it on standard error, which need not be the log.
         Thread.setDefaultUncaughtExceptionHandler(
@@ -117,6 +120,7 @@ public final class BrokerMain {
             FileCheck.requireFiles(config);
             FileCheck.requireDirectories(config);
         } else if (arguments.mode() == Arguments.Mode.START) {
+            NativeCheck.requireDirectory(config.dataDirectories());
             FileCheck.requireFiles(config);
             start(config, settings, host, out, err);
         } else {

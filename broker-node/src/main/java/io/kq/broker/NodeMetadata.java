@@ -28,6 +28,7 @@ import io.kq.metadata.raft.RaftConfig;
 import io.kq.metadata.record.VoterSet;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.io.DiskFull;
+import io.kq.runtime.io.SystemError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -208,10 +209,8 @@ record NodeMetadata(
     }
 
     private static StartRefusedException refusal(HostPort listener, Path directory, IOException e) {
-        for (Throwable t = e; t != null; t = t.getCause()) {
-            if (String.valueOf(t.getMessage()).contains("in use")) {
-                return new Listener(NodeBirth.RAFT_LISTENER, listener).refusal(e);
-            }
+        if (SystemError.ADDRESS_IN_USE.messageIn(e).isPresent()) {
+            return new Listener(NodeBirth.RAFT_LISTENER, listener).refusal(e);
         }
         return HaltingFaults.tooOld(e)
                 .orElseGet(

@@ -13,6 +13,7 @@ import io.kq.broker.partition.follower.FollowerFiles;
 import io.kq.broker.partition.follower.LeaderLinks;
 import io.kq.broker.partition.follower.PartitionFollower;
 import io.kq.broker.partition.isr.Proposals;
+import io.kq.log.DisplacedRecords;
 import io.kq.log.LogConfig;
 import io.kq.log.LogConfig.Flush;
 import io.kq.log.PartitionLog;
@@ -48,6 +49,9 @@ final class HostedPartition {
     private volatile @Nullable PartitionLog log;
 
     private Flush flush = Flush.OS;
+
+    /** Whether the topic was compacted when the log was opened. */
+    private boolean compacted;
 
     /** What the last role here knew: the next one does not start below it. */
     private KnownWatermark watermark = new KnownWatermark(0, -1, 0);
@@ -118,6 +122,7 @@ final class HostedPartition {
     void opened(PartitionLog opened, LogConfig config) {
         log = opened;
         flush = config.flush();
+        compacted = config.compacted();
         unavailable = notReady("is taking over ");
     }
 
@@ -318,6 +323,9 @@ final class HostedPartition {
     }
 
     private PartitionLeader elected(PartitionLog opened, int leaderEpoch, IsrView isr) {
+        if (isr.replicas().size() == 1 && !compacted) {
+            DisplacedRecords.restore(opened, leaderEpoch, around.clock().epochMillis());
+        }
         LeaderTerm term =
                 new LeaderTerm(
                         around.nodeId(), leaderEpoch, opened.logEndOffset(), flush == Flush.FSYNC);

@@ -55,7 +55,8 @@ final class TopicSettings {
                                 TopicConfig.MIN_COMPACTION_LAG_MS.number(set),
                                 TopicConfig.MAX_COMPACTION_LAG_MS.number(set),
                                 TopicConfig.DELETE_RETENTION_MS.number(set),
-                                number(TopicConfig.SEGMENT_BYTES, set, defaults.segmentBytes())))
+                                number(TopicConfig.SEGMENT_BYTES, set, defaults.segmentBytes()),
+                                segmentAge(set, defaults.segmentAge()).toMillis()))
                 : Optional.empty();
     }
 

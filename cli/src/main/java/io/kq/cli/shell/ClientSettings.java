@@ -2,6 +2,7 @@ package io.kq.cli.shell;
 
 import io.kq.cli.failure.CommandFailure;
 import io.kq.client.ClientConfig;
+import io.kq.client.metadata.NodeAddress;
 import io.kq.protocol.rpc.tls.TlsFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,7 +142,7 @@ public record ClientSettings(ClientConfig client, String origin, Map<String, Str
     private static List<String> addresses(String servers) {
         List<String> addresses = new ArrayList<>();
         for (String part : servers.split(",", -1)) {
-            addresses.add(address(part.strip(), servers));
+            addresses.add(address(NodeAddress.withoutListenerName(part.strip()), servers));
         }
         return addresses;
     }

@@ -49,7 +49,8 @@ public record NodeAddress(String host, int port) {
         }
     }
 
-    private static String withoutListenerName(String text) {
+    /** {@code host:port} of {@code PLAINTEXT://host:port}; any other text as it is. */
+    public static String withoutListenerName(String text) {
         int end = text.indexOf("://");
         return end > 0 && HostNames.isWellFormed(text.substring(0, end))
                 ? text.substring(end + "://".length())

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -133,6 +134,6 @@ public record Checkpoint(Map<TopicIdPartition, PartitionCheckpoint> partitions) 
     private static String crcOf(CharSequence text) {
         CRC32C crc = new CRC32C();
         crc.update(text.toString().getBytes(UTF_8));
-        return String.format("%08x", crc.getValue());
+        return String.format(Locale.ROOT, "%08x", crc.getValue());
     }
 }

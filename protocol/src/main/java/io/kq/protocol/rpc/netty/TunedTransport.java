@@ -2,6 +2,7 @@ package io.kq.protocol.rpc.netty;
 
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
+import io.kq.protocol.HostNames;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
@@ -196,6 +197,9 @@ public final class TunedTransport {
         InetAddress address = NetUtil.createInetAddressFromIpAddressString(host);
         if (address != null) {
             return NettyChannelBuilder.forAddress(new InetSocketAddress(address, port));
+        }
+        if (HostNames.isRejectedByUri(host)) {
+            return LenientNames.channel(host, port);
         }
         boolean bareIpv6 = host.indexOf(':') >= 0 && !host.startsWith("[");
         return NettyChannelBuilder.forTarget(
