@@ -1,9 +1,8 @@
 #!/usr/bin/env bash
-# A node that missed some gigabytes comes back: how fast it catches up, and what that does to the latency of those who write
-# meanwhile. Three combined nodes, RF 3, acks=all; the node is stopped, records of 1 KiB are written to six partitions, it starts
-# again. Once for each bound of replication.catchup.rate given (0: none). Beside it the latency of writers to another topic, 1 KiB
-# at 2,000 a second: before, and for ten seconds of the catching up. Figures are printed and kept in
-# benchmarks/results/catch-up.txt; nothing is judged.
+# Measures how fast a restarted node catches up, and the effect on other producers. Three combined nodes, RF 3, acks=all.
+# One node is stopped, 1 KiB records are written to six partitions, and the node restarts: once per replication.catchup.rate
+# given (0: unlimited). Produce latency on another topic (1 KiB, 2,000 records/s) is measured before and for ten seconds during
+# the catch-up. Results are printed and stored in benchmarks/results/catch-up.txt.
 #
 #   benchmarks/catch-up.sh [GIGABYTES [RATE...]]       (default: 5, and 0 100MiB)
 #
@@ -90,7 +89,7 @@ one() { # one RATE
   during=$(latency < "$work/during")
   awk -v rate="$1" -v bytes="$missed" -v s="$(awk -v a="$began" -v b="$in_sync" 'BEGIN { print b - a }')" \
     -v before="$before" -v during="$during" 'BEGIN {
-      printf "replication.catchup.rate=%-8s %.1f GB in %5.1f s: %4.0f MB/s   others before: %s   meanwhile: %s\n", rate, bytes / 1e9, s,
+      printf "replication.catchup.rate=%-8s %.1f GB in %5.1f s: %4.0f MB/s   produce latency before: %s   during: %s\n", rate, bytes / 1e9, s,
         bytes / 1e6 / s, before, during }'
   end_all
   work=""

@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
-# What one command costs: CPU seconds (user + system) of `kq topics --list` against a node with one topic, call by call,
-# with and without the class archive. Aim: 0.3 s, at most 0.6 s. Prints figures, judges nothing: they depend on the machine
-# and on who else uses it (caches and hyper-threads are shared, so CPU seconds grow with the load too).
+# Measures the CPU time (user + system) of `kq topics --list` against a node with one topic, with and without the class archive.
+# Other load on the machine raises the result, because caches and hyper-threads are shared.
 #
 #   benchmarks/cli-cpu.sh [CALLS]        default: 10; KQ_JAVA_HOME chooses the Java
 #
@@ -20,7 +19,7 @@ measure() { # measure WHAT: one row of figures
   TIMEFORMAT='%R %U %S'
   for ((call = 0; call < calls; call++)); do
     { time "$home/bin/kq" topics --list >"$work/out"; } 2>&1 | awk '{print $2 + $3, $1}'
-    [[ $(<"$work/out") == t ]] || { echo "error: it did not list the topic" >&2 && exit 1; }
+    [[ $(<"$work/out") == t ]] || { echo "error: the command did not list the topic" >&2 && exit 1; }
   done >"$work/times"
   sort -n "$work/times" | awk -v what="$1" '
     {cpu[NR] = $1; sum += $1; wall += $2}
@@ -30,4 +29,4 @@ measure() { # measure WHAT: one row of figures
 
 echo "kq topics --list, $calls calls, Java $kq_version, $(nproc) processors, load $(cut -d ' ' -f 1 /proc/loadavg 2>/dev/null)"
 measure "with class archive"
-KQ_CLI_OPTS="-Xshare:off" measure "without any archive"
+KQ_CLI_OPTS="-Xshare:off" measure "without class archive"

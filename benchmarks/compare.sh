@@ -1,23 +1,29 @@
 #!/usr/bin/env bash
-# kq beside Apache Kafka on this machine: the same measurements, in turn, each through the product's own Java client.
+# Compares kq with Apache Kafka on this machine, in alternating rounds, each through its own Java client.
 #
-#   benchmarks/compare.sh [--quick | --fsync | --growth | --machine | --bound | --nats] [--rows PATTERN]
+#   benchmarks/compare.sh [MODE] [--quick] [--rows PATTERN] [--build-only | --no-build | --report]
 #
-#   --quick     one short round of the main rows: less than 10 minutes
-#   --fsync     every row with flush=fsync on all of kq's nodes; a plain run has that for rates and latencies of writes
-#   --growth    other rows, on how cost grows with partitions, topics, producers and nodes
-#   --machine   not beside Kafka, but beside a bare log with nothing but sockets, checksums and files
-#   --bound     that bare log beside Kafka: how much of a goal this machine allows
-#   --nats      latency beside NATS JetStream; needs nats-server
-#   --rows      those rows of benchmarks/compare/rows.txt (growth.txt, ...) that the pattern (egrep) is found in
+# Modes:
+#   --fsync          every row, with flush=fsync on all kq nodes
+#   --growth         cost with more partitions, topics, producers and nodes
+#   --machine        kq compared with a bare log that has only sockets, checksums and files
+#   --bound          that bare log compared with Kafka
+#   --nats           latency compared with NATS JetStream; needs nats-server
+#   --baseline DIR   this build compared with the kq distribution in DIR; writes class archives into DIR/lib
+# Options:
+#   --quick          one short round of the main rows, in under 10 minutes
+#   --rows PATTERN   only the rows of benchmarks/compare/rows.txt (growth.txt, ...) that match the extended regular expression
+#   --build-only     build and create the class archives, but do not measure
+#   --no-build       measure what --build-only has built
+#   --report         print the table of the stored samples and update the documents, but do not measure
 #
-# Needs a JDK and Maven, which fetches Kafka. Prints one table and keeps it in benchmarks/results/compare.md, and every single figure with
-# the settings in compare.txt (compare-quick.*, growth.*, ... for the others); rows that were not measured again stay.
-# The nodes' logs of the last run stay in benchmarks/jmh/target/compare-logs.
-# What each row means and what is fair about it: docs/internals/performance.md.
+# Needs a JDK and Maven, which downloads Kafka. Samples are stored in benchmarks/results/compare.txt (growth.txt, compare-quick.txt, ...);
+# rows that are not measured keep their samples. The tables in docs/benchmarks.md and README.md are updated from them.
+# Node logs of the last run are in benchmarks/jmh/target/compare-logs. The method is described in docs/benchmarks.md.
 #
-# Env: KQ_JAVA_HOME (the Java of both; else the newest JDK here), ROUNDS, SECONDS_EACH and WARM_UP (of throughput), NODES_WARM_UP (once for each cluster), HEAP (of each node, default 1g), PORT_BASE, TMPDIR (the disk),
-# KAFKA_SOCKET_BYTES (buffers of Kafka's sockets instead of its defaults; -1: as the kernel tunes them, like kq's; such a run keeps files of its own).
+# Environment: KQ_JAVA_HOME (default: the newest JDK), ROUNDS, SECONDS_EACH, WARM_UP (per client), NODES_WARM_UP (per cluster),
+# HEAP (per node, default 1g), PORT_BASE, TMPDIR (selects the disk), KAFKA_SOCKET_BYTES (default -1: the kernel sizes Kafka's socket
+# buffers, as it does kq's; a number of bytes, or `default` for Kafka's own defaults, stores the samples in a separate file).
 # shellcheck disable=SC2034 # the parts use them
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
@@ -31,7 +37,7 @@ refuse() {
   exit 1
 }
 
-quick='' pattern='' kind=compare own=kq other=kafka
+quick='' pattern='' kind=compare own=kq other=kafka step=all baseline=''
 while (($# > 0)); do
   case $1 in
     --quick) quick=-quick ;;
@@ -40,8 +46,10 @@ while (($# > 0)); do
     --machine) kind=machine other=bare ;;
     --bound) kind=bound own=bare ;;
     --nats) kind=nats other=nats ;;
+    --baseline) kind=baseline other=baseline baseline=$(cd "${2:?--baseline DIRECTORY}" && pwd -P) && shift ;;
+    --build-only | --no-build | --report) step=${1#--} ;;
     --rows) pattern=${2:?--rows PATTERN} && shift ;;
-    *) refuse "what is $1?" "benchmarks/compare.sh [--quick | --fsync | --growth | --machine | --bound | --nats] [--rows PATTERN]" ;;
+    *) refuse "unknown option $1" "see the usage at the top of benchmarks/compare.sh" ;;
   esac
   shift
 done
@@ -53,8 +61,11 @@ READ_RECORDS=$([[ $quick ]] && echo 1000000 || echo 3000000) # in a topic that i
 # On two slow processors these take seven to nine minutes with the build. Who adds one times the run, in a new clone.
 QUICK_CASES=(start-1-6-TERM write-3-1024-tuned write-3-1024-default latency-3 gap-3-KILL-other)
 HEAP=${HEAP:-1g} PORT_BASE=${PORT_BASE:-26200}
-[[ ${KAFKA_SOCKET_BYTES:--1} =~ ^(-1|[1-9][0-9]{0,8})$ ]] || refuse "KAFKA_SOCKET_BYTES is $KAFKA_SOCKET_BYTES" "give a number of bytes, or -1"
-results=$root/benchmarks/results/$kind$quick${KAFKA_SOCKET_BYTES:+-sockets-${KAFKA_SOCKET_BYTES/-1/kernel}}
+sockets=${KAFKA_SOCKET_BYTES:--1}
+[[ $sockets =~ ^(-1|default|[1-9][0-9]{0,8})$ ]] || refuse "invalid KAFKA_SOCKET_BYTES: $sockets" "use a number of bytes, -1 or default"
+export KAFKA_SOCKET_BYTES=${sockets#default} # empty: Kafka's brokers and clients keep their defaults
+results=$root/benchmarks/results/$kind$quick
+if [[ $sockets != -1 ]]; then results+=-sockets-$sockets; fi
 rows_file=$([[ $kind == compare || $kind == fsync ]] && echo rows.txt || echo "$kind.txt")
 work=$(mktemp -d "${TMPDIR:-/tmp}/kq-compare.XXXXXX")
 
@@ -86,19 +97,26 @@ newest_java() { # the newest JDK of this machine
 }
 
 build() {
-  say "building"
-  (cd "$root" && mvn -q -B -Dfast -DskipTests -pl benchmarks/jmh,deploy -am package)
+  if [[ $step != no-build ]]; then
+    say "building"
+    (cd "$root" && mvn -q -B -Dfast -DskipTests -pl benchmarks/jmh,deploy -am package)
+  fi
   # shellcheck source=../deploy/src/main/dist/lib/find-java.sh
   . "$root/deploy/src/main/dist/lib/find-java.sh"
   if [[ ! ${KQ_JAVA_HOME:-} ]]; then newest_java; fi
-  kq_find_java javac || refuse "there is no JDK" "install one or set KQ_JAVA_HOME"
+  kq_find_java javac || refuse "no JDK found" "install one or set KQ_JAVA_HOME"
   JAVA=$kq_java_home/bin/java
   KQ=$(printf '%s\n' "$root"/deploy/target/kq-*/bin/kq | tail -n 1)
-  "${KQ%/bin/kq}/lib/make-archives" > /dev/null # for this Java
+  make_archives "${KQ%/bin/kq}"
   class_path[kq]=$probes/classes:$probes/lib/*
   program[kq]=io.kq.benchmark.compare.KqProduct
   "${other}_build"
   if [[ $own != kq ]]; then "${own}_build"; fi
+}
+
+make_archives() { # make_archives DISTRIBUTION: for this Java
+  if [[ $step != no-build ]]; then "$1/lib/make-archives" > /dev/null; fi
+  [[ -f $1/lib/server.jsa ]] || refuse "$1 has no class archives" "run with --build-only first"
 }
 
 build_adapter() { # build_adapter PRODUCT CLASS: its jars from Maven's repository; and compiles our side of it
@@ -130,34 +148,34 @@ found() { # found PRODUCT "FIGURE VALUE FIGURE VALUE ...": keeps them as samples
   say "${names[0]} $1: $2"
 }
 
-settings() {
-  cat << END
-# benchmarks/compare.sh, last run $(date -u +%FT%TZ) at kq $run, beside $("${other}_name")
-# $(nproc) processors, $(awk '/^MemTotal/ { printf "%.0f", $2 / 1048576 }' /proc/meminfo) GiB, Linux $(uname -r), Java $("$JAVA" -version 2>&1 | sed -n '1s/.*"\(.*\)".*/\1/p'), load $load when it began, memory $(kill -0 "${holder:-none}" 2> /dev/null || echo 'not ')kept full
-# $ROUNDS rounds (latencies, topics, idling, and writes without fsync: twice as many) of $SECONDS_EACH s after $WARM_UP s of warm-up (latencies, and writes to three nodes: twice that; once for each client), nodes warm after $NODES_WARM_UP s of writes; nodes $HEAP of heap, clients 512m; 6 partitions, 1 GiB segments, written to the
-# page cache and not forced to disk (but kq with fsync $([[ $kind == fsync ]] && echo 'in all rows' || echo 'where a row says so')), acks=all, idempotent, 2 of 3 in sync; tuned: 256 KiB batches, 5 ms linger
-# Kafka's socket buffers: ${KAFKA_SOCKET_BYTES:-its defaults}, kq's: the kernel's; JVM options as each product's scripts set them, kq's with its archive of classes and huge pages
-END
+conditions() { # one line, which starts with the commit that the samples of this run name
+  local java buffers=''
+  java=$("$JAVA" -version 2>&1 | sed -n '1s/.*"\(.*\)".*/\1/p')
+  if [[ $other == kafka && $sockets == -1 ]]; then
+    buffers=' Socket buffers: sized by the kernel for both.'
+  elif [[ $other == kafka ]]; then
+    buffers=" Socket buffers: unequal (Kafka: $sockets)."
+  fi
+  printf '# %s: %s, compared with %s. %s CPUs, %s GiB, Linux %s, Java %s, initial load %s, memory %skept full. ' \
+    "$run" "$(date -u +%F)" "$("${other}_name")" "$(nproc)" "$(awk '/^MemTotal/ { printf "%.0f", $2 / 1048576 }' /proc/meminfo)" \
+    "$(uname -r)" "$java" "$load" "$(kill -0 "${holder:-none}" 2> /dev/null || echo 'not ')"
+  echo "ROUNDS=$ROUNDS SECONDS_EACH=$SECONDS_EACH WARM_UP=$WARM_UP NODES_WARM_UP=$NODES_WARM_UP HEAP=$HEAP.$buffers"
 }
 
-keep() { # merges the samples of this run into the kept ones, and makes the table
+keep() { # merges the samples of this run into the stored ones; an earlier run's conditions stay while any of its samples do
   touch "$results.txt"
+  awk -F '\t' 'NR == FNR { again[$1]; print; next } !/^#/ && !($1 in again)' "$work/samples" "$results.txt" > "$work/merged"
   {
-    settings
-    awk -F '\t' 'NR == FNR { again[$1]; print; next } !/^#/ && !($1 in again)' "$work/samples" "$results.txt"
+    conditions
+    awk -v run="$run" 'NR == FNR { if ($4 != run) used[$4 ":"]; next } /^#/ && $2 in used' "$work/merged" "$results.txt"
+    cat "$work/merged"
   } > "$work/all"
   cp "$work/all" "$results.txt"
-  {
-    settings | sed 's/^# //'
-    echo
-    table "$rows_file"
-  } > "$results.md"
-  if [[ $results == */compare ]]; then show; fi
+  publish
 }
 
-rows_of() { # rows_of FILE. With fsync kq is to hold Kafka's own figure, and aims at what it holds without
-  if [[ $kind != fsync ]]; then cat "$parts/$1" && return; fi
-  awk -F '|' -v OFS='|' '!/^#|-fsync\./ { if ($5 ~ /[0-9]/) { $6 = $5; $5 = " 1x " } print }' "$parts/$1"
+rows_of() { # rows_of FILE. With --fsync every row uses fsync, so the separate fsync rows are left out.
+  if [[ $kind == fsync ]]; then grep -v -- '-fsync\.' "$parts/$1"; else cat "$parts/$1"; fi
 }
 
 table() { # table ROWS [COLUMNS]
@@ -165,9 +183,21 @@ table() { # table ROWS [COLUMNS]
   grep -v '^#' "$results.txt" | awk -v columns="${2:-}" -v own="$own" -v other="$other" -v rowsFile="$work/rows" -f "$parts/report.awk" - "$work/rows"
 }
 
-show() { # the README's table, between its marks
-  table readme.txt 5 > "$work/table"
-  sed -i -e "/<!-- benchmarks\/compare.sh -->/r $work/table" -e '/<!-- benchmarks\/compare.sh -->/,/<!-- end -->/{/^|/d}' "$root/README.md"
+report() {
+  table "$rows_file"
+  echo
+  sed -n 's/^# /- Run /p' "$results.txt"
+}
+
+embed() { # embed DOCUMENT: replaces what is between this result's marks, if the document has them, with standard input
+  local mark="<!-- benchmarks\\/results\\/${results##*/}.txt -->"
+  cat > "$work/embedded"
+  sed -i -e "/$mark/r $work/embedded" -e "/$mark/,/<!-- end -->/{/^<!--/!d}" "$1"
+}
+
+publish() {
+  report | embed "$root/docs/benchmarks.md"
+  if [[ $results == */compare ]]; then table readme.txt 5 | embed "$root/README.md"; fi
 }
 
 chosen() { # of the rows on stdin
@@ -202,16 +232,23 @@ run_case() { # run_case CASE: in turn, as often as there are rounds
 
 main() {
   local rows cases each
+  if [[ $step == report ]]; then
+    [[ -f $results.txt ]] || refuse "$results.txt does not exist" "run without --report first"
+    publish
+    report
+    return
+  fi
   load=$(cut -d ' ' -f 1 /proc/loadavg)
   run=$(git -C "$root" rev-parse --short HEAD)
   mapfile -t rows < <(rows_of "$rows_file" | grep -v '^#' | chosen | sed 's/\..*//' | uniq)
-  ((${#rows[@]} > 0)) || refuse "no row has $pattern" "look at benchmarks/compare/$rows_file"
+  ((${#rows[@]} > 0)) || refuse "no row matches $pattern" "see benchmarks/compare/$rows_file"
   mapfile -t cases < <(printf '%s\n' "${rows[@]%-fsync}" | awk '!seen[$0]++')
   build
-  if [[ ! $quick ]]; then hold_memory "$JAVA" "${class_path[kq]}"; fi # where it matters, it takes up to a minute
+  [[ $step != build-only ]] || return 0
+  if [[ ! $quick || $baseline ]]; then hold_memory "$JAVA" "${class_path[kq]}"; fi # where it matters, it takes up to a minute
   rm -rf "$logs" && mkdir "$logs"
   for each in "${cases[@]}"; do run_case "$each"; done
-  cat "$results.md"
-  ((${#failed[@]} == 0)) || refuse "measurements failed, their rows have fewer rounds or older figures: ${failed[*]}" "see why above; repeat them with --rows"
+  report
+  ((${#failed[@]} == 0)) || refuse "these measurements failed, so their rows have fewer rounds or older samples: ${failed[*]}" "see the errors above, and repeat them with --rows"
 }
 main

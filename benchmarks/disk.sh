@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# What this machine's files take when nothing else is done: no sockets, no checksums, no Java. Three replicas on one disk get a third of it.
+# Measures this machine's file write throughput without sockets, checksums or Java. Three replicas on one disk get a third each.
 #
 #   benchmarks/disk.sh [WARM_UP_SECONDS]...   default: 30 2 2 2, like the rounds of compare.sh; 8 s are measured after each
 #
@@ -35,6 +35,6 @@ for warm_up in "$@"; do
   for writer in "${writers[@]}"; do wait "$writer"; done # no figure if one has failed
   echo "$before $after" | awk -v warm="$warm_up" '{
     rate = ($4 - $2) / ($3 - $1)
-    printf "after %2d s: %4.0f MB/s, three copies of %3.0f k records of 1 KiB a second\n", warm, rate / 1e6, rate / 3 / 1024 / 1000 }'
+    printf "after %2d s: %4.0f MB/s, equal to %3.0f k records/s of 1 KiB with 3 replicas\n", warm, rate / 1e6, rate / 3 / 1024 / 1000 }'
   rm "$work"/*.log
 done

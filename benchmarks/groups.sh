@@ -1,8 +1,7 @@
 #!/usr/bin/env bash
-# What consumer groups cost: three combined nodes with default settings but one coordination shard. 200 members that join a topic
-# of 1,000 partitions at once, and one more; commits of 100 groups at a steady rate, timed from when each was to be sent, and
-# topics created one by one, each alone and both at once; and the first commit after the coordinator was killed. Printed and kept
-# in benchmarks/results/groups.txt; nothing is judged. Members beside Kafka's, on one node that is warm: benchmarks/compare.sh.
+# Benchmarks consumer groups on three combined nodes with one coordination shard: a rebalance of 200 members over 1,000 partitions;
+# offset commits of 100 groups at a steady rate and topic creation, separately and together; and coordinator failover.
+# Results are printed and stored in benchmarks/results/groups.txt. For a comparison with Kafka, use benchmarks/compare.sh.
 #
 #   benchmarks/groups.sh [ROUNDS]       (default: 3)
 #
@@ -16,7 +15,7 @@ distribution=$(printf '%s\n' "$root"/deploy/target/kq-*/ | tail -n 1)
 KQ=${distribution}bin/kq
 class_path="$root/benchmarks/jmh/target/classes:$root/benchmarks/jmh/target/lib/*"
 [[ -d $root/benchmarks/jmh/target/lib ]] || {
-  printf 'error: the probes are not built\n  next: mvn -q -Dfast -DskipTests -pl benchmarks/jmh,deploy -am package\n' >&2
+  printf 'error: the benchmarks are not built\n  next: mvn -q -Dfast -DskipTests -pl benchmarks/jmh,deploy -am package\n' >&2
   exit 1
 }
 [[ -f ${distribution}lib/server.jsa ]] || "${distribution}lib/make-archives" > /dev/null
@@ -56,12 +55,12 @@ start_cluster
 "$KQ" topics --create --topic one --partitions 1 --replication-factor 1 > /dev/null
 : > "$results"
 say "# $(date -u +%Y-%m-%d), $(git -C "$root" rev-parse --short HEAD), $(nproc) processors, $rounds rounds"
-say "# 200 members at once, then one more, on a cluster that was just made: seconds, partitions that moved"
+say "# Rebalance of 200 new members, then of one more, on a new cluster: seconds, and partitions moved"
 for ((round = 1; round <= rounds; round++)); do
   probe compare.KqProduct "$KQ_BOOTSTRAP_SERVER" crowd thousand "crowd-$round" 200 | tee -a "$results"
 done
-say "# 20,000 commits a second of 100 groups over 4 connections, and topics created one by one, after four minutes of the same"
+say "# Latency of 20,000 commits/s (100 groups, 4 connections) and of topic creation, after a four-minute warm-up"
 # For so long the optimizing compilers of three nodes on two processors are at work.
 java -Xmx2g -cp "$class_path" io.kq.benchmark.group.Commits "$all" one 100 20000 5 20 "$rounds" | tee -a "$results"
-say "# commits when their coordinator is killed, ms"
+say "# Commits across kill -9 of the coordinator, ms"
 probe group.CoordinatorDeath "$all" one death KILL "${nodes[@]}" | tee -a "$results"

@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
-# What a batch costs a node on its heap: bytes for each batch of 64 KiB that it takes, writes and answers (one node, six
-# partitions, acks=all). Aim: no more than 3,000. All that the node makes on its heap in the meantime counts.
-# Prints figures, judges nothing: what the compiler leaves out depends on how long the node has run.
+# Measures the heap bytes that a node allocates per produced batch of 64 KiB (one node, six partitions, acks=all).
+# All allocations of the node count. The result depends on how long it has run, because C2 removes some of them.
 #
 #   benchmarks/heap.sh [ROUNDS]        default: 5; KQ_JAVA_HOME chooses the Java, a JDK
 #
@@ -12,7 +11,7 @@ rounds=${1:-5}
 # shellcheck source=one-node.sh
 . "$root/benchmarks/one-node.sh"
 jcmd=$kq_java_home/bin/jcmd
-[[ -x $jcmd ]] || { printf 'error: %s is no JDK\n  next: set KQ_JAVA_HOME to one\n' "$kq_java_home" >&2 && exit 1; }
+[[ -x $jcmd ]] || { printf 'error: %s is not a JDK\n  next: set KQ_JAVA_HOME to one\n' "$kq_java_home" >&2 && exit 1; }
 # Room for a round without a collection: then what is used grows by what is made.
 KQ_HEAP_OPTS='-Xms1g -Xmx1g' KQ_JVM_OPTS='-Xmn512m' start_node
 "$home/bin/kq" topics --create --topic t --partitions 6 >"$work/out"
@@ -24,7 +23,7 @@ send() { # send BATCHES: a record each, since two do not fit into one
     --producer-props batch.size=65536 >"$work/out" 2>"$work/err" || { cat "$work/err" >&2 && exit 1; }
 }
 
-echo "bytes of heap for a batch of 64 KiB, $rounds rounds of 30,000 batches, Java $kq_version, $(nproc) processors"
+echo "heap bytes allocated per 64 KiB batch, $rounds rounds of 30,000 batches, Java $kq_version, $(nproc) processors"
 send 100000
 for ((round = 0; round < rounds; round++)); do
   "$jcmd" "$node" GC.run >"$work/out"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# What a node with many partitions takes while nothing happens: CPU and memory in three stretches of 30 s, from two minutes after
-# ten records for each partition were written. Prints figures, judges nothing.
+# Measures the CPU and memory of an idle node with many partitions, in three intervals of 30 s. The first starts two minutes
+# after ten records per partition were written.
 #
 #   benchmarks/idle.sh [PARTITIONS]        default: 10000; KQ_JAVA_HOME chooses the Java, KQ_HEAP_OPTS the heap
 #
@@ -18,9 +18,9 @@ start_node
 seq -f '%.0f:value' $((partitions * 10)) | "$home/bin/kq" produce --topic t --property parse.key=true --property key.separator=:
 sleep 120
 
-echo "an idle node with $partitions partitions, Java $kq_version, $(nproc) processors"
+echo "idle node with $partitions partitions, Java $kq_version, $(nproc) processors"
 for _ in 1 2 3; do
   before=$(ticks_of "$node")
   sleep 30
-  awk -v ticks=$(($(ticks_of "$node") - before)) '/^VmRSS/ { printf "%.1f %% of a processor, %.0f MiB\n", ticks / 30, $2 / 1024 }' "/proc/$node/status"
+  awk -v ticks=$(($(ticks_of "$node") - before)) '/^VmRSS/ { printf "%.1f %% of a core, %.0f MiB\n", ticks / 30, $2 / 1024 }' "/proc/$node/status"
 done

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The hot loops, briefly: time and heap bytes per operation, in less than 2 minutes. Keeps and judges nothing.
+# Runs the JMH microbenchmarks in under 2 minutes and prints time and heap bytes per operation. Stores nothing.
 #
 #   benchmarks/jmh.sh [REGEX] [OPTIONS OF JMH]...    such as: benchmarks/jmh.sh Producer -wi 3 -i 10
 #
@@ -9,7 +9,7 @@ set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 target=$root/benchmarks/jmh/target
 if [[ ! -d $target/classes/META-INF || ! -d $target/lib ]]; then
-  printf 'error: the measurements are not built\n  next: mvn -q -Dfast -DskipTests -pl benchmarks/jmh -am package\n' >&2
+  printf 'error: the benchmarks are not built\n  next: mvn -q -Dfast -DskipTests -pl benchmarks/jmh -am package\n' >&2
   exit 1
 fi
 work=$(mktemp -d "${TMPDIR:-/tmp}/kq-jmh.XXXXXX")

@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
-# What the log store costs: figures with machine, commit and command, printed and kept in benchmarks/results/. Judges nothing.
+# Benchmarks the log store. Results are printed and stored in benchmarks/results/, with the machine, commit and command.
 #
-#   benchmarks/log-store.sh append [ROUNDS]              a log against a bare loop of CRC32C and FileChannel.write
-#   benchmarks/log-store.sh lookup                       from an offset to its batch: 10 million index entries; real logs
-#   benchmarks/log-store.sh preallocate                  appends to files that were preallocated in several ways, or not
-#   benchmarks/log-store.sh idle [PARTITIONS]            memory, files, threads of open partitions; their bytes by class
-#   benchmarks/log-store.sh fill DIRECTORY PARTITIONS GIB    makes the data for:
-#   benchmarks/log-store.sh open DIRECTORY PARTITIONS    opening it after a good stop and after kill -9
+#   benchmarks/log-store.sh append [ROUNDS]              appends, compared with a bare loop of CRC32C and FileChannel.write
+#   benchmarks/log-store.sh lookup                       offset lookups in 10 million index entries, and in real logs
+#   benchmarks/log-store.sh preallocate                  appends to files with different kinds of preallocation
+#   benchmarks/log-store.sh idle [PARTITIONS]            memory, files and threads of open partitions, and heap by class
+#   benchmarks/log-store.sh fill DIRECTORY PARTITIONS GIB    creates the data for `open`
+#   benchmarks/log-store.sh open DIRECTORY PARTITIONS    time to open it after a clean shutdown and after kill -9
 #
-# First: mvn -q -Dfast -DskipTests -pl benchmarks/jmh -am package. KQ_JAVA_HOME chooses the Java, TMPDIR the disk. Each
-# of them takes less than 5 minutes. As root `open` also measures with the page cache dropped.
+# Build first: mvn -q -Dfast -DskipTests -pl benchmarks/jmh -am package. KQ_JAVA_HOME selects the Java, TMPDIR the disk.
+# Each takes under 5 minutes. As root, `open` also measures with the page cache dropped.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 classes=$root/benchmarks/jmh/target/classes
@@ -19,7 +19,7 @@ class_path="$classes:$root/benchmarks/jmh/target/lib/*"
 usage() { sed -n '4,9s/^# *//p' "${BASH_SOURCE[0]}" >&2 && exit 2; }
 (($# > 0)) || usage
 if [[ ! -d $classes/META-INF || ! -d $root/benchmarks/jmh/target/lib ]]; then
-  printf 'error: the measurements are not built\n  next: mvn -q -Dfast -DskipTests -pl benchmarks/jmh -am package\n' >&2
+  printf 'error: the benchmarks are not built\n  next: mvn -q -Dfast -DskipTests -pl benchmarks/jmh -am package\n' >&2
   exit 1
 fi
 work=$(mktemp -d "${TMPDIR:-/tmp}/kq-log-store.XXXXXX")
@@ -58,7 +58,7 @@ append() { # append ROUNDS
     $1 ~ /\.(log|bareLoop)$/ {time[$8 "," $9, round, $1 ~ /log$/] = $5; cases[$8 "," $9]}
     $1 ~ /log:.*gc.alloc.rate.norm$/ {bytes[$8 "," $9] += $5 / (536870912 / $9)}
     END {
-      print "beside     batch     log MiB/s  bare MiB/s   log/bare by round          median   heap bytes per batch"
+      print "background batch     log MiB/s  bare MiB/s   log/bare by round          median   heap bytes per batch"
       for (c in cases) {
         split(c, is, ",")
         n = 0; all = ""

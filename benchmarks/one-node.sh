@@ -5,7 +5,7 @@ for built in "$root"/deploy/target/kq-*/; do
   if [[ -x ${built}bin/kq ]]; then home=${built%/}; fi
 done
 if [[ -z $home ]]; then
-  printf 'error: there is no distribution\n  next: mvn -q -DskipTests -Dfast -pl deploy -am package\n' >&2
+  printf 'error: no distribution found\n  next: mvn -q -DskipTests -Dfast -pl deploy -am package\n' >&2
   exit 1
 fi
 # shellcheck source=../deploy/src/main/dist/lib/find-java.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# A node's memory when it is offered ten times what it takes: ten producers, each asked for the rate that one reached alone, with
-# buffers that together are five times the node's heap. With flush=fsync, so that batches wait in the node for their answers.
-# Prints figures; fails if a send fails, or if not exactly what was sent is read back.
+# Measures a node's memory under tenfold overload: ten producers each request the rate that one reached alone, with buffers that
+# total five times the node's heap. The topic has flush=fsync, so batches wait in the node for their acknowledgement.
+# Fails if a send fails or if the number of records read back differs from the number sent.
 #
 #   benchmarks/overload.sh [RECORDS]        of 1 KiB, for each producer; default: 2000000, which needs 25 GB in TMPDIR
 #
@@ -16,7 +16,7 @@ send() { # send RECORDS PER_SECOND
   "$home/bin/kq" perf produce -q --topic t --record-size 1024 --num-records "$1" --throughput "$2" \
     --producer-props buffer.memory=$((128 << 20)) | tail -n 1
 }
-memory() { awk '/^VmHWM/ { most = $2 } /^VmRSS/ { printf "%.0f MiB, at most %.0f so far", $2 / 1024, most / 1024 }' "/proc/$node/status"; }
+memory() { awk '/^VmHWM/ { most = $2 } /^VmRSS/ { printf "%.0f MiB, peak %.0f", $2 / 1024, most / 1024 }' "/proc/$node/status"; }
 
 KQ_HEAP_OPTS='-Xms256m -Xmx256m' start_node
 "$home/bin/kq" topics --create --topic t --partitions 6 --config flush=fsync >"$work/out"
@@ -32,7 +32,7 @@ for i in {1..10}; do
 done
 while (($(jobs -pr | grep -cvx "$node") > 0)); do
   sleep 5
-  kill -0 "$node" 2>/dev/null || { echo 'error: the node has ended' && tail "$work"/{node,node.err,logs/kq.log} && exit 1; } >&2
+  kill -0 "$node" 2>/dev/null || { echo 'error: the node exited' && tail "$work"/{node,node.err,logs/kq.log} && exit 1; } >&2
   echo "ten producers, after $SECONDS s: $(memory)"
 done
 for producer in "${producers[@]}"; do wait "$producer"; done

@@ -35,7 +35,7 @@ case_start() { # case_start PRODUCT 1 PARTITIONS SIGNAL: how it is stopped befor
   measure "$1" answer all "$3" "$(pids "$1")" > "$work/answer" &
   answer=$!
   until grep -q warm "$work/answer"; do
-    kill -0 "$answer" 2> /dev/null || refuse "$1 does not answer" "see above"
+    kill -0 "$answer" 2> /dev/null || refuse "$1 does not respond" "see above"
     sleep 0.1
   done
   end_node "$1" 0 "$4"

@@ -31,8 +31,8 @@ case_topics() { # case_topics PRODUCT NODES ONE_BY_ONE AT_ONCE
 }
 
 case_command() { # case_command PRODUCT NODES: while there are few topics to list
-  local call TIMEFORMAT='%U %S'
+  local call TIMEFORMAT='%U %S %R'
   settle
   for ((call = 0; call < 5; call++)); do { time "$1_topics" > /dev/null 2>&1; } 2>&1; done > "$work/times"
-  found "$1" "cpu $(awk '{ sum += $1 + $2 } END { printf "%.3f", sum / NR }' "$work/times")"
+  found "$1" "$(awk '{ cpu += $1 + $2; wall += $3 } END { printf "cpu %.3f wall %.3f", cpu / NR, wall / NR }' "$work/times")"
 }

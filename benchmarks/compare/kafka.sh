@@ -42,7 +42,7 @@ appender.file.layout.type=PatternLayout
 appender.file.layout.pattern=[%d] %p %m (%c)%n
 END
   "$JAVA" -cp "${class_path[kafka]}" kafka.tools.StorageTool format -t "kqBesideKafkaBench0001" \
-    -c "$directory/server.properties" > "$directory/format" 2>&1 || refuse "Kafka's storage: $(tail -n 1 "$directory/format")" "see above"
+    -c "$directory/server.properties" > "$directory/format" 2>&1 || refuse "cannot format Kafka's storage: $(tail -n 1 "$directory/format")" "see above"
 }
 
 kafka_node() { # kafka_node ID

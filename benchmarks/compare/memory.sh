@@ -27,7 +27,7 @@ full_memory() { # until the disk rests, and nearly all memory holds clean pages:
   touch "$work/fill"
   while [[ -e $work/fill ]]; do
     if ! kill -0 "$holder" 2> /dev/null; then
-      echo "warning: memory cannot be kept full; on a virtual machine writes may measure its host" >&2
+      echo "warning: memory cannot be kept full; on a virtual machine, write results may include page faults on the host" >&2
       holder=''
       return 0
     fi

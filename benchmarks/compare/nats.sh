@@ -3,7 +3,7 @@
 nats_name() { nats-server --version | sed 's/.*v/NATS /'; }
 
 nats_build() {
-  command -v nats-server > /dev/null || refuse "there is no nats-server on the PATH" "install one (Debian: apt-get install nats-server)"
+  command -v nats-server > /dev/null || refuse "nats-server is not on the PATH" "install one (Debian: apt-get install nats-server)"
   build_adapter nats NatsProduct
 }
 

@@ -53,7 +53,7 @@ await_cluster() { # await_cluster PRODUCT COUNT: until a new topic is in sync on
     measure "$1" create "ready-$((++ready))" 6 "$2" 2> /dev/null > /dev/null && return
     sleep 1
   done
-  refuse "$1 is not ready: $(tail -n 3 "$work/$1-0/out")" "look at what it needs; the ports from $PORT_BASE on must be free"
+  refuse "$1 is not ready: $(tail -n 3 "$work/$1-0/out")" "check its output, and that the ports from $PORT_BASE up are free"
 }
 
 filled() { # filled PRODUCT TOPIC PARTITIONS RECORD_BYTES READ_RECORDS: creates it, unless the cluster has it
@@ -116,12 +116,12 @@ turn() { # turn PRODUCT NAME ARGUMENT...: as measure, by one process for all of 
   echo "$*" >&"${ask[$product]}"
   if read -r told <&"${hear[$product]}"; then
     [[ ! $told =~ $FIGURES ]] || return 0
-    told="$* of $product answered with no figures: $told" # To go on would take each later answer for that to the next question.
+    told="$* of $product returned no figures: $told" # To go on would take each later answer for that to the next question.
   else
     told="$* of $product: $(grep -m 1 -E '^Exception|^Caused by|rror' "$pipe.error" || tail -n 1 "$pipe.error")"
   fi
-  if [[ $product != "$other" ]] || ((round == 1)); then refuse "$told" "look at its nodes, and whether the disk is full"; fi
-  say "$told; the rounds before count" # A run of an hour is not lost with one of the other product's clients.
+  if [[ $product != "$other" ]] || ((round == 1)); then refuse "$told" "check the node logs and the free disk space"; fi
+  say "$told; keeping the earlier rounds" # A run of an hour is not lost with one of the other product's clients.
   told=''
   failed+=("$case of $product")
   rounds=$round

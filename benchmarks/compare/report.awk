@@ -6,7 +6,7 @@ function number(value) {
 }
 function median(key,   sorted, n, i, j, v) {
   n = split(samples[key], sorted, " ")
-  if (n == 0) return "" # a measurement that failed is no 0, which would meet a goal
+  if (n == 0) return "" # a measurement that failed is not 0
   for (i = 2; i <= n; i++) {
     v = sorted[i] + 0
     for (j = i - 1; j > 0 && sorted[j] + 0 > v; j--) sorted[j + 1] = sorted[j]
@@ -15,9 +15,11 @@ function median(key,   sorted, n, i, j, v) {
   low[key] = sorted[1]; high[key] = sorted[n]
   return n % 2 ? sorted[(n + 1) / 2] : (sorted[n / 2] + sorted[n / 2 + 1]) / 2
 }
-function meets(goal, better, kq, ratio,   is) {
-  is = goal ~ /x$/ ? ratio : kq
-  return goal != "" && is != "" && (better == "more" ? is >= goal + 0 : is <= goal + 0)
+function steal(id,   key) { # the highest CPU steal in any round of the row's case, for either product
+  key = id
+  sub(/\.[^.]*$/, ".stolen", key)
+  if (!(key in mostSteal)) return "-"
+  return sprintf("%.1f", mostSteal[key])
 }
 function row(a, b, c, d, e, f, g,   i, cells, line) {
   cells[1] = a; cells[2] = b; cells[3] = c; cells[4] = d; cells[5] = e; cells[6] = f; cells[7] = g
@@ -30,23 +32,21 @@ function row(a, b, c, d, e, f, g,   i, cells, line) {
 BEGIN {
   FS = "\t"
   if (!columns) columns = 7
-  name["kq"] = "kq"; name["kafka"] = "Kafka"; name["nats"] = "NATS"; name["bare"] = "bare log"
-  row("workload", name[own], name[other], "ratio", "spread " name[own] "; " name[other], "hold / aim", "run")
+  name["kq"] = "kq"; name["kafka"] = "Kafka"; name["nats"] = "NATS"; name["bare"] = "Bare log"; name["baseline"] = "Baseline"
+  row("Workload", name[own], name[other], "Ratio", "Range: " name[own] "; " name[other], "Max steal (%)", "Run")
 }
+FILENAME != rowsFile && $1 ~ /\.stolen$/ && $3 + 0 >= mostSteal[$1] + 0 { mostSteal[$1] = $3 }
 FILENAME != rowsFile { samples[$1, $2] = samples[$1, $2] " " $3; run[$1] = $4; next }
 /^#/ { next }
 {
-  sub(/ +$/, "") # else the last goal would not end in its x
   split($0, field, / *\| */)
-  id = field[1]; unit = field[3]; goals = field[5] (field[6] == "" ? "" : " / " field[6])
+  id = field[1]; unit = field[3]
   if (!(id in run)) next
   kq = median(id SUBSEP own); beside = median(id SUBSEP other)
   ratio = kq != "" && beside != "" && beside > 0 ? kq / beside : ""
-  reached = !meets(field[5], field[4], kq, ratio) ? " missed" : meets(field[6], field[4], kq, ratio) ? " aim" : " held"
-  if (goals == "") reached = ""
-  row(field[2] ", " unit, number(kq), number(beside), ratio == "" ? "-" : sprintf("%.2fx", ratio),
+  row(field[2] " (" unit ")", number(kq), number(beside), ratio == "" ? "-" : sprintf("%.2fx", ratio),
     number(low[id, own]) "-" number(high[id, own]) "; " number(low[id, other]) "-" number(high[id, other]),
-    (reached == "" ? "" : goals ":" reached), run[id])
+    steal(id), run[id])
 }
 END {
   for (r = 1; r <= rows; r++) {

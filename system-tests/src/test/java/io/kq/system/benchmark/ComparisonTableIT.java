@@ -7,8 +7,8 @@ import io.kq.system.harness.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,75 +19,90 @@ class ComparisonTableIT {
 
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Path PARTS = ROOT.resolve("benchmarks/compare");
-    private static final Path KEPT_SAMPLES = ROOT.resolve("benchmarks/results/compare.txt");
+    private static final Path RESULTS = ROOT.resolve("benchmarks/results");
     private static final int ALL_COLUMNS = 7;
     private static final int README_COLUMNS = 5;
 
     @TempDir private Path directory;
 
     @Test
-    void rowHasMediansTheirRatioAndTheLeastAndGreatest() throws IOException {
-        assertThat(row("more | 2x | 5x", "900 100 30000", "40 10 1000 20"))
+    void rowHasMediansTheirRatioAndTheirRanges() throws IOException {
+        assertThat(
+                        row(
+                                samples("a.b", "kq", "900 100 30000"),
+                                samples("a.b", "kafka", "40 10 1000 20")))
                 .containsExactly(
-                        "what, unit",
-                        "900",
-                        "30.0",
-                        "30.00x",
-                        "100-30 k; 10.0-1000",
-                        "2x / 5x: aim",
-                        "run");
+                        "what (unit)", "900", "30.0", "30.00x", "100-30 k; 10.0-1000", "-", "run");
     }
 
-    @ParameterizedTest(name = "{0}: {1} beside {2} is {3}")
+    @ParameterizedTest(name = "{0} compared with {1}")
+    @CsvSource({"'', 100", "1, ''", "1, 0"})
+    void missingOrZeroMeasurementGivesNoRatio(String kq, String kafka) throws IOException {
+        assertThat(row(samples("a.b", "kq", kq), samples("a.b", "kafka", kafka)).get(3))
+                .isEqualTo("-");
+    }
+
+    @ParameterizedTest(name = "{0} and {1} give {2}")
+    @CsvSource({"0.2 9.5, 10.1 0.0, 10.1", "3.0 0.1, 2.9, 3.0", "0.0, 0.0, 0.0"})
+    void rowShowsTheHighestStealOfItsCase(String kq, String kafka, String highest)
+            throws IOException {
+        List<String> cells =
+                row(
+                        samples("a.b", "kq", "1"),
+                        samples("a.stolen", "kq", kq),
+                        samples("a.stolen", "kafka", kafka),
+                        samples("other.stolen", "kq", "99"));
+        assertThat(cells.get(5)).isEqualTo(highest);
+    }
+
+    @ParameterizedTest
     @CsvSource({
-        "more | 2x | 5x,     199.9, 100, missed", // though it is printed as 2.00x
-        "more | 2x | 5x,     200,   100, held",
-        "more | 2x | 5x,     500,   100, aim",
-        "less | 0.4x | 0.1x, 40.1,  100, missed",
-        "less | 0.4x | 0.1x, 40,    100, held",
-        "less | 0.4x | 0.1x, 9,     100, aim",
-        "'less | 1x | 0.1x ', 9,    100, aim", // a ratio also when a space follows
-        "less | 3 | 1.5,     3.1,   100, missed", // without an x the other does not matter
-        "less | 3 | 1.5,     2,     1,   held",
-        "less | 3 | 1.5,     '',    100, missed", // what was not measured meets no goal
-        "less | 0.4x | 0.1x, '',    100, missed",
-        "less | 0.4x | 0.1x, 1,     '',  missed",
-        "more | 2x | 5x,     1,     0,   missed",
+        "compare.txt, rows.txt,    kq,   kafka",
+        "growth.txt,  growth.txt,  kq,   kafka",
+        "nats.txt,    nats.txt,    kq,   nats",
+        "machine.txt, machine.txt, kq,   bare",
+        "bound.txt,   bound.txt,   bare, kafka",
     })
-    void goalIsJudged(String goals, String kq, String kafka, String verdict) throws IOException {
-        assertThat(row(goals, kq, kafka).get(5)).endsWith(": " + verdict);
+    void benchmarksPageShowsTheStoredSamples(String samples, String rows, String own, String other)
+            throws IOException {
+        assertThat(tableLines(ROOT.resolve("docs/benchmarks.md")))
+                .containsSequence(
+                        table(
+                                PARTS.resolve(rows),
+                                RESULTS.resolve(samples),
+                                ALL_COLUMNS,
+                                own,
+                                other));
     }
 
     @Test
-    void keptTableIsThatOfTheKeptSamples() throws IOException {
-        assertThat(tableLines(ROOT.resolve("benchmarks/results/compare.md")))
-                .isEqualTo(table(PARTS.resolve("rows.txt"), KEPT_SAMPLES, ALL_COLUMNS));
-    }
-
-    @Test
-    void readmeShowsTheKeptSamples() throws IOException {
+    void readmeShowsTheStoredSamples() throws IOException {
         assertThat(tableLines(ROOT.resolve("README.md")))
-                .containsSequence(table(PARTS.resolve("readme.txt"), KEPT_SAMPLES, README_COLUMNS));
+                .containsSequence(
+                        table(
+                                PARTS.resolve("readme.txt"),
+                                RESULTS.resolve("compare.txt"),
+                                README_COLUMNS,
+                                "kq",
+                                "kafka"));
     }
 
-    /** The cells of a row with these goals, whose rounds gave these figures. */
-    private List<String> row(String goals, String kq, String kafka) throws IOException {
-        Path rows = Files.writeString(directory.resolve("rows"), "a.b | what | unit | " + goals);
-        List<String> samples = new ArrayList<>(samples("kq", kq));
-        samples.addAll(samples("kafka", kafka));
-        String line =
-                table(rows, Files.write(directory.resolve("samples"), samples), ALL_COLUMNS).get(2);
+    /** The cells of the row {@code a.b} for these samples. */
+    private List<String> row(String... samples) throws IOException {
+        Path rows = Files.writeString(directory.resolve("rows"), "a.b | what | unit");
+        Path file = Files.writeString(directory.resolve("samples"), String.join("", samples));
+        String line = table(rows, file, ALL_COLUMNS, "kq", "kafka").get(2);
         return List.of(line.substring(1, line.length() - 1).strip().split(" *\\| *", -1));
     }
 
-    private static List<String> samples(String product, String figures) {
-        return figures.replace(' ', '\n')
+    private static String samples(String figure, String product, String values) {
+        return values.replace(' ', '\n')
                 .lines()
-                .map(figure -> String.join("\t", "a.b", product, figure, "run"))
-                .toList();
+                .map(value -> String.join("\t", figure, product, value, "run\n"))
+                .collect(Collectors.joining());
     }
 
-    private List<String> table(Path rows, Path samples, int columns) {
+    private List<String> table(Path rows, Path samples, int columns, String own, String other) {
         Ran ran =
                 Shell.in(directory)
                         .with("ROWS", rows.toString())
@@ -95,10 +110,10 @@ class ComparisonTableIT {
                         .with("REPORT", PARTS.resolve("report.awk").toString())
                         .run(
                                 """
-                                grep -v '^#' "$SAMPLES" | awk -v columns=%d -v own=kq -v other=kafka \\
+                                grep -v '^#' "$SAMPLES" | awk -v columns=%d -v own=%s -v other=%s \\
                                   -v rowsFile="$ROWS" -f "$REPORT" - "$ROWS"
                                 """
-                                        .formatted(columns));
+                                        .formatted(columns, own, other));
         assertThat(ran.exitCode()).as(ran.err()).isZero();
         return ran.out().lines().toList();
     }

@@ -1,4 +1,4 @@
-/** What turns the figures of a benchmark into a verdict. Nothing is measured here. */
+/** Checks the tables that are generated from benchmark samples. Nothing is measured here. */
 @NullMarked
 package io.kq.system.benchmark;
 
