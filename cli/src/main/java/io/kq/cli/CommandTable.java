@@ -62,12 +62,12 @@ final class CommandTable {
                     new Entry(
                             "produce",
                             DATA,
-                            "Send lines of standard input to a topic",
+                            "Send lines from standard input to a topic",
                             ProduceCommand::new),
                     new Entry(
                             "consume",
                             DATA,
-                            "Print records of a topic to standard output",
+                            "Print a topic's records to standard output",
                             ConsumeCommand::new),
                     new Entry(
                             "groups",
@@ -77,7 +77,7 @@ final class CommandTable {
                     new Entry(
                             "offsets",
                             DATA,
-                            "Print where partitions begin and end",
+                            "Print the start and end offsets of partitions",
                             OffsetsCommand::new),
                     new Entry(
                             "records",
@@ -87,50 +87,39 @@ final class CommandTable {
                     new Entry(
                             "configs",
                             DATA,
-                            "Show and change configs of topics and brokers, quotas",
+                            "Describe and alter topic and broker configs, and quotas",
                             ConfigsCommand::new),
-                    new Entry(
-                            "acls",
-                            DATA,
-                            "Say who may do what: list, add, remove ACLs",
-                            AclsCommand::new),
-                    new Entry(
-                            "leaders",
-                            DATA,
-                            "Have leaders of partitions elected",
-                            LeadersCommand::new),
+                    new Entry("acls", DATA, "List, add and remove ACLs", AclsCommand::new),
+                    new Entry("leaders", DATA, "Elect partition leaders", LeadersCommand::new),
                     new Entry(
                             "reassign",
                             DATA,
-                            "Give partitions other replicas",
+                            "Move partition replicas between brokers",
                             ReassignCommand::new),
                     new Entry(
                             "perf produce",
                             DATA,
-                            "Measure how fast records are sent",
+                            "Measure producer throughput and latency",
                             PerfProduceCommand::new),
                     new Entry(
                             "perf consume",
                             DATA,
-                            "Measure how fast records are read",
+                            "Measure consumer throughput",
                             PerfConsumeCommand::new),
                     new Entry(
                             "perf e2e",
                             DATA,
-                            "Measure how long records are on their way",
+                            "Measure end-to-end latency",
                             PerfRoundTripCommand::new),
                     new Entry(
                             "doctor",
                             CLUSTER,
-                            "Say what is wrong and what to do about it",
+                            "Diagnose cluster problems and suggest fixes",
                             shell ->
                                     new DoctorCommand(
                                             shell, (own, words) -> new KqCommand(own).run(words))),
                     new Entry(
-                            "top",
-                            CLUSTER,
-                            "Watch what goes through nodes, topics and groups",
-                            TopCommand::new),
+                            "top", CLUSTER, "Monitor throughput and consumer lag", TopCommand::new),
                     new Entry(
                             "cluster status",
                             CLUSTER,
@@ -139,7 +128,7 @@ final class CommandTable {
                     new Entry(
                             "cluster health",
                             CLUSTER,
-                            "Exit 0 if all is well, else 10 and why",
+                            "Check health: exit 0, or 10 with the problems",
                             ClusterHealthCommand::new),
                     new Entry(
                             "cluster brokers",
@@ -154,22 +143,22 @@ final class CommandTable {
                     new Entry(
                             "cluster add-voter",
                             CLUSTER,
-                            "Have a node vote on the metadata",
+                            "Add a voter to the metadata quorum",
                             ClusterAddVoterCommand::new),
                     new Entry(
                             "cluster remove-voter",
                             CLUSTER,
-                            "Have a node vote no more",
+                            "Remove a voter from the metadata quorum",
                             ClusterRemoveVoterCommand::new),
                     new Entry(
                             "cluster replace-voter",
                             CLUSTER,
-                            "Give a node with a new disk its vote back",
+                            "Restore a voter whose disk was replaced",
                             ClusterReplaceVoterCommand::new),
                     new Entry(
                             "cluster upgrade",
                             CLUSTER,
-                            "End an upgrade, once all nodes run the new version",
+                            "Finalize an upgrade once all nodes run the new version",
                             ClusterUpgradeCommand::new),
                     new Entry(
                             "cluster id",
@@ -179,32 +168,32 @@ final class CommandTable {
                     new Entry(
                             "cluster backup",
                             CLUSTER,
-                            "Write topics and offsets of groups to a file",
+                            "Back up metadata and group offsets to a file",
                             ClusterBackupCommand::new),
                     new Entry(
                             "node status",
                             CLUSTER,
-                            "Show what a node holds, and whether it may stop",
+                            "Show a node's replicas and the impact of stopping it",
                             NodeStatusCommand::new),
                     new Entry(
                             "node drain",
                             CLUSTER,
-                            "Have others lead what a node leads",
+                            "Move partition leadership off a node",
                             NodeDrainCommand::new),
                     new Entry(
                             "node undrain",
                             CLUSTER,
-                            "Let a node lead again",
+                            "Allow a drained node to lead again",
                             NodeUndrainCommand::new),
                     new Entry(
                             "node decommission",
                             CLUSTER,
-                            "Move all replicas off a node, then forget it",
+                            "Move all replicas off a node, then unregister it",
                             NodeDecommissionCommand::new),
                     new Entry(
                             "node unregister",
                             CLUSTER,
-                            "Forget a node that is down and empty",
+                            "Unregister a node that is down and has no replicas",
                             NodeUnregisterCommand::new),
                     new Entry(
                             "dev",
@@ -215,17 +204,17 @@ final class CommandTable {
                     new Entry(
                             "server check-config",
                             RUN,
-                            "Check the settings of a node",
+                            "Validate a node's settings",
                             ServerCommand.CheckConfig::new),
                     new Entry(
                             "server show-config",
                             RUN,
-                            "Show the settings of a node and their origin",
+                            "Show a node's settings and their sources",
                             ServerCommand.ShowConfig::new),
                     new Entry(
                             "server backup",
                             RUN,
-                            "Write the metadata of a stopped node to a file",
+                            "Back up a stopped node's metadata to a file",
                             StoppedServerCommand.Backup::new),
                     new Entry(
                             "server restore",
@@ -235,12 +224,12 @@ final class CommandTable {
                     new Entry(
                             "certs dev",
                             RUN,
-                            "Make certificates for trying out TLS",
+                            "Create test certificates for TLS",
                             CertsDevCommand::new),
                     new Entry(
                             "inspect",
                             RUN,
-                            "Show what is on a node's disk, and check it",
+                            "Inspect and verify a node's data directory",
                             InspectCommand::new),
                     new Entry(
                             "completion",

@@ -17,8 +17,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "kq completion bash|zsh",
         description = {
             "",
-            "Print a completion script for your shell: commands, options, and the names",
-            "of the cluster's topics."
+            "Print a shell completion script for commands, options and topic names."
         },
         footer = {
             "",

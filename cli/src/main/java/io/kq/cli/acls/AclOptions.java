@@ -18,27 +18,27 @@ final class AclOptions {
     @Option(
             names = "--allow-principal",
             paramLabel = "USER",
-            description = "Who may: User:alice; User:'*' is everybody. Can be given again.")
+            description =
+                    "Principal to allow, such as User:alice; User:'*' is any user. Repeatable.")
     List<String> allowed = new ArrayList<>();
 
     @Option(
             names = "--deny-principal",
             paramLabel = "USER",
-            description = "Who may not, whatever else allows it.")
+            description = "Principal to deny. Overrides any allow rule.")
     List<String> denied = new ArrayList<>();
 
     @Option(
             names = "--operation",
             paramLabel = "OP",
             description =
-                    "Read, Write, Create, Delete, Alter, Describe, ClusterAction,"
-                            + " DescribeConfigs, AlterConfigs, IdempotentWrite or All (default)."
-                            + " Can be given again.")
+                    "Read, Write, Create, Delete, Alter, Describe, ClusterAction, DescribeConfigs,"
+                            + " AlterConfigs, IdempotentWrite or All (default). Repeatable.")
     List<String> operations = new ArrayList<>();
 
     @Option(
             names = "--producer",
-            description = "What a producer needs: Write, Describe and Create on --topic.")
+            description = "Producer permissions: Write, Describe and Create on --topic.")
     boolean producer;
 
     @Option(
@@ -48,13 +48,13 @@ final class AclOptions {
 
     @Option(
             names = "--consumer",
-            description = "What a consumer needs: Read and Describe on --topic, Read on --group.")
+            description = "Consumer permissions: Read and Describe on --topic, Read on --group.")
     boolean consumer;
 
     @Option(
             names = "--principal",
             paramLabel = "USER",
-            description = "With --list and --remove: all that name this one.")
+            description = "With --list and --remove: all ACLs of this principal.")
     List<String> principals = new ArrayList<>();
 
     @Option(

@@ -19,7 +19,7 @@ final class ResourceOptions {
     @Option(
             names = {"-t", "--topic"},
             paramLabel = "T",
-            description = "A topic; '*': all topics. Can be given again, as the next two.")
+            description = "A topic, or '*' for all. Repeatable, like the next two options.")
     List<String> topics = new ArrayList<>();
 
     @Option(
@@ -34,15 +34,16 @@ final class ResourceOptions {
             description = "The id of a transactional producer; '*': all ids.")
     List<String> transactionalIds = new ArrayList<>();
 
-    @Option(names = "--cluster", description = "The cluster as a whole.")
+    @Option(names = "--cluster", description = "The cluster resource.")
     boolean cluster;
 
     @Option(
             names = "--resource-pattern-type",
             paramLabel = "TYPE",
             description =
-                    "literal (default): these names; prefixed: all that begin so. With --list and"
-                        + " --remove also any: both, and match: all that holds for the resource.")
+                    "literal (default): exact names; prefixed: name prefixes. With --list and"
+                        + " --remove also any: both types, and match: every ACL that applies to the"
+                        + " resource.")
     @Nullable String patternType;
 
     @Option(

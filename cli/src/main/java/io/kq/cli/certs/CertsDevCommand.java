@@ -21,12 +21,10 @@ import picocli.CommandLine.Option;
                         + " [--token NAME]... [OPTIONS]",
         description = {
             "",
-            "Make a test authority and certificates for nodes and clients. Whoever can read",
-            "the directory can be any node: for trying things out, and for tests."
-        },
-        footer = {
+            "Create a test CA and certificates for nodes and clients. For development and",
+            "tests only: anyone who can read the directory can impersonate any node.",
             "",
-            "What is there stays; run it again for more nodes, clients or hosts.",
+            "Existing files are kept; run it again to add nodes, clients or hosts.",
             "",
             "Examples:",
             "  kq certs dev",
@@ -41,7 +39,7 @@ public final class CertsDevCommand implements Callable<Integer> {
         @Option(
                 names = "--dir",
                 paramLabel = "DIR",
-                description = "Where the files go. Default: kq-certs.")
+                description = "Output directory. Default: kq-certs.")
         private String directory = "kq-certs";
 
         @Option(
@@ -54,25 +52,25 @@ public final class CertsDevCommand implements Callable<Integer> {
                 names = "--host",
                 paramLabel = "NAME",
                 description =
-                        "A name or address that clients dial, beside localhost; may be repeated.")
+                        "A host name or address that clients use, besides localhost. Repeatable.")
         private List<String> hosts = new ArrayList<>();
 
         @Option(
                 names = "--client",
                 paramLabel = "NAME",
-                description = "A certificate for a client; may be repeated.")
+                description = "Create a client certificate. Repeatable.")
         private List<String> clients = new ArrayList<>();
 
         @Option(
                 names = "--token",
                 paramLabel = "NAME",
-                description = "A token (JWT) for a client, good for 30 days; may be repeated.")
+                description = "Create a client token (JWT), valid for 30 days. Repeatable.")
         private List<String> tokens = new ArrayList<>();
     }
 
     private final Shell shell;
 
-    @ArgGroup(validate = false, heading = "%nWhat for:%n", order = 1)
+    @ArgGroup(validate = false, heading = "%nCertificate options:%n", order = 1)
     private Wishes wishes = new Wishes();
 
     @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)

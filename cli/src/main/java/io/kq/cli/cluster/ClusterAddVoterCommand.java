@@ -12,13 +12,13 @@ import picocli.CommandLine.Command;
         customSynopsis = "kq cluster add-voter ID [OPTIONS]",
         description = {
             "",
-            "Make a node that is up a voter of the metadata quorum. It copies the metadata",
-            "first; nothing stops meanwhile. One change at a time; run it again if it was",
-            "cut off."
+            "Add a running node to the metadata quorum as a voter. The node copies the",
+            "metadata first, without downtime. Make one change at a time; run the command",
+            "again if it was interrupted."
         },
         footer = {
             "",
-            "A voter needs a fixed metadata.listener that the other voters can reach. Have",
+            "A voter needs a fixed metadata.listener that the other voters can reach. Use",
             "3 or 5.",
             "",
             "Examples:",
@@ -30,7 +30,7 @@ public final class ClusterAddVoterCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @ArgGroup(validate = false, heading = "%nWhich node:%n", order = 1)
+    @ArgGroup(validate = false, heading = "%nNode:%n", order = 1)
     private VoterArgument voter = new VoterArgument();
 
     @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)

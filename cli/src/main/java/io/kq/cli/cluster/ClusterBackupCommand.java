@@ -22,15 +22,12 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "kq cluster backup FILE [OPTIONS]",
         description = {
             "",
-            "Write all that the cluster has agreed on to a file: topics with their configs",
-            "and places, offsets of consumer groups, ACLs, quotas, settings of running nodes.",
-            "No records: those are on the nodes' disks."
-        },
-        footer = {
+            "Back up the cluster metadata to a file: topics with their configs and replica",
+            "assignments, consumer group offsets, ACLs, quotas and dynamic broker settings.",
+            "Records are not included; they stay on the nodes' disks.",
             "",
-            "For the day on which the voters of the metadata are lost: with it, the records",
-            "on the disks are found again (kq server restore). FILE is replaced whole or not",
-            "at all, so that it can be done again and again.",
+            "If the metadata quorum is lost, kq server restore uses the backup to recover",
+            "those records. FILE is replaced atomically, so the command is safe to repeat.",
             "",
             "Examples:",
             "  kq cluster backup kq.backup",
@@ -40,7 +37,7 @@ public final class ClusterBackupCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @Parameters(paramLabel = "FILE", description = "Where to. An older one is replaced.")
+    @Parameters(paramLabel = "FILE", description = "Output file. An existing file is replaced.")
     private Path file;
 
     @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)

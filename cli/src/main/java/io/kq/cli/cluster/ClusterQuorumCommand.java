@@ -17,11 +17,13 @@ import picocli.CommandLine.Command;
 /** {@code kq cluster quorum}: the voters of the metadata. */
 @Command(
         customSynopsis = "kq cluster quorum [OPTIONS]",
-        description = {"", "List the voters of the metadata quorum, and how far each is behind."},
-        footer = {
+        description = {
             "",
-            "It is what the metadata leader sees; without one, whom the node that answers",
-            "can reach. A voter that is DOWN while its node is up lost its disk:",
+            "List the voters of the metadata quorum and their lag.",
+            "",
+            "This is the metadata leader's view. Without a leader, it shows which voters the",
+            "responding node can reach. If a voter is DOWN while its node is up, it lost its",
+            "disk:",
             "kq cluster replace-voter ID.",
             "",
             "Examples:",

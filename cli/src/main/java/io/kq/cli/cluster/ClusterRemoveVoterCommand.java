@@ -12,13 +12,12 @@ import picocli.CommandLine.Command;
         customSynopsis = "kq cluster remove-voter ID [OPTIONS]",
         description = {
             "",
-            "Make a voter, up or down, a node that only stores and serves. It keeps its"
-                    + " partitions.",
-            "Refused if too few of the other voters are up."
-        },
-        footer = {
+            "Remove a voter, up or down, from the metadata quorum. The node remains a broker",
+            "and keeps its partitions.",
+            "Rejected if too few of the other voters are up.",
             "",
-            "A voter that is down learns of it when it is back; a leader hands over first.",
+            "A voter that is down is updated when it returns. A leader transfers its",
+            "leadership first.",
             "",
             "Examples:",
             "  kq cluster remove-voter 4",
@@ -29,7 +28,7 @@ public final class ClusterRemoveVoterCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @ArgGroup(validate = false, heading = "%nWhich node:%n", order = 1)
+    @ArgGroup(validate = false, heading = "%nNode:%n", order = 1)
     private VoterArgument voter = new VoterArgument();
 
     @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)

@@ -12,13 +12,11 @@ import picocli.CommandLine.Command;
         customSynopsis = "kq cluster replace-voter ID [OPTIONS]",
         description = {
             "",
-            "Give a node its vote back that came back under its id with an empty disk.",
-            "Its old vote is on the old disk: without this command nobody has it."
-        },
-        footer = {
+            "Restore a voter that restarted with the same node id and an empty disk.",
+            "Its voter identity was on the old disk, so it cannot vote until you run this.",
             "",
-            "Start the node first: it runs as a broker only, and says so. If the old disk",
-            "may come back, do not run this; a node that has its vote is left as it is.",
+            "Start the node first: it runs as a broker only and logs that. Do not run this",
+            "if the old disk may return. A node that is a working voter is left unchanged.",
             "",
             "Examples:",
             "  kq cluster replace-voter 2",
@@ -29,7 +27,7 @@ public final class ClusterReplaceVoterCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @ArgGroup(validate = false, heading = "%nWhich node:%n", order = 1)
+    @ArgGroup(validate = false, heading = "%nNode:%n", order = 1)
     private VoterArgument voter = new VoterArgument();
 
     @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)

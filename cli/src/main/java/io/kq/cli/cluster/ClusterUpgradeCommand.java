@@ -21,10 +21,10 @@ import picocli.CommandLine.Option;
         customSynopsis = "kq cluster upgrade [--dry-run] [OPTIONS]",
         description = {
             "",
-            "Let the cluster's metadata have what all nodes can read by now: the last step",
-            "after each node was started with a new version of kq. There is no way back",
-            "behind it: the former version does not start any more. Until then it does,",
-            "node by node."
+            "Raise the metadata version to the highest that all nodes support. This is the",
+            "last step of a rolling upgrade, after every node runs the new version of kq. It",
+            "cannot be undone: the previous version will not start afterwards. Until then",
+            "you can roll back node by node."
         },
         footer = {
             "",
@@ -47,7 +47,7 @@ public final class ClusterUpgradeCommand implements Callable<Integer> {
     static final class Options {
         @Option(
                 names = "--dry-run",
-                description = "Only show what each node can read, and what would be done.")
+                description = "Only show the version each node supports and what would change.")
         boolean dryRun;
     }
 

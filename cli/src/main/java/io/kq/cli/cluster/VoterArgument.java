@@ -7,7 +7,7 @@ import picocli.CommandLine.Parameters;
 /** Whose vote it is about. */
 final class VoterArgument {
 
-    @Parameters(paramLabel = "ID", arity = "0..1", description = "The node's number.")
+    @Parameters(paramLabel = "ID", arity = "0..1", description = "The node id.")
     @Nullable String id;
 
     /**

@@ -18,23 +18,23 @@ final class ChangeOptions {
             names = "--add-config",
             paramLabel = "K=V[,...]",
             description =
-                    "Set these. A value with commas goes in brackets:"
+                    "Configs to set. Put a value with commas in brackets:"
                             + " cleanup.policy=[compact,delete].")
     List<String> added = new ArrayList<>();
 
     @Option(
             names = "--add-config-file",
             paramLabel = "FILE",
-            description = "Set what a properties file says.")
+            description = "Set the configs in a properties file.")
     @Nullable Path file;
 
     @Option(
             names = "--delete-config",
             paramLabel = "K[,...]",
-            description = "Back to the defaults.")
+            description = "Reset these configs to their defaults.")
     List<String> deleted = new ArrayList<>();
 
-    @Option(names = "--dry-run", description = "Check everything, change nothing.")
+    @Option(names = "--dry-run", description = "Validate without changing anything.")
     boolean dryRun;
 
     boolean isUsed() {

@@ -28,8 +28,8 @@ final class EntityOptions {
             names = "--entity-type",
             paramLabel = "TYPE",
             description =
-                    "topics or brokers; users or clients for quotas, and both for a client id of a"
-                            + " user.")
+                    "topics or brokers; for quotas users, clients, or both for one user's client"
+                            + " id.")
     List<String> typeNames = new ArrayList<>();
 
     @Option(
@@ -55,8 +55,8 @@ final class EntityOptions {
     @Option(
             names = "--entity-default",
             description =
-                    "In place of --entity-name: what counts for all brokers, or for each user or"
-                            + " client id that has nothing of its own.")
+                    "Instead of --entity-name: the default for all brokers, or for users or client"
+                            + " ids without their own quota.")
     List<Boolean> defaults = new ArrayList<>();
 
     private boolean entityDefault;

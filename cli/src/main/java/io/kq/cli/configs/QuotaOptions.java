@@ -17,7 +17,7 @@ final class QuotaOptions {
             description = "The same as --entity-type users --entity-name U.")
     @Nullable String user;
 
-    @Option(names = "--user-defaults", description = "Each user who has no quota of their own.")
+    @Option(names = "--user-defaults", description = "The default quota for users.")
     boolean eachUser;
 
     @Option(
@@ -26,7 +26,7 @@ final class QuotaOptions {
             description = "The same as --entity-type clients --entity-name C.")
     @Nullable String clientId;
 
-    @Option(names = "--client-defaults", description = "Each client id that has none of its own.")
+    @Option(names = "--client-defaults", description = "The default quota for client ids.")
     boolean eachClientId;
 
     /** Empty: none of them was used. */

@@ -25,9 +25,9 @@ import picocli.CommandLine.Option;
         customSynopsis = "kq consume --topic T | --include REGEX [OPTIONS]",
         description = {
             "",
-            "Print records of a topic as they come; Ctrl-C ends. (kafka-console-consumer)",
-            "With --group its consumers share the partitions, and go on where the group has",
-            "come to. Without it there is no group, and nothing is committed."
+            "Print a topic's records as they arrive, until Ctrl-C. (kafka-console-consumer)",
+            "With --group, the members share the partitions and resume from the group's",
+            "committed offsets. Without it, no offsets are committed."
         },
         footer = {
             "",
@@ -45,19 +45,19 @@ public final class ConsumeCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @ArgGroup(validate = false, heading = "%nWhat to read:%n", order = 1)
+    @ArgGroup(validate = false, heading = "%nTopics:%n", order = 1)
     private Source source = new Source();
 
-    @ArgGroup(validate = false, order = 2, heading = "%nAs part of a group:%n")
+    @ArgGroup(validate = false, order = 2, heading = "%nConsumer group:%n")
     private Group group = new Group();
 
-    @ArgGroup(validate = false, heading = "%nFrom where to where:%n", order = 3)
+    @ArgGroup(validate = false, heading = "%nRange:%n", order = 3)
     private StartOptions start = new StartOptions();
 
-    @ArgGroup(validate = false, heading = "%nHow it is printed:%n", order = 4)
+    @ArgGroup(validate = false, heading = "%nOutput format:%n", order = 4)
     private Printing printing = new Printing();
 
-    @ArgGroup(validate = false, heading = "%nHow it is read:%n", order = 5)
+    @ArgGroup(validate = false, heading = "%nConsumer settings:%n", order = 5)
     private Reading reading = new Reading();
 
     @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)
@@ -74,7 +74,7 @@ public final class ConsumeCommand implements Callable<Integer> {
         @Option(
                 names = "--include",
                 paramLabel = "REGEX",
-                description = "All topics that match, also those that come later.")
+                description = "All matching topics, including those created later.")
         @Nullable String include;
     }
 
@@ -85,8 +85,8 @@ public final class ConsumeCommand implements Callable<Integer> {
                 paramLabel = "G",
                 description = {
                     "Read as a member of this consumer group.",
-                    "With --from-beginning: what the group has",
-                    "not come to yet from its beginning."
+                    "With --from-beginning: partitions without a",
+                    "committed offset start at the earliest."
                 })
         @Nullable String id;
     }
@@ -101,7 +101,7 @@ public final class ConsumeCommand implements Callable<Integer> {
                     "print.headers, print.key, print.value: true or",
                     "false; key.separator=X (default: tab),",
                     "line.separator=X, null.literal=X",
-                    "Can be given again."
+                    "Repeatable."
                 })
         List<String> properties = new ArrayList<>();
 
@@ -118,15 +118,15 @@ public final class ConsumeCommand implements Callable<Integer> {
                 names = {"--consumer-property", "--command-property"},
                 paramLabel = "KEY=VALUE",
                 description = {
-                    "A setting of Kafka's consumer, such as",
-                    "auto.offset.reset=earliest. Can be given again."
+                    "A Kafka consumer setting, such as",
+                    "auto.offset.reset=earliest. Repeatable."
                 })
         List<String> properties = new ArrayList<>();
 
         @Option(
                 names = "--isolation-level",
                 paramLabel = "L",
-                description = "read_uncommitted or read_committed: the same, for now.")
+                description = "read_uncommitted or read_committed; they behave the same.")
         @Nullable String isolation;
     }
 

@@ -13,7 +13,7 @@ final class StartOptions {
 
     @Option(
             names = "--from-beginning",
-            description = "Start with the first record there is. Default: only new ones.")
+            description = "Start at the earliest offset. Default: only new records.")
     boolean fromBeginning;
 
     @Option(names = "--partition", paramLabel = "N", description = "Only this partition.")
@@ -28,24 +28,24 @@ final class StartOptions {
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "Start this long ago (10m), or at this moment (RFC 3339).")
+            description = "Start this long ago (10m), or at this time (RFC 3339).")
     @Nullable String since;
 
     @Option(
             names = "--until-end",
-            description = "End with the last record there is when the command starts.")
+            description = "Exit at the end offsets seen when the command starts.")
     boolean untilEnd;
 
     @Option(
             names = "--max-messages",
             paramLabel = "N",
-            description = "End after this many records.")
+            description = "Exit after this many records.")
     @Nullable Long maxMessages;
 
     @Option(
             names = "--timeout-ms",
             paramLabel = "MS",
-            description = "End when nothing came for this long.")
+            description = "Exit if no record arrives for this long.")
     @Nullable Long timeoutMillis;
 
     /** Refuses what contradicts itself. */

@@ -20,16 +20,15 @@ import picocli.CommandLine.Option;
         customSynopsis = "kq dev [--brokers N] [--data DIR] [OPTIONS]",
         description = {
             "",
-            "Run a cluster on this machine, for development. Ctrl-C stops it and keeps its data."
-        },
-        footer = {
+            "Run a local cluster for development. Ctrl-C stops it and keeps its data.",
             "",
             "Node i listens on PORT+10i (clients), +1 (metadata) and +2 (node to node); its",
-            "settings and logs are in DIR/node-<i>. A node that dies is reported, and the",
-            "others go on. DIR/dev.properties tells scripts the process ids and ports.",
+            "settings and logs are in DIR/node-<i>. If a node dies, it is reported and the",
+            "others keep running. DIR/dev.properties lists process ids and ports for",
+            "scripts.",
             "",
-            "Heap of each node: KQ_HEAP_OPTS (here -Xms64m -Xmx256m). More JVM options of",
-            "the nodes: KQ_JVM_OPTS.",
+            "Heap per node: KQ_HEAP_OPTS (default here: -Xms64m -Xmx256m).",
+            "Other JVM options for the nodes: KQ_JVM_OPTS.",
             "",
             "Examples:",
             "  kq dev",
@@ -44,13 +43,13 @@ public final class DevCommand implements Callable<Integer> {
     @Option(
             names = "--brokers",
             paramLabel = "N",
-            description = "How many nodes. Default: as many as before, else 1.")
+            description = "Number of nodes. Default: as in the last run, or 1.")
     private @Nullable Integer brokers;
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "Where the data is kept. Default: ./kq-data.")
+            description = "Data directory. Default: ./kq-data.")
     private Path data = Path.of("kq-data");
 
     @Option(names = "--fresh", description = "Delete the data in DIR first.")
@@ -60,20 +59,20 @@ public final class DevCommand implements Callable<Integer> {
             names = "--port-base",
             paramLabel = "PORT",
             description =
-                    "Client port of node 0. Default: as before, else 9092. Fixed by the data of"
-                            + " three and more nodes.")
+                    "Client port of node 0. Default: as in the last run, or 9092. Cannot change for"
+                            + " an existing cluster of three or more nodes.")
     private @Nullable Integer portBase;
 
     @Option(
             names = "--log-level",
             paramLabel = "LEVEL",
-            description = "Of the nodes' logs: error, warn, info, debug, trace. Default: info.")
+            description = "Node log level: error, warn, info, debug, trace. Default: info.")
     private NodeLauncher.LogLevel logLevel = NodeLauncher.LogLevel.info;
 
     @Option(
             names = "--override",
             paramLabel = "KEY=VALUE",
-            description = "A setting of all nodes. Can be given again.")
+            description = "A setting for all nodes. Repeatable.")
     private List<String> overrides = new ArrayList<>();
 
     @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)

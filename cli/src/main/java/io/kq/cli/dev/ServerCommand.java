@@ -23,7 +23,7 @@ public final class ServerCommand {
     /** {@code kq server start}. */
     @Command(
             customSynopsis = "kq server start --config FILE [--override KEY=VALUE]...",
-            description = {"", "Run a node until it is told to stop (Ctrl-C, SIGTERM)."},
+            description = {"", "Run a node until it is stopped (Ctrl-C, SIGTERM)."},
             footer = {
                 "",
                 "Heap: KQ_HEAP_OPTS (default -Xms128m -Xmx512m). More JVM options: KQ_JVM_OPTS.",
@@ -48,7 +48,7 @@ public final class ServerCommand {
         @Option(
                 names = "--override",
                 paramLabel = "KEY=VALUE",
-                description = "A setting that wins over all others. Can be given again.")
+                description = "A setting that overrides all other sources. Repeatable.")
         private List<String> overrides = new ArrayList<>();
 
         public Start(Shell shell) {
@@ -67,7 +67,7 @@ public final class ServerCommand {
     /** {@code kq server check-config}. */
     @Command(
             customSynopsis = "kq server check-config FILE",
-            description = {"", "Check a node's settings: exit 0 if it would start, else 2."},
+            description = {"", "Validate a node's settings: exit 0 if they are valid, 2 if not."},
             footer = {"", "Example:", "  kq server check-config kq.properties"})
     public static final class CheckConfig implements Callable<Integer> {
 
@@ -89,7 +89,7 @@ public final class ServerCommand {
     /** {@code kq server show-config}. */
     @Command(
             customSynopsis = "kq server show-config FILE",
-            description = {"", "Show every setting of a node, its value and where it comes from."},
+            description = {"", "Show every setting of a node with its value and source."},
             footer = {"", "Example:", "  kq server show-config kq.properties"})
     public static final class ShowConfig implements Callable<Integer> {
 

@@ -22,15 +22,15 @@ public final class StoppedServerCommand {
             customSynopsis = "kq server backup FILE --config CONFIG",
             description = {
                 "",
-                "Write what a stopped voter has of the metadata to a file: for a cluster that",
-                "lost the majority of its voters. A running one: kq cluster backup."
+                "Back up a stopped voter's metadata to a file, for a cluster that lost the",
+                "majority of its voters. For a running cluster, use kq cluster backup."
             },
             footer = {"", "Example:", "  kq server backup last.backup --config kq.properties"})
     public static final class Backup implements Callable<Integer> {
 
         private final Shell shell;
 
-        @Parameters(paramLabel = "FILE", description = "Where to. An older one is replaced.")
+        @Parameters(paramLabel = "FILE", description = "Output file. An existing file is replaced.")
         private Path file;
 
         @Option(
@@ -56,13 +56,11 @@ public final class StoppedServerCommand {
             customSynopsis = "kq server restore FILE --config CONFIG [--execute]",
             description = {
                 "",
-                "Make a stopped node one of a cluster that is restored from a backup, after its",
-                "voters were lost. Records stay where they are, and nothing is deleted."
-            },
-            footer = {
+                "Prepare a stopped node for a cluster that is restored from a backup after the",
+                "loss of its voters. Records stay in place, and nothing is deleted.",
                 "",
-                "Run it on every node, with the same file: the first voter begins the metadata",
-                "anew, the others join. The whole way: docs/operate.md.",
+                "Run it on every node with the same file: the first voter bootstraps the",
+                "metadata and the others join. See docs/backup.md for the procedure.",
                 "",
                 "Examples:",
                 "  kq server restore kq.backup --config kq.properties",
@@ -72,7 +70,7 @@ public final class StoppedServerCommand {
 
         private final Shell shell;
 
-        @Parameters(paramLabel = "FILE", description = "What kq cluster backup has written.")
+        @Parameters(paramLabel = "FILE", description = "A file written by kq cluster backup.")
         private Path file;
 
         @Option(
@@ -82,7 +80,7 @@ public final class StoppedServerCommand {
                 description = "The node's settings (kq.properties).")
         private Path config;
 
-        @Option(names = "--execute", description = "Do it. Without, only say what would be done.")
+        @Option(names = "--execute", description = "Apply the changes. Default: only show them.")
         private boolean execute;
 
         public Restore(Shell shell) {

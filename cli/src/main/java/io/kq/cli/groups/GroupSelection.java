@@ -17,7 +17,7 @@ final class GroupSelection {
     @Option(
             names = {"-g", "--group"},
             paramLabel = "G",
-            description = "A group. Can be given again.")
+            description = "A group id. Repeatable.")
     List<String> groups = new ArrayList<>();
 
     @Option(names = "--all-groups", description = "All groups.")

@@ -29,16 +29,13 @@ import picocli.CommandLine.Option;
         },
         description = {
             "",
-            "List and describe consumer groups, set back where they have come to, delete",
-            "them. (kafka-consumer-groups)"
-        },
-        footer = {
+            "List, describe and delete consumer groups, and reset their offsets.",
+            "(kafka-consumer-groups)",
             "",
-            "With --describe, --verbose shows more: epochs and assignments.",
+            "With --describe, --verbose adds epochs and assignments.",
             "",
-            "LAG counts records that the group has not committed; -o wide shows for how",
-            "long the first of them has been waiting. What a group with members has come",
-            "to is its members' to say: stop them before a reset.",
+            "LAG is the number of records after the committed offset; -o wide also shows the",
+            "age of the first of them. Stop a group's members before you reset its offsets.",
             "",
             "Examples:",
             "  kq groups --describe --group first-application-group",
@@ -52,19 +49,19 @@ public final class GroupsCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @ArgGroup(validate = false, heading = "%nWhat to do:%n", order = 1)
+    @ArgGroup(validate = false, heading = "%nActions:%n", order = 1)
     private Action action = new Action();
 
-    @ArgGroup(validate = false, heading = "%nWhich groups:%n", order = 2)
+    @ArgGroup(validate = false, heading = "%nGroups:%n", order = 2)
     private GroupSelection selection = new GroupSelection();
 
-    @ArgGroup(validate = false, heading = "%nWhich partitions:%n", order = 3)
+    @ArgGroup(validate = false, heading = "%nPartitions:%n", order = 3)
     private TopicScope scope = new TopicScope();
 
-    @ArgGroup(validate = false, heading = "%nWhat --list and --describe show:%n", order = 4)
+    @ArgGroup(validate = false, heading = "%nWith --list and --describe:%n", order = 4)
     private View view = new View();
 
-    @ArgGroup(validate = false, heading = "%nWhere --reset-offsets goes:%n", order = 5)
+    @ArgGroup(validate = false, heading = "%nWith --reset-offsets:%n", order = 5)
     private ResetOptions reset = new ResetOptions();
 
     @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)
@@ -77,16 +74,16 @@ public final class GroupsCommand implements Callable<Integer> {
         @Option(names = "--list", description = "List the groups.")
         boolean list;
 
-        @Option(names = "--describe", description = "Show where groups have come to.")
+        @Option(names = "--describe", description = "Show committed offsets and lag.")
         boolean describe;
 
         @Option(names = "--delete", description = "Delete groups without members.")
         boolean delete;
 
-        @Option(names = "--delete-offsets", description = "Forget offsets of a group.")
+        @Option(names = "--delete-offsets", description = "Delete a group's committed offsets.")
         boolean deleteOffsets;
 
-        @Option(names = "--reset-offsets", description = "Set where a group goes on.")
+        @Option(names = "--reset-offsets", description = "Reset the group's committed offsets.")
         boolean resetOffsets;
 
         int count() {
@@ -112,7 +109,7 @@ public final class GroupsCommand implements Callable<Integer> {
                 arity = "0..1",
                 fallbackValue = "",
                 paramLabel = "S,S",
-                description = "States; with --list also: only groups in these.")
+                description = "Show states; with --list, optionally filter by these.")
         @Nullable String state;
 
         @Option(names = "--type", description = "With --list: types.")
@@ -123,7 +120,7 @@ public final class GroupsCommand implements Callable<Integer> {
                 arity = "0..1",
                 fallbackValue = "2s",
                 paramLabel = "D",
-                description = "With --describe: again each time so long has passed (2s).")
+                description = "With --describe: repeat at this interval (2s).")
         @Nullable String watch;
 
         int count() {

@@ -10,13 +10,13 @@ import picocli.CommandLine.Option;
 /** Where offsets are reset to, and whether they are. */
 final class ResetOptions {
 
-    @Option(names = "--to-earliest", description = "The first record that there is.")
+    @Option(names = "--to-earliest", description = "The earliest offset.")
     boolean toEarliest;
 
-    @Option(names = "--to-latest", description = "Behind the last record.")
+    @Option(names = "--to-latest", description = "The end offset.")
     boolean toLatest;
 
-    @Option(names = "--to-current", description = "Where it is, as a plan to be exported.")
+    @Option(names = "--to-current", description = "The current offset, for use with --export.")
     boolean toCurrent;
 
     @Option(names = "--to-offset", paramLabel = "N", description = "This offset.")
@@ -25,31 +25,31 @@ final class ResetOptions {
     @Option(
             names = "--shift-by",
             paramLabel = "N",
-            description = "So many records on; back if it is negative.")
+            description = "Shift by this many offsets; negative moves back.")
     @Nullable Long shiftBy;
 
     @Option(
             names = "--to-datetime",
             paramLabel = "TIME",
-            description = "The first record of this moment (RFC 3339) or later.")
+            description = "The first record at or after this time (RFC 3339).")
     @Nullable String toDatetime;
 
     @Option(
             names = "--by-duration",
             paramLabel = "D",
-            description = "The same, so long ago: 2h, or PT2H.")
+            description = "The same, this long ago: 2h, or PT2H.")
     @Nullable String byDuration;
 
     @Option(
             names = "--from-file",
             paramLabel = "FILE",
-            description = "What the file says: lines of topic,partition,offset.")
+            description = "Offsets from a file with lines of topic,partition,offset.")
     @Nullable Path fromFile;
 
-    @Option(names = "--dry-run", description = "Only show what would be done. The default.")
+    @Option(names = "--dry-run", description = "Only show the new offsets. The default.")
     boolean dryRun;
 
-    @Option(names = "--execute", description = "Do it.")
+    @Option(names = "--execute", description = "Apply the reset.")
     boolean execute;
 
     @Option(names = "--export", description = "Print lines for --from-file instead of a table.")

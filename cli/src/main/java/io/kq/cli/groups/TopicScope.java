@@ -19,10 +19,10 @@ final class TopicScope {
     @Option(
             names = {"-t", "--topic"},
             paramLabel = "T[:P,P]",
-            description = "A topic, or some of its partitions. Can be given again.")
+            description = "A topic, or some of its partitions. Repeatable.")
     List<String> topics = new ArrayList<>();
 
-    @Option(names = "--all-topics", description = "All topics that the group has offsets of.")
+    @Option(names = "--all-topics", description = "All topics for which the group has offsets.")
     boolean all;
 
     boolean isUsed() {

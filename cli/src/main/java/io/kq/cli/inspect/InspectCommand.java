@@ -21,10 +21,9 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "kq inspect DATA_DIRECTORY [OPTIONS]",
         description = {
             "",
-            "Show how topics are stored: the partitions in a node's data directory, with",
-            "--topic the leader epochs, producers, segment files and the batches in them,",
-            "with --records each record. Reads only; works beside a running node, and",
-            "without one. (kafka-dump-log)"
+            "Show the partitions stored in a node's data directory. --topic adds leader",
+            "epochs, producers, segment files and batches; --records adds each record.",
+            "Read-only; works whether or not the node is running. (kafka-dump-log)"
         },
         footer = {
             "",
@@ -34,8 +33,8 @@ import picocli.CommandLine.Parameters;
             "  kq inspect kq-data/node-0 --topic first_topic --records",
             "  kq inspect kq-data/node-0 --verify        (exit 10: something is damaged)",
             "",
-            "Damaged are records. What a node makes again from them (the index, producer",
-            "snapshots, the checkpoint, names) is only warned of."
+            "Only corrupt records count as damage. Problems in what a node can rebuild from",
+            "them (index, producer snapshots, checkpoint, names) are warnings."
         })
 public final class InspectCommand implements Callable<Integer> {
 
@@ -70,15 +69,13 @@ public final class InspectCommand implements Callable<Integer> {
                 description = "Only the segment that starts at this offset.")
         @Nullable Long segment;
 
-        @Option(names = "--records", description = "Each record of each batch too.")
+        @Option(names = "--records", description = "Also show the records of each batch.")
         boolean records;
 
-        @Option(names = "--index", description = "Each row of the index too.")
+        @Option(names = "--index", description = "Also show the index entries.")
         boolean index;
 
-        @Option(
-                names = "--verify",
-                description = "Read every byte and check it; exit 10 if something is damaged.")
+        @Option(names = "--verify", description = "Verify every byte; exit 10 if data is damaged.")
         boolean verify;
     }
 

@@ -19,7 +19,7 @@ final class NodeArgument {
     @Parameters(
             paramLabel = "ID",
             arity = "0..1",
-            description = "The node's number; self: the node at the address of --bootstrap-server.")
+            description = "The node id, or self for the node at --bootstrap-server.")
     @Nullable String id;
 
     @Option(names = "--id", paramLabel = "ID", hidden = true)

@@ -16,14 +16,12 @@ import picocli.CommandLine.Option;
         customSynopsis = "kq node decommission ID [OPTIONS]",
         description = {
             "",
-            "Move all replicas off a node, wait for that, and forget the node. One that is",
-            "up must be stopped before it can be forgotten: the command says when."
-        },
-        footer = {
+            "Move all replicas off a node, wait for the moves, and unregister the node. A",
+            "running node must be stopped before it is unregistered; the command says when.",
             "",
-            "Safe to interrupt: what was begun goes on, and the same command goes on from",
-            "there, also once the node is stopped. Nothing is taken from the node before its",
-            "replacement is in sync.",
+            "Safe to interrupt: started moves continue, and running the command again",
+            "resumes, even after the node is stopped. No replica is removed from the node",
+            "before its replacement is in sync.",
             "",
             "Examples:",
             "  kq node decommission 3 --dry-run",
@@ -34,7 +32,7 @@ public final class NodeDecommissionCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @ArgGroup(validate = false, heading = "%nWhich node:%n", order = 1)
+    @ArgGroup(validate = false, heading = "%nNode:%n", order = 1)
     private NodeArgument node = new NodeArgument();
 
     @ArgGroup(validate = false, heading = "%nOptions:%n", order = 2)
@@ -51,12 +49,12 @@ public final class NodeDecommissionCommand implements Callable<Integer> {
         @Option(
                 names = "--parallel",
                 paramLabel = "N",
-                description = "Partitions that are moved at a time. Default: 20.")
+                description = "Number of partitions to move at a time. Default: 20.")
         int parallel = 20;
 
         @Option(
                 names = "--wait-stop",
-                description = "Wait until its process is stopped, then forget it.")
+                description = "Wait until the node is stopped, then unregister it.")
         boolean waitStop;
     }
 

@@ -22,14 +22,12 @@ import picocli.CommandLine.Option;
         customSynopsis = "kq node drain ID [OPTIONS]",
         description = {
             "",
-            "Have others lead what a node leads, and give it nothing new, until it is",
-            "undrained or restarted. A node that is stopped by SIGTERM does that by itself."
-        },
-        footer = {
+            "Move partition leadership off a node and assign it nothing new until it is",
+            "undrained or restarted. A node drains itself on SIGTERM.",
             "",
-            "While it is drained its replicas are not in sync: partitions have one less.",
-            "Exit 4, and nothing changes, if partitions would refuse writes by that.",
-            "Exit 10 if it leads on, because nobody else can.",
+            "A drained node's replicas leave the ISR.",
+            "Exit 4, with no change, if that would make partitions reject writes.",
+            "Exit 10 if the node still leads partitions that no other replica can lead.",
             "",
             "Examples:",
             "  kq node drain 2",
@@ -40,7 +38,7 @@ public final class NodeDrainCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @ArgGroup(validate = false, heading = "%nWhich node:%n", order = 1)
+    @ArgGroup(validate = false, heading = "%nNode:%n", order = 1)
     private NodeArgument node = new NodeArgument();
 
     @ArgGroup(validate = false, heading = "%nOptions:%n", order = 2)
@@ -51,7 +49,7 @@ public final class NodeDrainCommand implements Callable<Integer> {
 
     /** What else may be said of a drain. */
     static final class Options {
-        @Option(names = "--force", description = "Do it also if partitions will refuse writes.")
+        @Option(names = "--force", description = "Drain even if partitions will reject writes.")
         boolean force;
     }
 

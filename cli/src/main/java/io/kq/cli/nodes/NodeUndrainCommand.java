@@ -15,8 +15,8 @@ import picocli.CommandLine.Command;
         customSynopsis = "kq node undrain ID [OPTIONS]",
         description = {
             "",
-            "Let a node that was drained lead again. Its replicas join when they are in",
-            "sync, and its preferred leaderships come back a while later by themselves."
+            "Allow a drained node to lead again. Its replicas rejoin the ISR when they catch",
+            "up, and preferred leadership returns automatically after a delay."
         },
         footer = {
             "",
@@ -29,7 +29,7 @@ public final class NodeUndrainCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @ArgGroup(validate = false, heading = "%nWhich node:%n", order = 1)
+    @ArgGroup(validate = false, heading = "%nNode:%n", order = 1)
     private NodeArgument node = new NodeArgument();
 
     @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)

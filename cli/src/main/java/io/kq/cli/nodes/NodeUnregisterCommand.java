@@ -21,14 +21,12 @@ import picocli.CommandLine.Command;
         customSynopsis = "kq node unregister ID [OPTIONS]",
         description = {
             "",
-            "Forget a node that is down, has no replicas and will not come back.",
-            "(kafka-cluster unregister)"
-        },
-        footer = {
+            "Unregister a node that is down, has no replicas and will not return.",
+            "(kafka-cluster unregister)",
             "",
-            "A dead node that is replaced needs none of this: start one with the same",
-            "number on an empty disk, and it fetches its replicas from the others. One that",
-            "votes on the metadata needs kq cluster replace-voter too.",
+            "Not needed to replace a dead node: start a node with the same id on an empty",
+            "disk, and it fetches its replicas from the others. If it was a voter, also run",
+            "kq cluster replace-voter.",
             "",
             "Examples:",
             "  kq node unregister 3",
@@ -39,7 +37,7 @@ public final class NodeUnregisterCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @ArgGroup(validate = false, heading = "%nWhich node:%n", order = 1)
+    @ArgGroup(validate = false, heading = "%nNode:%n", order = 1)
     private NodeArgument node = new NodeArgument();
 
     @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)

@@ -21,14 +21,15 @@ import picocli.CommandLine.Option;
 /** {@code kq leaders --elect}. Kafka's {@code kafka-leader-election}. */
 @Command(
         customSynopsis = "kq leaders --elect --election-type TYPE [--topic T | ...] [OPTIONS]",
-        description = {"", "Have leaders of partitions elected. (kafka-leader-election)"},
-        footer = {
+        description = {
             "",
-            "preferred: the first replica leads again, if it is in sync. Nothing is lost.",
-            "Nodes do it by themselves a while after a broker came back.",
-            "unclean: for partitions without a leader. Of the replicas that are up the one",
-            "with the largest log leads, although acknowledged records may be missing in it:",
-            "THESE ARE LOST. Start the brokers that have them first, if that is possible.",
+            "Elect partition leaders. (kafka-leader-election)",
+            "",
+            "preferred: the first replica becomes the leader if it is in sync. No data is",
+            "lost. The cluster does this automatically some time after a broker returns.",
+            "unclean: for partitions without a leader. The live replica with the largest log",
+            "becomes the leader. Acknowledged records that it lacks ARE LOST.",
+            "If possible, start the brokers that have those records first.",
             "",
             "Examples:",
             "  kq leaders --elect --election-type preferred --all-topic-partitions",
@@ -65,7 +66,7 @@ public final class LeadersCommand implements Callable<Integer> {
         @Option(
                 names = "--partition",
                 paramLabel = "N",
-                description = "With --topic: this one only.")
+                description = "With --topic: only this partition.")
         @Nullable Integer partition;
 
         @Option(names = "--all-topic-partitions", description = "All partitions of all topics.")
@@ -75,7 +76,7 @@ public final class LeadersCommand implements Callable<Integer> {
                 names = "--path-to-json-file",
                 paramLabel = "FILE",
                 description =
-                        "Those that a file names, as Kafka has it:"
+                        "Partitions from a file in Kafka's format:"
                                 + " {\"partitions\":[{\"topic\":\"t\",\"partition\":0}]}.")
         @Nullable Path file;
     }

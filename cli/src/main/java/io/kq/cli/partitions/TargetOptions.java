@@ -19,23 +19,23 @@ final class TargetOptions {
             names = "--reassignment-json-file",
             paramLabel = "FILE",
             description =
-                    "Kafka's: {\"version\":1, \"partitions\":[{\"topic\":\"t\", \"partition\":0,"
-                            + " \"replicas\":[1,2]}]}.")
+                    "Kafka's format: {\"version\":1, \"partitions\":[{\"topic\":\"t\","
+                            + " \"partition\":0, \"replicas\":[1,2]}]}.")
     @Nullable Path file;
 
     @Option(
             names = {"-t", "--topic"},
             paramLabel = "T",
-            description = "A topic. Can be given again where no partition is.")
+            description = "A topic. Repeatable without --partition.")
     List<String> topics = new ArrayList<>();
 
-    @Option(names = "--partition", paramLabel = "N", description = "One partition of it.")
+    @Option(names = "--partition", paramLabel = "N", description = "One partition of the topic.")
     @Nullable Integer partition;
 
     @Option(
             names = "--replicas",
             paramLabel = "0,1,2",
-            description = "Its brokers, the preferred leader first.")
+            description = "Broker ids, the preferred leader first.")
     @Nullable String replicas;
 
     boolean isByHand() {

@@ -17,27 +17,27 @@ final class WishOptions {
     @Option(
             names = "--broker-list",
             paramLabel = "0,1,2",
-            description = "Place all replicas anew, evenly, on these brokers.")
+            description = "Spread all replicas evenly over these brokers.")
     @Nullable String brokers;
 
     @Option(
             names = "--exclude",
             paramLabel = "3",
-            description = "Move away what is on these brokers, and nothing else.")
+            description = "Move only the replicas that are on these brokers.")
     @Nullable String excluded;
 
     @Option(
             names = "--replication-factor",
             paramLabel = "N",
-            description = "Add or take away replicas, so that each partition has so many.")
+            description = "Add or remove replicas to reach this replication factor.")
     @Nullable Integer replicationFactor;
 
     @Option(
             names = "--topics-to-move-json-file",
             paramLabel = "FILE",
             description =
-                    "Kafka's: {\"topics\":[{\"topic\":\"t\"}]}. Default: the topics of --topic,"
-                            + " else all.")
+                    "Kafka's format: {\"topics\":[{\"topic\":\"t\"}]}. Default: the topics of"
+                            + " --topic, or all.")
     @Nullable Path file;
 
     boolean isUsed() {

@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         customSynopsis = "kq perf consume --topic T --num-records N [OPTIONS]",
         description = {
             "",
-            "Read records as fast as it goes and report the rate, in Kafka's columns.",
+            "Consume at full speed and report throughput in Kafka's format.",
             "(kafka-consumer-perf-test)"
         },
         footer = {
@@ -54,37 +54,37 @@ public final class PerfConsumeCommand implements Callable<Integer> {
         @Option(
                 names = {"-t", "--topic"},
                 paramLabel = "T",
-                description = "The topic, all of its partitions.")
+                description = "The topic; all partitions are read.")
         @Nullable String topic;
 
         @Option(
                 names = {"--num-records", "--messages"},
                 paramLabel = "N",
-                description = "How many records to read.")
+                description = "Number of records to read.")
         @Nullable Long recordCount;
 
         @Option(
                 names = "--timeout",
                 paramLabel = "MS",
-                description = "Longest wait for a record. Default: 10000.")
+                description = "Maximum wait for a record. Default: 10000.")
         long timeoutMillis = 10_000;
 
         @Option(
                 names = "--fetch-size",
                 paramLabel = "BYTES",
-                description = "Size of one message of a partition.")
+                description = "Size of one fetch response per partition.")
         @Nullable Integer fetchBytes;
 
         @Option(names = "--from-latest", description = "Start at the end of the topic.")
         boolean fromLatest;
 
-        @Option(names = "--hide-header", description = "Only the line of numbers.")
+        @Option(names = "--hide-header", description = "Omit the header line.")
         boolean hideHeader;
 
         @Option(
                 names = {"--consumer-property", "--command-property"},
                 paramLabel = "KEY=VALUE",
-                description = "A setting of Kafka's consumer. Can be given again.")
+                description = "A Kafka consumer setting. Repeatable.")
         List<String> properties = new ArrayList<>();
 
         @Option(names = "--group", hidden = true)

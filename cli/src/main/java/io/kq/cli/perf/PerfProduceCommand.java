@@ -16,13 +16,11 @@ import picocli.CommandLine.Command;
         customSynopsis = "kq perf produce --topic T --num-records N [OPTIONS]",
         description = {
             "",
-            "Send records as fast as asked and report rate and latency.",
-            "(kafka-producer-perf-test)"
-        },
-        footer = {
+            "Produce records at a given rate and report throughput and latency.",
+            "(kafka-producer-perf-test)",
             "",
-            "With --throughput the latency of a record counts from the moment it should have",
-            "been sent, so that a stall is not hidden by the records that waited for it.",
+            "With --throughput, latency is measured from each record's scheduled send time,",
+            "which avoids coordinated omission.",
             "",
             "Examples:",
             "  kq perf produce --topic t --num-records 1000000 --record-size 100",

@@ -23,13 +23,11 @@ import picocli.CommandLine.Option;
         customSynopsis = "kq perf e2e --topic T --num-records N [OPTIONS]",
         description = {
             "",
-            "Send records, read them back and report how long each was on its way.",
-            "(kafka-e2e-latency)"
-        },
-        footer = {
+            "Produce records, consume them and report end-to-end latency.",
+            "(kafka-e2e-latency)",
             "",
-            "Without --throughput the next record is sent once the last one is back. With it",
-            "the latency of a record counts from the moment it should have been sent.",
+            "Without --throughput, each record is sent after the previous one is consumed.",
+            "With it, latency is measured from each record's scheduled send time.",
             "",
             "Examples:",
             "  kq perf e2e --topic t --num-records 10000 --record-size 100",
@@ -43,7 +41,7 @@ public final class PerfRoundTripCommand implements Callable<Integer> {
     @ArgGroup(validate = false, heading = "%nOptions:%n", order = 1)
     private SendOptions options = new SendOptions();
 
-    @ArgGroup(validate = false, heading = "%nReading back:%n", order = 2)
+    @ArgGroup(validate = false, heading = "%nConsumer options:%n", order = 2)
     private BackOptions back = new BackOptions();
 
     @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)
@@ -54,7 +52,7 @@ public final class PerfRoundTripCommand implements Callable<Integer> {
         @Option(
                 names = "--timeout",
                 paramLabel = "MS",
-                description = "Longest wait for a record. Default: 10000.")
+                description = "Maximum wait for a record. Default: 10000.")
         long timeoutMillis = 10_000;
     }
 

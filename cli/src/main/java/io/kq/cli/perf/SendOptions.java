@@ -25,7 +25,7 @@ final class SendOptions {
             description = "The topic; it must exist.")
     private @Nullable String topic;
 
-    @Option(names = "--num-records", paramLabel = "N", description = "How many records to send.")
+    @Option(names = "--num-records", paramLabel = "N", description = "Number of records to send.")
     private @Nullable Long recordCount;
 
     @Option(
@@ -37,20 +37,20 @@ final class SendOptions {
     @Option(
             names = "--throughput",
             paramLabel = "R",
-            description = "Records per second; -1 (the default): as fast as it goes.")
+            description = "Records per second; -1 (the default) is unlimited.")
     private double throughput = -1;
 
     @Option(
             names = {"--producer-props", "--producer-property", "--command-property"},
             paramLabel = "KEY=VALUE",
             arity = "1..*",
-            description = "Settings of Kafka's producer, such as acks=all linger.ms=5.")
+            description = "Kafka producer settings, such as acks=all linger.ms=5.")
     private List<String> properties = new ArrayList<>();
 
     @Option(
             names = "--producer-acks",
             paramLabel = "0|1|all",
-            description = "Who must have a record: as acks=... . Default: all.")
+            description = "Required acknowledgements, like acks. Default: all.")
     private @Nullable String acks;
 
     /** Settings as typed, by name. */

@@ -27,7 +27,7 @@ final class InputOptions {
     @Option(
             names = "--input-format",
             paramLabel = "F",
-            description = "lines, or jsonl as kq consume -o jsonl prints it. Default: lines.")
+            description = "lines, or jsonl as printed by kq consume -o jsonl. Default: lines.")
     String inputFormat = "lines";
 
     @Option(
@@ -39,7 +39,7 @@ final class InputOptions {
                 "parse.headers=true, headers.delimiter=X,",
                 "headers.separator=X, headers.key.separator=X",
                 "null.marker=X, ignore.error=true",
-                "Can be given again."
+                "Repeatable."
             })
     List<String> properties = new ArrayList<>();
 

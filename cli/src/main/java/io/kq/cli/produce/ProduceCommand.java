@@ -25,8 +25,8 @@ import picocli.CommandLine.Option;
         description = {
             "",
             "Send each line of standard input as a record. (kafka-console-producer)",
-            "On a terminal > asks for the next line; Ctrl-D ends. In a pipe nothing is",
-            "printed; the exit code is 0 when every record has been acknowledged."
+            "On a terminal, > prompts for the next line and Ctrl-D exits. In a pipe nothing",
+            "is printed; the exit code is 0 when every record has been acknowledged."
         },
         footer = {
             "",
@@ -42,13 +42,13 @@ public final class ProduceCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @ArgGroup(validate = false, heading = "%nWhere to:%n", order = 1)
+    @ArgGroup(validate = false, heading = "%nDestination:%n", order = 1)
     private Target target = new Target();
 
-    @ArgGroup(validate = false, heading = "%nHow a line is read:%n", order = 2)
+    @ArgGroup(validate = false, heading = "%nInput format:%n", order = 2)
     private InputOptions input = new InputOptions();
 
-    @ArgGroup(validate = false, heading = "%nHow it is sent:%n", order = 3)
+    @ArgGroup(validate = false, heading = "%nProducer settings:%n", order = 3)
     private SendOptions send = new SendOptions();
 
     @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)
@@ -65,7 +65,8 @@ public final class ProduceCommand implements Callable<Integer> {
         @Option(
                 names = "--partition",
                 paramLabel = "N",
-                description = "All records to this partition. Default: by key, else in turn.")
+                description =
+                        "Send all records to this partition. Default: by key, or round-robin.")
         @Nullable Integer partition;
 
         @Option(names = "--key", paramLabel = "K", description = "The same key for all records.")
@@ -78,16 +79,16 @@ public final class ProduceCommand implements Callable<Integer> {
                 names = {"--producer-property", "--command-property"},
                 paramLabel = "KEY=VALUE",
                 description = {
-                    "A setting of Kafka's producer, such as",
+                    "A Kafka producer setting, such as",
                     "acks=all (the default), acks=1, linger.ms=5.",
-                    "Can be given again."
+                    "Repeatable."
                 })
         List<String> properties = new ArrayList<>();
 
         @Option(
                 names = "--request-required-acks",
                 paramLabel = "A",
-                description = "0, 1, all or -1; 2 is taken for all.")
+                description = "0, 1, all or -1; 2 is treated as all.")
         @Nullable String acks;
 
         @Option(
@@ -95,7 +96,7 @@ public final class ProduceCommand implements Callable<Integer> {
                 paramLabel = "C",
                 arity = "0..1",
                 fallbackValue = "gzip",
-                description = "none, gzip, snappy, lz4 or zstd; alone: gzip.")
+                description = "none, gzip, snappy, lz4 or zstd; without a value: gzip.")
         @Nullable String compression;
 
         @Option(
@@ -110,7 +111,9 @@ public final class ProduceCommand implements Callable<Integer> {
                 description = "How long a record may wait for others in its batch.")
         @Nullable Integer timeout;
 
-        @Option(names = "--sync", description = "Wait for each record before the next one.")
+        @Option(
+                names = "--sync",
+                description = "Wait for each acknowledgement before sending the next record.")
         boolean sync;
 
         /** The properties, then what an option of its own says. */

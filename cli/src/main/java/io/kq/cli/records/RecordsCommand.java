@@ -21,20 +21,18 @@ import picocli.CommandLine.Option;
         customSynopsis = "kq records --delete --offset-json-file FILE [OPTIONS]",
         description = {
             "",
-            "Delete the records of partitions before given offsets, for good.",
-            "(kafka-delete-records)"
-        },
-        footer = {
+            "Permanently delete the records before given offsets.",
+            "(kafka-delete-records)",
             "",
-            "The file is Kafka's. An offset of -1 means all records that there are:",
+            "The file has Kafka's format. An offset of -1 deletes all records:",
             "  {\"partitions\":[",
             "    {\"topic\":\"first_topic\",\"partition\":0,\"offset\":3},",
             "    {\"topic\":\"first_topic\",\"partition\":1,\"offset\":-1}],",
             "   \"version\":1}",
             "",
-            "DELETED counts offsets, from the former log start to the new one.",
-            "A file with a mistake in it deletes nothing. At a terminal you are asked",
-            "first if it names more than one partition.",
+            "DELETED is the number of offsets between the old and new log start offset.",
+            "An invalid file deletes nothing. On a terminal, the command asks for",
+            "confirmation if the file names more than one partition.",
             "",
             "Examples:",
             "  kq records --delete --offset-json-file offsets.json --dry-run",
@@ -59,7 +57,7 @@ public final class RecordsCommand implements Callable<Integer> {
         @Option(
                 names = "--offset-json-file",
                 paramLabel = "FILE",
-                description = "Before which offset, for each partition.")
+                description = "File with the offset for each partition.")
         @Nullable Path file;
 
         @Option(names = "--dry-run", description = "Only show what would be deleted.")

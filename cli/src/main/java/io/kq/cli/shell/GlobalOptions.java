@@ -12,8 +12,8 @@ public final class GlobalOptions {
             names = {"-b", "--bootstrap-server"},
             paramLabel = "HOST:PORT[,...]",
             description =
-                    "Any nodes of the cluster. Default: KQ_BOOTSTRAP_SERVER, then the profile,"
-                            + " then 127.0.0.1:9092.")
+                    "Bootstrap servers. Default: KQ_BOOTSTRAP_SERVER, then the profile, then"
+                            + " 127.0.0.1:9092.")
     @Nullable String bootstrapServer;
 
     @Option(
@@ -31,23 +31,23 @@ public final class GlobalOptions {
     @Option(
             names = "--request-timeout",
             paramLabel = "TIME",
-            description = "Bound of one request, such as 10s or 500ms. Default: 10s.")
+            description = "Timeout per request, such as 10s or 500ms. Default: 10s.")
     @Nullable String requestTimeout;
 
-    @Option(names = "--no-color", description = "No colour on a terminal either; as NO_COLOR=1.")
+    @Option(names = "--no-color", description = "Disable color, like NO_COLOR=1.")
     boolean noColor;
 
     @Option(
             names = {"-q", "--quiet"},
-            description = "No warnings and notices on standard error.")
+            description = "Suppress warnings and notices.")
     boolean quiet;
 
     @Option(
             names = {"-v", "--verbose"},
-            description = "How long it took, and stack traces, on standard error.")
+            description = "Print timing and stack traces to standard error.")
     boolean verbose;
 
-    @Option(names = "--no-input", description = "Never ask before doing something.")
+    @Option(names = "--no-input", description = "Never prompt for confirmation.")
     boolean noInput;
 
     @Option(

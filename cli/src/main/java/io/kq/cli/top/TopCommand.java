@@ -20,8 +20,8 @@ import picocli.CommandLine.Option;
         customSynopsis = "kq top [OPTIONS]",
         description = {
             "",
-            "Show what goes through nodes and topics, and how far groups are behind,",
-            "drawn anew every 2 s. Without a terminal, or with --batch: as plain text."
+            "Show node and topic throughput and consumer group lag, refreshed every 2 s.",
+            "Prints plain text with --batch or without a terminal."
         },
         footer = {
             "",
@@ -50,22 +50,22 @@ public final class TopCommand implements Callable<Integer> {
         @Option(
                 names = {"-d", "--delay"},
                 paramLabel = "TIME",
-                description = "Between two pictures. Default: 2s.")
+                description = "Refresh interval. Default: 2s.")
         String delay = "2s";
 
         @Option(
                 names = {"-n", "--iterations"},
                 paramLabel = "N",
-                description = "End after so many pictures.")
+                description = "Exit after this many refreshes.")
         @Nullable Integer iterations;
 
-        @Option(names = "--batch", description = "Plain text at a terminal too.")
+        @Option(names = "--batch", description = "Print plain text even on a terminal.")
         boolean batch;
 
         @Option(
                 names = "--sort",
                 paramLabel = "KEY",
-                description = "Topics by in, out (bytes) or name. Default: in.")
+                description = "Sort topics by in, out (bytes) or name. Default: in.")
         String sort = "in";
     }
 

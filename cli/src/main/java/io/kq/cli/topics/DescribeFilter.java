@@ -9,17 +9,17 @@ final class DescribeFilter {
 
     @Option(
             names = "--under-replicated-partitions",
-            description = "Partitions with fewer replicas in sync than they have.")
+            description = "Partitions with replicas outside the ISR.")
     boolean underReplicated;
 
     @Option(
             names = "--under-min-isr-partitions",
-            description = "Partitions with fewer in sync than acks=all needs.")
+            description = "Partitions whose ISR is below the minimum.")
     boolean underMinIsr;
 
     @Option(
             names = "--at-min-isr-partitions",
-            description = "Partitions where one less would be too few.")
+            description = "Partitions whose ISR is at the minimum.")
     boolean atMinIsr;
 
     @Option(names = "--unavailable-partitions", description = "Partitions without a leader.")
@@ -27,7 +27,7 @@ final class DescribeFilter {
 
     @Option(
             names = "--topics-with-overrides",
-            description = "Topics with settings of their own; no partitions.")
+            description = "Topics with config overrides, without their partitions.")
     boolean withOverrides;
 
     boolean isUsed() {

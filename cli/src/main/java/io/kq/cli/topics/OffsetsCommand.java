@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "",
-            "A partition without a record that is young enough is left out.",
+            "Partitions with no record at or after --time are omitted.",
             "",
             "Examples:",
             "  kq offsets --topic first_topic",
@@ -70,7 +70,7 @@ public final class OffsetsCommand implements Callable<Integer> {
                                 + " Default: latest.")
         String time = "latest";
 
-        @Option(names = "--exclude-internal-topics", description = "Leave out kq's own topics.")
+        @Option(names = "--exclude-internal-topics", description = "Exclude internal topics.")
         boolean excludeInternal;
     }
 

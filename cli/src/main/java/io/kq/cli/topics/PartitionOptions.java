@@ -13,14 +13,15 @@ final class PartitionOptions {
             names = "--partitions",
             paramLabel = "N",
             description =
-                    "Number of partitions, after --alter those that it has included. With --create"
-                            + " the default is the cluster's.")
+                    "Number of partitions; with --alter, the new total. With --create, defaults to"
+                            + " the cluster setting.")
     @Nullable Integer count;
 
     @Option(
             names = "--replica-assignment",
             paramLabel = "0:1,1:2",
-            description = "Brokers of each partition by hand, the preferred leader first.")
+            description =
+                    "Manual assignment: each partition's brokers, the preferred leader first.")
     @Nullable String replicaAssignment;
 
     boolean isUsed() {

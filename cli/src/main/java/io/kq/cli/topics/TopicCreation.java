@@ -30,16 +30,16 @@ final class TopicCreation {
     @Option(
             names = "--replication-factor",
             paramLabel = "N",
-            description = "Copies of each partition. Default: the cluster's.")
+            description = "Replicas per partition. Default: the cluster setting.")
     @Nullable Integer replicationFactor;
 
     @Option(
             names = "--config",
             paramLabel = "KEY=VALUE",
-            description = "A setting of this topic. Can be given again.")
+            description = "A topic config. Repeatable.")
     List<String> configs = new ArrayList<>();
 
-    @Option(names = "--if-not-exists", description = "A topic of this name is no error.")
+    @Option(names = "--if-not-exists", description = "Succeed if the topic already exists.")
     boolean ifNotExists;
 
     boolean isUsed() {

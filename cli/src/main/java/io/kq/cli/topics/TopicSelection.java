@@ -23,16 +23,17 @@ final class TopicSelection {
             names = {"-t", "--topic"},
             paramLabel = "T",
             description =
-                    "A topic's name; a regular expression if it has a character that names cannot"
-                            + " have, such as * or |.")
+                    "A topic name, or a regular expression if it contains a character not allowed"
+                            + " in names, such as * or |.")
     @Nullable String topic;
 
-    @Option(names = "--exclude-internal", description = "Leave out kq's own topics.")
+    @Option(names = "--exclude-internal", description = "Exclude internal topics.")
     boolean excludeInternal;
 
     @Option(
             names = "--if-exists",
-            description = "With --describe, --alter, --delete: no such topic is no error.")
+            description =
+                    "With --describe, --alter, --delete: succeed if the topic does not exist.")
     boolean ifExists;
 
     /** What there is of it, by name; nothing is no error. */
