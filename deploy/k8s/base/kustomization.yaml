@@ -13,8 +13,8 @@ resources:
   - networkpolicy.yaml
 
 # The settings of all nodes: KQ_CONF_ and the key of docs/reference/config.md in capitals, with _ for dots. A node does
-# not start with one that it does not know. The ConfigMap's name ends in a hash of what is in it, so that a change
-# restarts the nodes, one after the other.
+# not start with one that it does not know. The ConfigMap's name ends in a hash of what is in it, so that ../roll.sh
+# sees which pods run with outdated settings.
 configMapGenerator:
   - name: kq-settings
     literals:

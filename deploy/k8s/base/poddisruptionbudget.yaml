@@ -7,6 +7,8 @@ metadata:
     app.kubernetes.io/name: kq
 spec:
   maxUnavailable: 1
+  # Not AlwaysAllow: a pod that is catching up is unready but votes, and with another pod down the quorum depends on it.
+  unhealthyPodEvictionPolicy: IfHealthyBudget
   selector:
     matchLabels:
       app.kubernetes.io/name: kq

@@ -10,8 +10,15 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: kq
-  # All at once: a cluster is founded when all its voters are there. Updates go one by one all the same.
+  # No pod is ready before all voters run (bootstrap) or a majority does (restart), so they have to start together.
   podManagementPolicy: Parallel
+  # With Parallel, Kubernetes' own rolling update deletes kq-2 even while kq-0 is down, which costs the quorum. Applying a
+  # change therefore restarts nothing; ../roll.sh does (docs/adr/0055-pods-are-updated-by-eviction.md).
+  updateStrategy:
+    type: OnDelete
+    # Clears the default of a StatefulSet that was created without a strategy; the API server rejects it with OnDelete.
+    # Server-side apply cannot clear it: docs/kubernetes.md has a one-time patch for that.
+    rollingUpdate: null
   minReadySeconds: 10
   # The data outlives the cluster: deleting it is a step of its own.
   persistentVolumeClaimRetentionPolicy:

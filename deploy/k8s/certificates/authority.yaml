@@ -15,11 +15,14 @@ spec:
   isCA: true
   commonName: kq authority
   secretName: kq-authority
-  # Ten years: who renews it has to give the new one to all clients first.
+  # cert-manager renews it after two thirds of these ten years. Clients need the renewed ca.crt before the old one expires.
   duration: 87600h
   privateKey:
     algorithm: ECDSA
     size: 256
+    # cert-manager does not reissue the nodes' certificates when it renews their CA. With a new CA key (its default from
+    # 1.18 on), nodes that were renewed before and after that would reject each other.
+    rotationPolicy: Never
   issuerRef:
     name: kq-self-signed
 ---

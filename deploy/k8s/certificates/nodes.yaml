@@ -11,7 +11,12 @@ spec:
     - kq://node/0
   dnsNames:
     - kq
+    - kq.kq
     - kq.kq.svc
+    - kq.kq.svc.cluster.local
+    - kq-0.kq-headless
+    - kq-0.kq-headless.kq
+    - kq-0.kq-headless.kq.svc
     - kq-0.kq-headless.kq.svc.cluster.local
     - localhost
   ipAddresses:
@@ -39,7 +44,12 @@ spec:
     - kq://node/1
   dnsNames:
     - kq
+    - kq.kq
     - kq.kq.svc
+    - kq.kq.svc.cluster.local
+    - kq-1.kq-headless
+    - kq-1.kq-headless.kq
+    - kq-1.kq-headless.kq.svc
     - kq-1.kq-headless.kq.svc.cluster.local
     - localhost
   ipAddresses:
@@ -67,7 +77,12 @@ spec:
     - kq://node/2
   dnsNames:
     - kq
+    - kq.kq
     - kq.kq.svc
+    - kq.kq.svc.cluster.local
+    - kq-2.kq-headless
+    - kq-2.kq-headless.kq
+    - kq-2.kq-headless.kq.svc
     - kq-2.kq-headless.kq.svc.cluster.local
     - localhost
   ipAddresses:
@@ -95,7 +110,12 @@ spec:
     - kq://node/3
   dnsNames:
     - kq
+    - kq.kq
     - kq.kq.svc
+    - kq.kq.svc.cluster.local
+    - kq-3.kq-headless
+    - kq-3.kq-headless.kq
+    - kq-3.kq-headless.kq.svc
     - kq-3.kq-headless.kq.svc.cluster.local
     - localhost
   ipAddresses:
@@ -123,7 +143,12 @@ spec:
     - kq://node/4
   dnsNames:
     - kq
+    - kq.kq
     - kq.kq.svc
+    - kq.kq.svc.cluster.local
+    - kq-4.kq-headless
+    - kq-4.kq-headless.kq
+    - kq-4.kq-headless.kq.svc
     - kq-4.kq-headless.kq.svc.cluster.local
     - localhost
   ipAddresses:

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.kq.broker.admin.AdminServer;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1Job;
@@ -77,11 +78,24 @@ class CompanionManifestsIT {
             assertThat(texts(spec, "dnsNames"))
                     .contains(
                             "kq",
+                            "kq.kq",
+                            "kq.kq.svc",
+                            "kq.kq.svc.cluster.local",
+                            "kq-%d.kq-headless".formatted(node),
                             "localhost",
                             "kq-%d.kq-headless.kq.svc.cluster.local".formatted(node));
             assertThat(spec.getAsJsonObject("privateKey").get("encoding").getAsString())
                     .isEqualTo("PKCS8");
         }
+    }
+
+    /** cert-manager does not reissue certificates when it renews their CA. */
+    @Test
+    void theCaKeepsItsKeyWhenItIsRenewed() throws Exception {
+        assertThat(specs("certificates", "Certificate"))
+                .filteredOn(spec -> spec.has("isCA"))
+                .extracting(spec -> spec.getAsJsonObject("privateKey").get("rotationPolicy"))
+                .containsExactly(new JsonPrimitive("Never"));
     }
 
     @Test

@@ -104,6 +104,7 @@ final class ManifestRules {
         rules.selectorsMatch();
         rules.servicesLeadToPorts();
         rules.podIsRestricted();
+        rules.kubernetesLeavesTheQuorumAlone();
         rules.heapLeavesRoom();
         try {
             NodeConfig first = rules.node(0);
@@ -227,6 +228,25 @@ final class ManifestRules {
                         && List.of("ALL").equals(own.getCapabilities().getDrop())
                         && Boolean.FALSE.equals(pod.getAutomountServiceAccountToken()),
                 "the pod may do more than it needs");
+    }
+
+    /** What {@code k8s/test.sh} shows with a real control plane. */
+    private void kubernetesLeavesTheQuorumAlone() {
+        require(
+                "Parallel".equals(nodes.getPodManagementPolicy()),
+                "pods start one by one, but the first is not ready before the others run");
+        require(
+                nodes.getUpdateStrategy() != null
+                        && "OnDelete".equals(nodes.getUpdateStrategy().getType()),
+                "an update can stop a second voter while one is down");
+        require(
+                !"AlwaysAllow"
+                        .equals(
+                                manifests
+                                        .one(V1PodDisruptionBudget.class)
+                                        .getSpec()
+                                        .getUnhealthyPodEvictionPolicy()),
+                "a drain can evict an unready voter that the quorum needs");
     }
 
     private void heapLeavesRoom() {

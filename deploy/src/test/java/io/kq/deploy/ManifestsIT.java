@@ -79,6 +79,9 @@ class ManifestsIT {
                     MaxRAMPercentage=40       | MaxRAMPercentage=95    | leaves too little
                     runAsNonRoot: true        | runAsNonRoot: false    | more than it needs
                     # Kubernetes and kq
+                    Policy: Parallel          | Policy: OrderedReady   | start one by one
+                    type: OnDelete            | type: RollingUpdate    | a second voter
+                    IfHealthyBudget           | AlwaysAllow            | an unready voter
                     KQ_CONF_LISTENERS:        | KQ_CONF_LISTENER:      | did you mean KQ_CONF_LIST
                     name: KQ_CONF_TLS_CERT    | name: CERTIFICATE      | INSECURE_LISTENER
                     name: POD_NAME            | name: POD              | $(POD_NAME)/tls.crt
