@@ -7,20 +7,28 @@
 # is distributed, without machine code for other kinds of machines. It runs as user 10001 and starts a node; with
 # arguments it is the command line.
 #
-# Needs Linux x86-64 with glibc, a JDK with jlink, and a distribution (deploy/dist.sh).
+# Needs Linux x86-64 or arm64 with glibc, a JDK with jlink, and a distribution (deploy/dist.sh). The image is for the
+# architecture that it is built on. On Debian and its derivatives it lists the packages that it has files of.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 umask 022
 
 modules=java.logging,java.management,java.naming,java.sql,java.xml
 modules+=,jdk.crypto.ec,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported
-programs=(bash env readlink sleep) # of the launcher, and of preStop in k8s/base/statefulset.yaml
+programs=(bash env grep readlink sleep) # of the launcher, and of preStop in k8s/base/statefulset.yaml
 unpacked_max_mb=150
 
 refuse() {
   printf 'error: %s\n  next: %s\n' "$1" "$2" >&2
   exit 1
 }
+
+# `native` matches the paths under which the libraries below keep their machine code for this architecture.
+case $(uname -sm) in
+  'Linux x86_64') architecture=amd64 native='(-linux64|_x86_64)\.so$|/[Ll]inux[/-](amd64|x86[_-]64)/' ;;
+  'Linux aarch64') architecture=arm64 native='(-linux-aarch64|_aarch_64)\.so$|/[Ll]inux[/-]aarch64/' ;;
+  *) refuse "cannot build an image on $(uname -sm)" "build on Linux x86-64 or arm64" ;;
+esac
 
 distribution=$(find target -maxdepth 1 -type d -name 'kq-[0-9]*' | head -n 1)
 [[ -n $distribution ]] || refuse "there is no distribution to make an image of" "deploy/dist.sh"
@@ -57,9 +65,9 @@ for library in rocksdbjni zstd-jni snappy-java lz4-java jna ratis-thirdparty-mis
   (
     cd "$work/jars/$library"
     jar --extract --file "$jar"
-    find . -type f \( -name '*.so' -o -name '*.a' -o -name '*.dll' -o -name '*.dylib' -o -name '*.jnilib' \) \
-      ! -name '*-linux64.so' ! -name '*_x86_64.so' ! -path '*/linux/amd64/*' ! -path '*/Linux/x86_64/*' \
-      ! -path '*/linux-x86-64/*' -delete
+    find . -type f \( -name '*.so' -o -name '*.a' -o -name '*.dll' -o -name '*.dylib' -o -name '*.jnilib' \) >"$work/native"
+    grep -qE "$native" "$work/native" || refuse "${jar##*/} has no machine code for $architecture" "see native in $0"
+    grep -vE "$native" "$work/native" | xargs -r rm
     find -- * -type f | LC_ALL=C sort >"$work/files"
     rm "$jar"
     jar --create --file "$jar" --no-manifest --date "$built" "@$work/files"
@@ -69,16 +77,31 @@ done
 jlink --add-modules "$modules" --strip-debug --no-header-files --no-man-pages --output "$system/opt/java"
 "$system/opt/java/bin/java" -Xshare:dump >/dev/null # its own classes, ready to be mapped: every start is shorter
 
-# take FILE: as it is on this machine, with the licence of its package where that can be told
+# The system trust store, for auth.jwks.url and KQ_TLS_CA=system. Linux distributions keep it outside the JDK's modules.
+cp -L --remove-destination "$kq_java_home/lib/security/cacerts" "$system/opt/java/lib/security/cacerts"
+
+# record FILE: adds the licence and version of its Debian package. Vulnerability scanners read status.d and os-release.
+record() {
+  local file package licence
+  file=$(readlink -f "$1")
+  package=$({ dpkg-query -S "$file" "${file#/usr}" 2>/dev/null || true; } | awk '!/^(local )?diversion/ && !n++ { print $1 }')
+  if [[ -z $package ]]; then
+    echo "warning: $1 belongs to no Debian package, so scanners will not find it in the image" >&2
+    return
+  fi
+  licence=/usr/share/doc/${package%%:*}/copyright
+  mkdir -p "$system${licence%/*}" "$system/var/lib/dpkg/status.d"
+  if [[ -f $licence ]]; then cp -L "$licence" "$system$licence"; fi
+  dpkg-query --status "${package%[:,]}" >"$system/var/lib/dpkg/status.d/${package%%:*}"
+}
+# take FILE: as it is on this machine
 take() {
-  local package licence
   mkdir -p "$system${1%/*}"
   cp -L "$1" "$system$1"
-  package=$(dpkg -S "*${1#/usr}" 2>/dev/null | head -n 1) || return 0
-  licence=/usr/share/doc/${package%%:*}/copyright
-  mkdir -p "$system${licence%/*}"
-  cp -L "$licence" "$system$licence"
+  record "$1"
 }
+record "$kq_java_home/lib/libjava.so"
+cp -L /etc/os-release "$system/etc/os-release"
 ln -s usr/bin "$system/bin"
 for program in "${programs[@]}"; do take "$(type -P "$program")"; done
 { find "$system" "$work/jars" -type f \( -path '*/bin/*' -o -name '*.so' \) -exec ldd {} + 2>/dev/null || true; } |
@@ -138,7 +161,7 @@ for layer in system application; do
 done
 cat >"$work/config" <<END_OF_CONFIG
 {
-  "created": "$built", "architecture": "amd64", "os": "linux",
+  "created": "$built", "architecture": "$architecture", "os": "linux",
   "config": {
     "User": "10001:10001",
     "WorkingDir": "/var/lib/kq",
