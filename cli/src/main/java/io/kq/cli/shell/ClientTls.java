@@ -57,11 +57,14 @@ final class ClientTls {
                 file(first(properties.get(CERT), null, environment, "KQ_TLS_CERT"));
         Optional<Path> key = file(first(properties.get(KEY), null, environment, "KQ_TLS_KEY"));
         if (certificates.isPresent() != key.isPresent()) {
-            throw CommandFailure.usage(CERT + " and " + KEY + " need each other");
+            throw CommandFailure.usage(CERT + " and " + KEY + " must be set together");
         }
-        if (authorities.isEmpty() && (!protocol.isEmpty() || key.isPresent())) {
-            throw CommandFailure.usage("TLS needs to know whom to trust: " + CA + " is not set")
-                    .next("name the authority's certificate (PEM): KQ_TLS_CA=ca.pem");
+        if (authorities.isEmpty() && !protocol.isEmpty()) {
+            authorities = Optional.of(TlsFiles.SYSTEM_TRUST); // as Kafka's clients do
+        }
+        if (authorities.isEmpty() && key.isPresent()) {
+            throw CommandFailure.usage("a client certificate is set, but " + CA + " is not set")
+                    .next("set KQ_TLS_CA to a PEM file, or to 'system' for the system trust store");
         }
         return authorities.map(
                 ca ->

@@ -44,6 +44,17 @@ class ClientTlsTest {
     }
 
     @Test
+    void systemTrustStoreIsNamedOrImpliedBySecurityProtocol() {
+        TlsFiles system = new TlsFiles(TlsFiles.SYSTEM_TRUST, Optional.empty());
+        assertThat(ClientTls.of(Map.of(), Map.of("KQ_TLS_CA", "system"), Map.of()))
+                .contains(system);
+        assertThat(ClientTls.of(Map.of("security.protocol", "SSL"), Map.of(), Map.of()))
+                .contains(system);
+        assertThat(ClientTls.of(Map.of("tls.ca", "./system"), Map.of(), Map.of()))
+                .hasValueSatisfying(files -> assertThat(files.trustsSystem()).isFalse());
+    }
+
+    @Test
     void certificateAndKeyComeTogetherAndWithAnAuthority() {
         Map<String, String> both = Map.of("KQ_TLS_CERT", "c.pem", "KQ_TLS_KEY", "c.key");
         assertThat(ClientTls.of(Map.of("tls.ca", "ca.pem"), both, Map.of()))
@@ -51,13 +62,12 @@ class ClientTlsTest {
                         new TlsFiles(
                                 Path.of("ca.pem"),
                                 Optional.of(new TlsFiles.Own(Path.of("c.pem"), Path.of("c.key")))));
-        refuses(Map.of(), both, "whom to trust");
-        refuses(Map.of("tls.ca", "a", "tls.key", "k"), Map.of(), "need each other");
+        refuses(Map.of(), both, "tls.ca is not set");
+        refuses(Map.of("tls.ca", "a", "tls.key", "k"), Map.of(), "must be set together");
     }
 
     @Test
     void whatCannotBeHonouredIsRefused() {
-        refuses(Map.of("security.protocol", "SSL"), Map.of(), "tls.ca is not set");
         refuses(Map.of("security.protocol", "SASL_SSL"), Map.of(), "cannot be honoured");
         refuses(Map.of("sasl.mechanism", "PLAIN"), Map.of(), "cannot be honoured");
         refuses(Map.of("ssl.truststore.location", "trust.jks"), Map.of(), "cannot be honoured");

@@ -1,14 +1,11 @@
 package io.kq.cli.doctor.survey;
 
 import io.kq.cli.doctor.facts.CertificateFile;
+import io.kq.protocol.rpc.tls.PemFile;
 import io.kq.protocol.rpc.tls.TlsFiles;
 import io.kq.runtime.io.FileProblem;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,23 +20,18 @@ final class CertificateFiles {
     /** Those that a client goes by. */
     static List<CertificateFile> of(TlsFiles files) {
         List<CertificateFile> found = new ArrayList<>();
-        found.add(read("tls.ca", files.authorities()));
+        if (!files.trustsSystem()) {
+            found.add(read("tls.ca", files.authorities()));
+        }
         files.own().ifPresent(own -> found.add(read("tls.cert", own.certificates())));
         return found;
     }
 
     static CertificateFile read(String setting, Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
+        try {
             X509Certificate[] certificates =
-                    CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
-                            .map(X509Certificate.class::cast)
-                            .toArray(X509Certificate[]::new);
-            OptionalLong end = firstEnd(certificates);
-            return new CertificateFile(
-                    setting, file, end, end.isEmpty() ? "it has no certificates in it" : "");
-        } catch (CertificateException e) {
-            return new CertificateFile(
-                    setting, file, OptionalLong.empty(), "it has no certificates in PEM form");
+                    PemFile.read(file).certificates().toArray(X509Certificate[]::new);
+            return new CertificateFile(setting, file, firstEnd(certificates), "");
         } catch (IOException e) {
             return new CertificateFile(
                     setting,

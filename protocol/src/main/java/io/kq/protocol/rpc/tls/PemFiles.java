@@ -1,16 +1,13 @@
 package io.kq.protocol.rpc.tls;
 
-import io.grpc.util.CertificateUtils;
+import io.kq.protocol.rpc.tls.CertifiedKey.Usage;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.PublicKey;
-import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +39,9 @@ record PemFiles(
     /** When the files were written. */
     static List<FileTime> written(TlsFiles files) throws IOException {
         List<FileTime> written = new ArrayList<>();
-        written.add(Files.getLastModifiedTime(files.authorities()));
+        if (!files.trustsSystem()) {
+            written.add(Files.getLastModifiedTime(files.authorities()));
+        }
         if (files.own().isPresent()) {
             written.add(Files.getLastModifiedTime(files.own().get().certificates()));
             written.add(Files.getLastModifiedTime(files.own().get().key()));
@@ -57,29 +56,38 @@ record PemFiles(
      * @throws IOException one cannot be read, or does not fit the others; the message names it
      */
     static PemFiles read(TlsFiles files, OptionalInt nodeId) throws IOException {
+        if (nodeId.isPresent() && files.trustsSystem()) {
+            throw new IOException(
+                    "a node cannot use the system trust store: any public CA could then issue the"
+                            + " certificates of its clients and peers");
+        }
         List<FileTime> written = written(files);
-        List<X509Certificate> authorities = certificates(files.authorities());
+        List<X509Certificate> authorities =
+                files.trustsSystem()
+                        ? systemAuthorities()
+                        : PemFile.read(files.authorities()).certificates();
         X509TrustManager issuers = issuers(files.authorities(), authorities);
         if (files.own().isEmpty()) {
             return new PemFiles(authorities, issuers, List.of(), null, written);
         }
-        TlsFiles.Own own = files.own().get();
-        List<X509Certificate> certificates = certificates(own.certificates());
-        PrivateKey key = key(own.key());
-        if (!belongTogether(certificates.get(0).getPublicKey(), key)) {
-            throw new IOException(own.key() + " is not the key of " + own.certificates());
-        }
+        CertifiedKey own = CertifiedKey.read(files.own().get());
         if (nodeId.isPresent()) {
             try {
-                issuers.checkClientTrusted(array(certificates), EXCHANGE);
-                NodeCertificate.require(certificates.get(0), nodeId.getAsInt());
+                NodeCertificate.require(own.chain().get(0), nodeId.getAsInt());
+                // Nodes both accept and open connections.
+                own.require(Usage.SERVER);
+                own.require(Usage.CLIENT);
+                issuers.checkServerTrusted(array(own.chain()), EXCHANGE);
+                issuers.checkClientTrusted(array(own.chain()), EXCHANGE);
             } catch (GeneralSecurityException e) {
                 throw new IOException(
-                        own.certificates() + " would be refused by other nodes: " + e.getMessage(),
+                        files.own().get().certificates()
+                                + " would be refused by other nodes: "
+                                + e.getMessage(),
                         e);
             }
         }
-        return new PemFiles(authorities, issuers, certificates, key, written);
+        return new PemFiles(authorities, issuers, own.chain(), own.key(), written);
     }
 
     /** Whether the authorities issued it, and it holds now. */
@@ -97,25 +105,19 @@ record PemFiles(
         return certificates.toArray(X509Certificate[]::new);
     }
 
-    private static List<X509Certificate> certificates(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            X509Certificate[] found = CertificateUtils.getX509Certificates(in);
-            if (found.length == 0) {
-                throw new IOException(file + " has no certificates in it");
-            }
-            return List.of(found);
+    private static List<X509Certificate> systemAuthorities() throws IOException {
+        List<X509Certificate> authorities;
+        try {
+            authorities = List.of(trustManager(null).getAcceptedIssuers());
         } catch (GeneralSecurityException e) {
-            throw new IOException(file + " has no certificates in PEM form: " + e.getMessage(), e);
+            throw new IOException("cannot read the system trust store: " + e.getMessage(), e);
         }
-    }
-
-    private static PrivateKey key(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return CertificateUtils.getPrivateKey(in);
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
+        if (authorities.isEmpty()) {
             throw new IOException(
-                    file + " has no private key in PEM form (PKCS #8, no password)", e);
+                    "the system trust store (Java's cacerts, or javax.net.ssl.trustStore) is"
+                        + " empty");
         }
+        return authorities;
     }
 
     private static X509TrustManager issuers(Path file, List<X509Certificate> authorities)
@@ -126,34 +128,23 @@ record PemFiles(
             for (int i = 0; i < authorities.size(); i++) {
                 store.setCertificateEntry(Integer.toString(i), authorities.get(i));
             }
-            TrustManagerFactory factory =
-                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            factory.init(store);
-            for (TrustManager manager : factory.getTrustManagers()) {
-                if (manager instanceof X509TrustManager issuers) {
-                    return issuers;
-                }
-            }
-            throw new IOException("this Java checks no certificates");
+            return trustManager(store);
         } catch (GeneralSecurityException e) {
             throw new IOException(file + " cannot be used: " + e.getMessage(), e);
         }
     }
 
-    private static boolean belongTogether(PublicKey known, PrivateKey key) throws IOException {
-        byte[] probe = {1, 2, 3};
-        try {
-            String algorithm =
-                    key.getAlgorithm().equals("EC") ? "SHA256withECDSA" : "SHA256withRSA";
-            Signature signature = Signature.getInstance(algorithm);
-            signature.initSign(key);
-            signature.update(probe);
-            byte[] signed = signature.sign();
-            signature.initVerify(known);
-            signature.update(probe);
-            return signature.verify(signed);
-        } catch (GeneralSecurityException anotherKindOfKey) {
-            return false;
+    /** Of a store; null: of the JVM's default one. */
+    private static X509TrustManager trustManager(@Nullable KeyStore store)
+            throws GeneralSecurityException {
+        TrustManagerFactory factory =
+                TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        factory.init(store);
+        for (TrustManager manager : factory.getTrustManagers()) {
+            if (manager instanceof X509TrustManager issuers) {
+                return issuers;
+            }
         }
+        throw new GeneralSecurityException("this JVM has no X.509 trust manager");
     }
 }

@@ -62,7 +62,7 @@ public final class TlsCredentials {
                             .setSslSocketAndEnginePeerVerifier(new NodeCertificate())
                             .build();
         } catch (CertificateException e) {
-            throw new IOException("this Java checks no certificates", e);
+            throw new IOException("this JVM has no X.509 trust manager", e);
         }
         this.loaded = PemFiles.read(use.files(), use.nodeId());
         trustAndShow(loaded);
@@ -118,7 +118,7 @@ public final class TlsCredentials {
             hosts.updateTrustCredentials(PemFiles.array(found.authorities()));
             nodes.updateTrustCredentials(PemFiles.array(found.authorities()));
         } catch (GeneralSecurityException e) {
-            throw new IOException("the authorities cannot be used: " + e.getMessage(), e);
+            throw new IOException("the CA certificates cannot be used: " + e.getMessage(), e);
         }
         PrivateKey key = found.key();
         if (key != null) {
@@ -145,7 +145,7 @@ public final class TlsCredentials {
         try {
             chain = chain(session);
         } catch (SSLPeerUnverifiedException nobody) {
-            throw new CertificateException("it shows no certificate", nobody);
+            throw new CertificateException("the peer presented no certificate", nobody);
         }
         loaded.requireNode(chain);
     }
@@ -178,12 +178,18 @@ public final class TlsCredentials {
      * @param asked whether clients are asked for one, and have to show it
      */
     public SslContext forClients(ClientAuth asked) throws SSLException {
-        return serverBuilder(asked).trustManager(hosts).build();
+        return serverBuilder(keys, asked).trustManager(hosts).build();
+    }
+
+    /** The same, presenting another certificate than the node's own. */
+    public SslContext forClients(ClientAuth asked, ServerCertificate presented)
+            throws SSLException {
+        return serverBuilder(presented.keyManager(), asked).trustManager(hosts).build();
     }
 
     /** For a server that only nodes may connect to. */
     public SslContext forNodes() throws SSLException {
-        return serverBuilder(ClientAuth.REQUIRE).trustManager(nodes).build();
+        return serverBuilder(keys, ClientAuth.REQUIRE).trustManager(nodes).build();
     }
 
     /** For a client of nodes, who shows a certificate if it has one. */
@@ -196,7 +202,7 @@ public final class TlsCredentials {
         return clientBuilder().trustManager(nodes).build();
     }
 
-    private SslContextBuilder serverBuilder(ClientAuth auth) {
+    private static SslContextBuilder serverBuilder(KeyManager keys, ClientAuth auth) {
         return GrpcSslContexts.configure(SslContextBuilder.forServer(keys), SslProvider.JDK)
                 .protocols(VERSION)
                 .clientAuth(auth);

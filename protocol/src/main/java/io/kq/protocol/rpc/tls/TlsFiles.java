@@ -6,16 +6,27 @@ import java.util.Optional;
 /**
  * The PEM files that one end of TLS connections goes by.
  *
- * @param authorities certificates of those who issue the other end's
+ * @param authorities certificates of those who issue the other end's, or {@link #SYSTEM_TRUST}
  * @param own what this end shows; empty: nothing, which only a client may
  */
 public record TlsFiles(Path authorities, Optional<Own> own) {
 
     /**
+     * In place of a CA file, for clients: the JVM's default trust store ({@code cacerts}, or {@code
+     * javax.net.ssl.trustStore}). A file of this name is written {@code ./system}.
+     */
+    public static final Path SYSTEM_TRUST = Path.of("system");
+
+    /** Whether {@link #authorities} is {@link #SYSTEM_TRUST} and not a file. */
+    public boolean trustsSystem() {
+        return authorities.equals(SYSTEM_TRUST);
+    }
+
+    /**
      * What this end shows.
      *
      * @param certificates its own first, then those up to an authority
-     * @param key its private key, PKCS #8 without a password
+     * @param key its unencrypted private key (PKCS #8, PKCS #1 or SEC 1); may be the same file
      */
     public record Own(Path certificates, Path key) {}
 }
