@@ -66,10 +66,9 @@ public record AccessConfig(
         if (config.authorizes() && config.superUsers().isEmpty()) {
             throw StartRefusedException.config(
                     "MISSING_CONFIG",
-                    "authorization.enabled=true, but super.users names nobody who could allow"
-                            + " anything",
-                    "set super.users=User:admin, with the name that is in your certificate or"
-                            + " token");
+                    "authorization.enabled=true, but super.users is empty, so nobody could create"
+                            + " ACLs",
+                    "set super.users=User:admin, with the name in your certificate or token");
         }
         boolean asksForCertificates = !settings.get(NodeKeys.TLS_CLIENT_AUTH).equals("none");
         if (asksForCertificates && settings.find(NodeKeys.TLS_CERT).isEmpty()) {
@@ -77,16 +76,16 @@ public record AccessConfig(
                     "MISSING_CONFIG",
                     "tls.client.auth="
                             + settings.get(NodeKeys.TLS_CLIENT_AUTH)
-                            + ", but without tls.cert nobody is asked for a certificate",
+                            + ", but client certificates need TLS, and tls.cert is not set",
                     "set tls.cert, tls.key and tls.ca, or tls.client.auth=none");
         }
         boolean knowsCallers = config.tokens().isPresent() || asksForCertificates;
         if (config.authorizes() && !knowsCallers) {
             throw StartRefusedException.config(
                     "MISSING_CONFIG",
-                    "authorization.enabled=true, but no client can say who it is",
-                    "set tls.client.auth=required (certificates) or auth.jwks.file (tokens);"
-                            + " docs/security.md shows how");
+                    "authorization.enabled=true, but no authentication is configured",
+                    "set tls.client.auth=required (certificates) or auth.jwks.url or auth.jwks.file"
+                            + " (tokens); see docs/security.md");
         }
         return config;
     }

@@ -5,13 +5,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.source.ImmutableJWKSet;
 import com.nimbusds.jose.proc.BadJOSEException;
 import com.nimbusds.jose.proc.DefaultJOSEObjectTypeVerifier;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.jwt.JWT;
 import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.JWTParser;
+import com.nimbusds.jwt.SignedJWT;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import com.nimbusds.jwt.proc.ExpiredJWTException;
@@ -19,12 +23,11 @@ import io.kq.broker.config.StartRefusedException;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.acl.Principal;
+import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.runtime.Clock;
 import io.kq.runtime.io.FileProblem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.text.ParseException;
@@ -35,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,36 +52,54 @@ public final class TokenVerifier {
 
     /** Public keys only: with a shared one, whoever checks tokens could also make them. */
     private static final Set<JWSAlgorithm> ALGORITHMS =
-            Set.of(JWSAlgorithm.RS256, JWSAlgorithm.PS256, JWSAlgorithm.ES256);
+            Set.of(
+                    JWSAlgorithm.RS256,
+                    JWSAlgorithm.RS384,
+                    JWSAlgorithm.RS512,
+                    JWSAlgorithm.PS256,
+                    JWSAlgorithm.PS384,
+                    JWSAlgorithm.PS512,
+                    JWSAlgorithm.ES256,
+                    JWSAlgorithm.ES384,
+                    JWSAlgorithm.ES512);
 
     /** By which clocks may differ. */
     private static final Duration SKEW = Duration.ofSeconds(30);
 
     private static final int KNOWN_MAX = 10_000;
 
+    private static final String RETRY_AFTER_MILLIS = "500";
+
     private final TokenRules rules;
+    private final KeySetSource source;
     private final Clock clock;
-    private volatile Keys keys;
+
+    /** Null until a URL has been fetched for the first time. */
+    private volatile @Nullable Keys keys;
 
     /** Written by the refresher's thread only; empty: all was well. */
     private volatile String problem = "";
 
-    /** What was read from the file, and the tokens that hold by it. */
+    /** What was loaded, and the tokens that were verified with it. */
     private record Keys(
-            FileTime written,
+            JWKSet set,
             DefaultJWTProcessor<SecurityContext> processor,
             Map<ByteBuffer, VerifiedToken> known) {}
 
     private TokenVerifier(TokenRules rules, Clock clock) throws IOException {
         this.rules = rules;
         this.clock = clock;
-        this.keys = read();
+        this.source = rules.keySource(clock);
+        // A node has to start, vote and replicate while the identity provider is down.
+        if (rules.hasKeysFile()) {
+            this.keys = keysOf(source.poll().orElseThrow());
+        }
     }
 
     /**
-     * Reads the keys.
+     * Reads the files that the rules name. A URL is first fetched by {@link #refresh}.
      *
-     * @throws StartRefusedException the file cannot be used
+     * @throws StartRefusedException a file cannot be used
      */
     public static TokenVerifier open(TokenRules rules, Clock clock) {
         try {
@@ -85,25 +107,20 @@ public final class TokenVerifier {
         } catch (IOException e) {
             throw StartRefusedException.config(
                     "KEYS_UNUSABLE",
-                    "tokens cannot be checked: " + FileProblem.of(e),
-                    "correct auth.jwks.file: the JSON that whoever issues the tokens publishes as"
-                            + " jwks_uri");
+                    "cannot verify tokens: " + FileProblem.of(e),
+                    rules.hasKeysFile()
+                            ? "set auth.jwks.file to a copy of the JSON at the identity provider's"
+                                    + " jwks_uri, or use auth.jwks.url"
+                            : "set auth.jwks.ca to a PEM file with the identity provider's CA");
         }
     }
 
-    private Keys read() throws IOException {
-        FileTime written = Files.getLastModifiedTime(rules.keys());
-        JWKSet all;
-        try {
-            all = JWKSet.parse(Files.readString(rules.keys()));
-        } catch (ParseException e) {
-            throw new IOException(rules.keys() + " is no JSON Web Key Set: " + e.getMessage(), e);
-        }
+    private Keys keysOf(JWKSet all) throws IOException {
         JWKSet set = all.toPublicJWKSet();
         if (all.isEmpty()) { // the last key was revoked
-            LOG.warn("There are no keys in {}: no token holds", rules.keys());
+            LOG.warn("The key set {} is empty: all tokens are rejected", source);
         } else if (set.isEmpty()) {
-            throw new IOException(rules.keys() + " has no public keys in it");
+            throw new IOException(source + " contains no public keys");
         }
         DefaultJWTProcessor<SecurityContext> processor = new DefaultJWTProcessor<>();
         processor.setJWSTypeVerifier(
@@ -112,7 +129,7 @@ public final class TokenVerifier {
         processor.setJWSKeySelector(
                 new JWSVerificationKeySelector<>(ALGORITHMS, new ImmutableJWKSet<>(set)));
         processor.setJWTClaimsSetVerifier(claims());
-        return new Keys(written, processor, new ConcurrentHashMap<>());
+        return new Keys(all, processor, new ConcurrentHashMap<>());
     }
 
     @SuppressWarnings("JavaUtilDate") // the library's
@@ -131,31 +148,46 @@ public final class TokenVerifier {
         return claims;
     }
 
-    /**
-     * Looks for replaced keys; says once what is wrong with them. One thread.
-     *
-     * @return whether there are new ones: tokens that held may not any more
-     */
-    public boolean refresh() {
-        boolean replaced = false;
-        String now = "";
-        try {
-            if (!Files.getLastModifiedTime(rules.keys()).equals(keys.written())) {
-                keys = read();
-                replaced = true;
-                LOG.info("Read new keys of tokens, for calls from now on");
-            }
-        } catch (IOException e) {
-            now = FileProblem.of(e);
-        }
-        if (!now.equals(problem) && !now.isEmpty()) {
-            LOG.warn("Goes on with the former keys of tokens: {}", now);
-        }
-        problem = now;
-        return replaced;
+    /** How often {@link #refresh} should be called. */
+    public Duration refreshInterval() {
+        return source.pollInterval();
     }
 
-    /** Whether there are newer keys that cannot be used, as of the last {@link #refresh}. */
+    /**
+     * Loads the keys again if that is due, and logs a failure once. The previous keys stay in use
+     * for as long as it fails. Blocks; one thread, and never an event loop.
+     *
+     * @return whether the keys have changed: tokens that were valid may not be any more
+     */
+    public boolean refresh() {
+        Keys previous = keys;
+        try {
+            Optional<JWKSet> found = source.poll();
+            if (found.isEmpty()) {
+                return false;
+            }
+            boolean changed = previous == null || !previous.set().equals(found.get());
+            if (changed) {
+                keys = keysOf(found.get());
+                LOG.info(
+                        "Loaded token signing keys source={} count={}", source, found.get().size());
+            }
+            problem = "";
+            return changed;
+        } catch (IOException e) {
+            String now = FileProblem.of(e);
+            if (!now.equals(problem)) {
+                LOG.warn(
+                        "Failed to load token signing keys; {} until a retry succeeds: {}",
+                        previous == null ? "accepting no tokens" : "keeping the previous ones",
+                        now);
+            }
+            problem = now;
+            return false;
+        }
+    }
+
+    /** Whether the last attempt to load the keys failed. */
     public boolean refusesNewer() {
         return !problem.isEmpty();
     }
@@ -171,14 +203,15 @@ public final class TokenVerifier {
 
     /** Whom a token stands for that held before; empty: it has to be verified. Costs little. */
     public Optional<VerifiedToken> known(String token) {
-        return Optional.ofNullable(keys.known().get(digest(token)))
+        return Optional.ofNullable(keys)
+                .map(present -> present.known().get(digest(token)))
                 .filter(known -> clock.epochMillis() < known.endsAtMillis());
     }
 
     /**
      * Whom a token stands for.
      *
-     * @throws RejectedException UNAUTHENTICATED
+     * @throws RejectedException UNAUTHENTICATED; or NOT_READY while its key is being fetched
      */
     public VerifiedToken verify(String token) {
         Optional<VerifiedToken> known = known(token);
@@ -186,6 +219,9 @@ public final class TokenVerifier {
             return known.get();
         }
         Keys present = keys;
+        if (present == null) {
+            throw retryLater();
+        }
         VerifiedToken verified = verify(token, present);
         if (present.known().size() >= KNOWN_MAX) {
             present.known().clear();
@@ -197,11 +233,15 @@ public final class TokenVerifier {
     private VerifiedToken verify(String token, Keys present) {
         JWTClaimsSet claims;
         try {
-            claims = present.processor().process(token, null);
+            JWT parsed = JWTParser.parse(token);
+            if (parsed instanceof SignedJWT signed) {
+                requireKey(signed.getHeader(), present.set());
+            }
+            claims = present.processor().process(parsed, null);
         } catch (ParseException e) {
-            throw refused("it is no JWT");
+            throw refused("it is not a JWT");
         } catch (ExpiredJWTException e) {
-            throw refused("it has ended");
+            throw refused("it has expired");
         } catch (BadJOSEException | JOSEException e) {
             throw refused(String.valueOf(e.getMessage()));
         }
@@ -210,15 +250,40 @@ public final class TokenVerifier {
                         ? CallerName.of(name).orElse(null)
                         : null;
         if (principal == null) {
-            throw refused("nobody can be called what its claim '" + rules.claim() + "' says");
+            throw refused("its claim '" + rules.claim() + "' is not a valid user name");
         }
         Instant ends = claims.getExpirationTime().toInstant().plus(SKEW);
         return new VerifiedToken(principal, ends.toEpochMilli());
     }
 
+    /** A token without a key id is tried with every key of its type. */
+    private void requireKey(JWSHeader header, JWKSet set) {
+        String keyId = header.getKeyID();
+        if (keyId != null
+                && ALGORITHMS.contains(header.getAlgorithm())
+                && set.getKeyByKeyId(keyId) == null) {
+            throw source.request(keyId)
+                    ? retryLater()
+                    : refused("its key id (kid) is not in the issuer's key set");
+        }
+    }
+
+    /**
+     * Clients give up on UNAUTHENTICATED, which must not hit those that a rotation reached first.
+     */
+    private RejectedException retryLater() {
+        String message =
+                problem.isEmpty()
+                        ? "The node is fetching the token's signing key from the identity provider."
+                        : "The node cannot fetch the token's signing key from the identity"
+                                + " provider; its log has the cause.";
+        return new RejectedException(ErrorCode.NOT_READY, message)
+                .with(RejectionCodec.RETRY_AFTER_MS, RETRY_AFTER_MILLIS);
+    }
+
     private static RejectedException refused(String why) {
         return new RejectedException(
-                ErrorCode.UNAUTHENTICATED, "The token does not hold: " + why + ".");
+                ErrorCode.UNAUTHENTICATED, "The token is invalid: " + why + ".");
     }
 
     /** Tokens are secrets: nothing here keeps them. */

@@ -15,18 +15,17 @@ final class AccessMetrics {
     static void register(MeterRegistry registry, ScrapedMeters meters, AccessRecord refusals) {
         Gauge.builder("kq.token.keys.unusable", () -> refusals.keysRefused() ? 1 : 0)
                 .description(
-                        "1: the keys of tokens (auth.jwks.file) were replaced and cannot be used,"
-                                + " so the node goes on with the former ones")
+                        "1 if the last attempt to load token signing keys (auth.jwks.file or"
+                                + " auth.jwks.url) failed; the node keeps the previous keys")
                 .register(registry);
         meters.counters(
                 "kq_access_unauthenticated_total",
-                "Calls of clients that could not say who they are, by what failed (token,"
-                        + " certificate, none); there is none before the first",
+                "Calls that failed authentication, by method (token, certificate, none); absent"
+                    + " until the first failure",
                 () -> rows("means", refusals.unauthenticated()));
         meters.counters(
                 "kq_access_denied_total",
-                "What clients wanted and no ACL allows, by operation; there is none before the"
-                        + " first",
+                "Requests denied by ACLs, by operation; absent until the first denial",
                 () -> rows("operation", refusals.denied()));
     }
 

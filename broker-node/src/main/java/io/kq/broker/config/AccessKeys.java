@@ -10,56 +10,89 @@ public final class AccessKeys {
             ConfigKey.absent(
                     "auth.jwks.file",
                     ConfigType.text(),
-                    "none: tokens mean nothing",
-                    "Public keys of whoever issues tokens (a JSON Web Key Set). With it a client"
-                            + " that shows no certificate has to send a token. A file that is"
-                            + " replaced is read again within ten seconds.");
+                    "none: tokens are ignored, unless `auth.jwks.url` is set",
+                    "A file with the token issuer's public keys (a JSON Web Key Set). With it, a"
+                            + " client without a certificate must send a token. A replaced file is"
+                            + " reloaded within ten seconds.");
+
+    public static final ConfigKey<String> AUTH_JWKS_URL =
+            ConfigKey.absent(
+                    "auth.jwks.url",
+                    ConfigType.text(),
+                    "none",
+                    "The identity provider's `jwks_uri`, in place of `auth.jwks.file`. Must be"
+                            + " https, except on loopback. Fetched every five minutes, and when a"
+                            + " token names an unknown key. The last keys stay in use during an"
+                            + " outage.");
+
+    public static final ConfigKey<String> AUTH_JWKS_CA =
+            ConfigKey.absent(
+                    "auth.jwks.ca",
+                    ConfigType.text(),
+                    "the system trust store",
+                    "A PEM file with the CAs to trust for `auth.jwks.url`.");
 
     public static final ConfigKey<String> AUTH_JWT_ISSUER =
             ConfigKey.absent(
                     "auth.jwt.issuer",
                     ConfigType.text(),
-                    "required with `auth.jwks.file`",
-                    "What tokens have to say in `iss`.");
+                    "required with `auth.jwks.file` or `auth.jwks.url`",
+                    "The value that a token's `iss` claim must have.");
 
     public static final ConfigKey<String> AUTH_JWT_AUDIENCE =
             ConfigKey.absent(
                     "auth.jwt.audience",
                     ConfigType.text(),
-                    "required with `auth.jwks.file`",
-                    "What tokens have to name in `aud`: one that was issued for another service"
-                            + " opens nothing here.");
+                    "required with `auth.jwks.file` or `auth.jwks.url`",
+                    "A value that a token's `aud` claim must contain, so that tokens for other"
+                            + " services are rejected.");
 
     public static final ConfigKey<String> AUTH_JWT_CLAIM =
             ConfigKey.of(
                     "auth.jwt.claim",
                     ConfigType.text(),
                     "sub",
-                    "The claim that names the client: `alice` in it is `User:alice` in ACLs.");
+                    "The claim that holds the principal: `alice` becomes `User:alice` in ACLs.");
 
     public static final ConfigKey<String> AUTH_CERTIFICATE_NAME =
             ConfigKey.of(
                     "auth.certificate.name",
                     ConfigType.oneOf("cn", "dn", "uri"),
                     "cn",
-                    "What of a client's certificate names it: the common name, the whole subject"
-                            + " (`User:CN=alice,O=Example`), or the first alternative name that is"
-                            + " a URI.");
+                    "The part of a client certificate that becomes the principal: the common name,"
+                            + " the whole subject (`User:CN=alice,O=Example`), or the first URI"
+                            + " among the subject alternative names.");
+
+    public static final ConfigKey<String> TLS_LISTENER_CERT =
+            ConfigKey.absent(
+                    "tls.listener.cert",
+                    ConfigType.text(),
+                    "`tls.cert`",
+                    "A certificate chain (PEM) that only the client port presents, for example from"
+                        + " a public CA. It must cover every name that clients dial, and needs no"
+                        + " node URI. A replaced file is reloaded within ten seconds.");
+
+    public static final ConfigKey<String> TLS_LISTENER_KEY =
+            ConfigKey.absent(
+                    "tls.listener.key",
+                    ConfigType.text(),
+                    "required with `tls.listener.cert`",
+                    "The private key of `tls.listener.cert`, in the same formats as `tls.key`.");
 
     public static final ConfigKey<Boolean> AUTHORIZATION_ENABLED =
             ConfigKey.of(
                     "authorization.enabled",
                     ConfigType.flag(),
                     "false",
-                    "Whether clients may do only what ACLs allow them. The same on all nodes: each"
-                            + " one asks this of the clients that come to it.");
+                    "Whether clients may do only what ACLs allow. Set it on all nodes: each one"
+                            + " authorizes the clients that connect to it.");
 
     public static final ConfigKey<Set<Principal>> SUPER_USERS =
             ConfigKey.absent(
                     "super.users",
                     ConfigType.principals(),
                     "none; required with `authorization.enabled`",
-                    "Who may do everything, whatever ACLs say: `User:admin;User:ops`.");
+                    "Principals that bypass ACLs: `User:admin;User:ops`.");
 
     private AccessKeys() {}
 }

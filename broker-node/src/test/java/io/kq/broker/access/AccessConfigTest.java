@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kq.broker.config.ConfigSources;
 import io.kq.broker.config.StartRefusedException;
 import io.kq.protocol.acl.Principal;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,14 +49,39 @@ class AccessConfigTest {
         }
     }
 
+    /** Only parses: nothing is contacted. */
+    @Test
+    void keySetUrlNeedsHttpsExceptOnLoopback() {
+        String url = "auth.jwks.url=";
+        for (String good :
+                List.of(
+                        "https://login.example.org/keys?tenant=1",
+                        "http://localhost:8080/keys",
+                        "http://127.0.0.1/keys",
+                        "http://[::1]:8080/keys")) {
+            assertThat(config(url + good, ISSUER, AUDIENCE).tokens().map(TokenRules::keys))
+                    .contains(URI.create(good));
+        }
+        assertRefused("must use https", url + "http://login.example.org/keys");
+        assertRefused("must use https", url + "http://127.0.0.1.example.org/keys");
+        assertRefused("must use https", url + "ftp://localhost/keys");
+        assertRefused("needs a scheme", url + "login.example.org/keys");
+        assertRefused("needs a scheme", url + "file:///keys.json");
+        assertRefused("valid port", url + "https://login.example.org:99999/keys");
+        assertRefused("not a URL", url + "https://login.example.org/a b");
+        assertRefused("user name or password", url + "https://a:b@login.example.org/keys");
+        assertRefused("both set", url + "https://login.example.org/keys", TOKENS);
+        assertRefused("auth.jwks.ca is set", "auth.jwks.ca=ca.pem", TOKENS);
+    }
+
     @Test
     void nobodyIsLockedOutByHalfTheSettings() {
         assertRefused("super.users", ON, TOKENS, ISSUER, AUDIENCE);
-        assertRefused("no client can say who it is", ON, "super.users=User:a");
+        assertRefused("no authentication is configured", ON, "super.users=User:a");
         assertRefused("auth.jwt.issuer", TOKENS, AUDIENCE);
         assertRefused("auth.jwt.audience", TOKENS, ISSUER);
         assertRefused("auth.jwks.file", AUDIENCE);
-        assertRefused("nobody is asked for a certificate", "tls.client.auth=required");
+        assertRefused("client certificates need TLS", "tls.client.auth=required");
         assertThat(config(ON, TOKENS, ISSUER, AUDIENCE, "super.users=User:a").authorizes())
                 .isTrue();
         assertThat(config().authorizes()).isFalse();

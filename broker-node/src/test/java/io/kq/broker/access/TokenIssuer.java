@@ -38,6 +38,11 @@ public final class TokenIssuer {
         }
     }
 
+    /** The same, with a key id that its tokens name. */
+    public static TokenIssuer make(String keyId) {
+        return new TokenIssuer(new ECKey.Builder(make().key).keyID(keyId).build());
+    }
+
     ECKey key() {
         return key;
     }
@@ -66,7 +71,10 @@ public final class TokenIssuer {
     }
 
     String sign(JWTClaimsSet.Builder claims) {
-        SignedJWT token = new SignedJWT(new JWSHeader(JWSAlgorithm.ES256), claims.build());
+        SignedJWT token =
+                new SignedJWT(
+                        new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(key.getKeyID()).build(),
+                        claims.build());
         try {
             token.sign(new ECDSASigner(key));
         } catch (JOSEException e) {

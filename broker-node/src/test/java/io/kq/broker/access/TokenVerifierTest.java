@@ -1,5 +1,7 @@
 package io.kq.broker.access;
 
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,6 +9,12 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.MACSigner;
+import com.nimbusds.jose.crypto.factories.DefaultJWSSignerFactory;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
+import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
@@ -16,6 +24,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.acl.Principal;
 import io.kq.runtime.ManualClock;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -23,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,7 +55,8 @@ class TokenVerifierTest {
     }
 
     private static TokenRules rules(Path keys) {
-        return new TokenRules(keys, TokenIssuer.ISSUER, TokenIssuer.AUDIENCE, "sub");
+        return new TokenRules(
+                keys.toUri(), Optional.empty(), TokenIssuer.ISSUER, TokenIssuer.AUDIENCE, "sub");
     }
 
     private long inAnHour() {
@@ -67,7 +78,7 @@ class TokenVerifierTest {
         clock.advance(Duration.ofHours(1));
         assertThat(verifier.verify(token).principal()).isEqualTo(new Principal("alice"));
         clock.advance(Duration.ofSeconds(31));
-        assertRefused(token, "it has ended");
+        assertRefused(token, "it has expired");
     }
 
     @Test
@@ -88,11 +99,11 @@ class TokenVerifierTest {
                                                 Instant.ofEpochMilli(
                                                         clock.epochMillis() + HOUR / 2)))),
                 "before");
-        assertRefused("nonsense", "no JWT");
-        assertRefused("", "no JWT");
+        assertRefused("nonsense", "not a JWT");
+        assertRefused("", "not a JWT");
         for (String bomb : List.of("[".repeat(6_000), "{\"a\":".repeat(1_000), "1".repeat(6_000))) {
             String part = Base64URL.encode(bomb).toString();
-            assertRefused(part + "." + part + "." + part, "no JWT");
+            assertRefused(part + "." + part + "." + part, "not a JWT");
         }
     }
 
@@ -111,9 +122,51 @@ class TokenVerifierTest {
     }
 
     @Test
+    void acceptsAllRsaAndEcAlgorithms() throws Exception {
+        JWK rsa = new RSAKeyGenerator(2048).generate();
+        for (String name : "RS256 RS384 RS512 PS256 PS384 PS512 ES256 ES384 ES512".split(" ", -1)) {
+            JWSAlgorithm algorithm = JWSAlgorithm.parse(name);
+            JWK key =
+                    name.startsWith("ES")
+                            ? new ECKeyGenerator(Curve.forJWSAlgorithm(algorithm).iterator().next())
+                                    .generate()
+                            : rsa;
+            Files.writeString(keys, new JWKSet(key).toString());
+            SignedJWT token =
+                    new SignedJWT(
+                            new JWSHeader(algorithm), TokenIssuer.claims(name, inAnHour()).build());
+            token.sign(new DefaultJWSSignerFactory().createJWSSigner(key, algorithm));
+
+            assertThat(TokenVerifier.open(rules(keys), clock).verify(token.serialize()).principal())
+                    .isEqualTo(new Principal(name));
+        }
+    }
+
+    @Test
+    void readsAFileWithAByteOrderMark() throws IOException {
+        String json = "\ufeff" + Files.readString(keys) + "\r\n";
+        String token = issuer.token("alice", inAnHour());
+        for (Charset charset : List.of(UTF_8, UTF_16LE)) {
+            Files.writeString(keys, json, charset);
+            assertThat(TokenVerifier.open(rules(keys), clock).holds(token)).isTrue();
+        }
+    }
+
+    @Test
+    void malformedKeySetIsRejectedWithItsPath() throws IOException {
+        for (String json :
+                List.of("", "null", "[]", "{}", "{\"keys\":[null]}", "{\"keys\":[{}]}")) {
+            Files.writeString(keys, json);
+            assertThatThrownBy(() -> TokenVerifier.open(rules(keys), clock))
+                    .isInstanceOf(StartRefusedException.class)
+                    .hasMessageContaining(keys + " is not a JSON Web Key Set");
+        }
+    }
+
+    @Test
     void namesThatMeanSomethingElseNameNobody() {
         for (String name : List.of("*", "ANONYMOUS", " ", "a\nb")) {
-            assertRefused(issuer.token(name, inAnHour()), "nobody can be called");
+            assertRefused(issuer.token(name, inAnHour()), "not a valid user name");
         }
     }
 

@@ -8,6 +8,7 @@ import io.kq.broker.access.TokenVerifier;
 import io.kq.protocol.acl.AclRules;
 import io.kq.runtime.Clock;
 import io.kq.runtime.Threads;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -26,12 +27,15 @@ public final class ClientAccess implements AutoCloseable {
     /** How long a stream may outlive its token. */
     private static final int STREAMS_SECONDS = 1;
 
-    /** How often replaced keys are looked for, and repetitions written down. */
-    private static final int KEYS_SECONDS = 10;
+    /** How often repetitions are written down. */
+    private static final int AUDIT_SECONDS = 10;
 
     private final AccessRecord refusals;
     private final AccessGate gate;
     private final ScheduledExecutorService thread = Threads.scheduler("kq-access");
+
+    /** Separate, because a slow identity provider must not keep expired streams open. */
+    private final ScheduledExecutorService keysThread = Threads.scheduler("kq-token-keys");
 
     /**
      * Reads the keys of tokens, where there are any.
@@ -53,9 +57,14 @@ public final class ClientAccess implements AutoCloseable {
                                 : Optional.empty(),
                         refusals,
                         streams);
-        every(STREAMS_SECONDS, streams::endOverdue);
-        every(KEYS_SECONDS, audit::sumUp);
-        tokens.ifPresent(keys -> every(KEYS_SECONDS, () -> refresh(keys, streams, refusals)));
+        every(thread, Duration.ofSeconds(STREAMS_SECONDS), streams::endOverdue);
+        every(thread, Duration.ofSeconds(AUDIT_SECONDS), audit::sumUp);
+        tokens.ifPresent(
+                keys ->
+                        every(
+                                keysThread,
+                                keys.refreshInterval(),
+                                () -> refresh(keys, streams, refusals)));
     }
 
     private static void refresh(TokenVerifier keys, OpenStreams streams, AccessRecord refusals) {
@@ -65,19 +74,21 @@ public final class ClientAccess implements AutoCloseable {
         refusals.keysRefused(keys.refusesNewer());
     }
 
-    private void every(int seconds, Runnable task) {
+    private static void every(ScheduledExecutorService thread, Duration interval, Runnable task) {
         var unused =
                 thread.scheduleWithFixedDelay(
                         () -> {
                             try {
                                 task.run();
                             } catch (RuntimeException bug) {
-                                LOG.error("Goes on", bug);
+                                LOG.error(
+                                        "A periodic access control task failed; it will run again",
+                                        bug);
                             }
                         },
-                        seconds,
-                        seconds,
-                        TimeUnit.SECONDS);
+                        0,
+                        interval.toMillis(),
+                        TimeUnit.MILLISECONDS);
     }
 
     /** To stand before each service of the client port. */
@@ -93,6 +104,7 @@ public final class ClientAccess implements AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
+        keysThread.shutdownNow();
         refusals.audit().close();
     }
 }
