@@ -347,7 +347,8 @@ public final class NodeKeys {
                     "tls.key",
                     ConfigType.text(),
                     "none",
-                    "The private key of `tls.cert` (PEM, PKCS #8, no password).");
+                    "The private key of `tls.cert`: unencrypted PEM (PKCS #8, PKCS #1 or SEC 1), of"
+                            + " type RSA, ECDSA or EdDSA. May be the same file as `tls.cert`.");
 
     public static final ConfigKey<String> TLS_CA =
             ConfigKey.absent(
@@ -422,9 +423,13 @@ public final class NodeKeys {
                     TLS_KEY,
                     TLS_CA,
                     TLS_CLIENT_AUTH,
+                    AccessKeys.TLS_LISTENER_CERT,
+                    AccessKeys.TLS_LISTENER_KEY,
                     SECURITY_INSECURE,
                     AccessKeys.AUTH_CERTIFICATE_NAME,
                     AccessKeys.AUTH_JWKS_FILE,
+                    AccessKeys.AUTH_JWKS_URL,
+                    AccessKeys.AUTH_JWKS_CA,
                     AccessKeys.AUTH_JWT_ISSUER,
                     AccessKeys.AUTH_JWT_AUDIENCE,
                     AccessKeys.AUTH_JWT_CLAIM,

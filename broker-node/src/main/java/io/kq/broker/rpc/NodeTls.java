@@ -32,6 +32,7 @@ public final class NodeTls {
     private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
 
     private final TlsCredentials credentials;
+    private final ListenerCertificate listener;
     private final ClientAuth ofClients;
     private final OpenConnections clients = new OpenConnections();
     private volatile Contexts contexts;
@@ -50,15 +51,19 @@ public final class NodeTls {
     /** With the sessions that were begun by it: new ones are made when certificates change. */
     private record Contexts(SslContext forClients, SslContext forNodes, SslContext toNodes) {}
 
-    private NodeTls(TlsCredentials credentials, ClientAuth ofClients) throws SSLException {
+    private NodeTls(TlsCredentials credentials, ListenerCertificate listener, ClientAuth ofClients)
+            throws SSLException {
         this.credentials = credentials;
+        this.listener = listener;
         this.ofClients = ofClients;
         this.contexts = newContexts();
     }
 
     private Contexts newContexts() throws SSLException {
         return new Contexts(
-                credentials.forClients(ofClients), credentials.forNodes(), credentials.toNodes());
+                listener.context(credentials, ofClients),
+                credentials.forNodes(),
+                credentials.toNodes());
     }
 
     /**
@@ -66,6 +71,7 @@ public final class NodeTls {
      * certificates do not hold any more. One thread.
      */
     void refresh() {
+        listener.refresh();
         String now = "";
         boolean replaced = false;
         try {
@@ -86,7 +92,9 @@ public final class NodeTls {
 
     /** As of the last {@link #refresh}. Any thread. */
     public Status status() {
-        return new Status(credentials.endsAtMillis(), !problem.isEmpty());
+        return new Status(
+                Math.min(credentials.endsAtMillis(), listener.expiresAtMillis()),
+                !problem.isEmpty() || listener.hasProblem());
     }
 
     /** All that can have changed while the authorities are the same. */
@@ -105,6 +113,7 @@ public final class NodeTls {
      * @throws StartRefusedException one of them is missing or cannot be used
      */
     public static Optional<NodeTls> of(int nodeId, Settings settings) {
+        ListenerCertificate listener = ListenerCertificate.of(settings);
         List<ConfigKey<String>> keys =
                 List.of(NodeKeys.TLS_CERT, NodeKeys.TLS_KEY, NodeKeys.TLS_CA);
         if (keys.stream().noneMatch(key -> settings.find(key).isPresent())) {
@@ -121,6 +130,7 @@ public final class NodeTls {
             return Optional.of(
                     new NodeTls(
                             TlsCredentials.ofNode(files, nodeId),
+                            listener,
                             clientAuth(settings.get(NodeKeys.TLS_CLIENT_AUTH))));
         } catch (IOException e) {
             throw StartRefusedException.config(
