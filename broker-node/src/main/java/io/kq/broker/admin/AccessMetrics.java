@@ -21,7 +21,7 @@ final class AccessMetrics {
         meters.counters(
                 "kq_access_unauthenticated_total",
                 "Calls that failed authentication, by method (token, certificate, none); absent"
-                    + " until the first failure",
+                        + " until the first failure",
                 () -> rows("means", refusals.unauthenticated()));
         meters.counters(
                 "kq_access_denied_total",

@@ -115,7 +115,7 @@ record PemFiles(
         if (authorities.isEmpty()) {
             throw new IOException(
                     "the system trust store (Java's cacerts, or javax.net.ssl.trustStore) is"
-                        + " empty");
+                            + " empty");
         }
         return authorities;
     }
