@@ -1,0 +1,90 @@
+package io.kq.broker.health;
+
+import java.util.Locale;
+
+/**
+ * Everything the health model can find, in the order in which it is reported: worst first, and
+ * causes before their consequences. The lower-case names are public: they appear in the API, in
+ * JSON output and as metric labels.
+ */
+public enum FindingKind {
+    NO_CONTROLLER(Severity.CRITICAL, Area.QUORUM),
+    SHARD_NO_MAJORITY(Severity.CRITICAL, Area.SHARDS),
+    SHARD_NO_LEADER(Severity.CRITICAL, Area.SHARDS),
+    PARTITION_UNDECIDED(Severity.CRITICAL, Area.PARTITIONS),
+    PARTITION_OFFLINE(Severity.CRITICAL, Area.PARTITIONS),
+    REPLICA_HALTED(Severity.CRITICAL, Area.PARTITIONS),
+    UNDER_MIN_ISR(Severity.CRITICAL, Area.PARTITIONS),
+    MIN_ISR_TOO_HIGH(Severity.CRITICAL, Area.PARTITIONS),
+    DIRECTORY_FAILED(Severity.CRITICAL, Area.DISKS),
+    DIRECTORY_FULL(Severity.CRITICAL, Area.DISKS),
+    CODEC_UNAVAILABLE(Severity.CRITICAL, Area.NODES),
+    BROKER_DOWN(Severity.WARNING, Area.NODES),
+    BROKER_UNRESPONSIVE(Severity.WARNING, Area.NODES),
+    NODE_ISOLATED(Severity.WARNING, Area.QUORUM),
+    VOTER_DOWN(Severity.WARNING, Area.QUORUM),
+    VOTER_LAGGING(Severity.WARNING, Area.QUORUM),
+    SINGLE_VOTER(Severity.WARNING, Area.QUORUM),
+    SHARD_VOTERS_DIFFER(Severity.WARNING, Area.SHARDS),
+    SHARD_VOTER_DOWN(Severity.WARNING, Area.SHARDS),
+    INDEX_UNAVAILABLE(Severity.WARNING, Area.DISKS),
+    REPLICA_DAMAGED(Severity.WARNING, Area.DISKS),
+    LOGS_OPENING(Severity.WARNING, Area.NODES),
+    UNDER_REPLICATED(Severity.WARNING, Area.PARTITIONS),
+    BROKER_DRAINED(Severity.NOTE, Area.NODES),
+    EVEN_VOTERS(Severity.NOTE, Area.QUORUM),
+    SINGLE_REPLICA(Severity.NOTE, Area.PARTITIONS);
+
+    /** How bad a finding is. */
+    public enum Severity {
+        /** Something cannot be read, written or changed. */
+        CRITICAL,
+        /** Everything works, with less redundancy or speed than configured. */
+        WARNING,
+        /** Advice. The cluster is still healthy. */
+        NOTE
+    }
+
+    /** The check of {@code kq doctor} that shows a finding. */
+    public enum Area {
+        QUORUM,
+        SHARDS,
+        NODES,
+        PARTITIONS,
+        DISKS
+    }
+
+    private final Severity severity;
+    private final Area area;
+
+    FindingKind(Severity severity, Area area) {
+        this.severity = severity;
+        this.area = area;
+    }
+
+    public Severity severity() {
+        return severity;
+    }
+
+    public Area area() {
+        return area;
+    }
+
+    /** The public name, such as {@code shard_no_leader}. */
+    public String code() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Whether a starting node that finds this about itself is not ready. */
+    boolean blocksReadiness() {
+        return this == CODEC_UNAVAILABLE || this == INDEX_UNAVAILABLE || this == LOGS_OPENING;
+    }
+
+    /** Whether it routinely lasts a moment: after bootstrap, topic creation or a voter change. */
+    boolean isOftenBrief() {
+        return this == LOGS_OPENING
+                || this == SHARD_NO_LEADER
+                || this == SHARD_VOTER_DOWN
+                || this == SHARD_VOTERS_DIFFER;
+    }
+}

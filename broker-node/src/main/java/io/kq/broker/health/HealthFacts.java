@@ -1,0 +1,44 @@
+package io.kq.broker.health;
+
+import io.kq.metadata.image.MetadataImage;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * The input of the health model. A node that is neither in {@code reports} nor {@code unresponsive}
+ * was not asked, and is judged by the metadata alone.
+ *
+ * @param nodeId the node that gathered the facts
+ * @param reports by node id, including that of {@code nodeId}
+ * @param topicVisible whether the caller may see a topic's name; hidden topics are only counted
+ */
+public record HealthFacts(
+        int nodeId,
+        MetadataImage image,
+        Map<Integer, NodeReport> reports,
+        Set<Integer> unresponsive,
+        Predicate<String> topicVisible) {
+
+    public HealthFacts {
+        reports = Collections.unmodifiableMap(new TreeMap<>(reports));
+        unresponsive = Set.copyOf(unresponsive);
+    }
+
+    Optional<NodeReport.Details> details(int node) {
+        return Optional.ofNullable(reports.get(node)).flatMap(NodeReport::details);
+    }
+
+    /** The active controller that the gathering node is in contact with, or -1. */
+    int controllerId() {
+        return details(nodeId).map(NodeReport.Details::controllerId).orElse(-1);
+    }
+
+    /** Whether a broker has a session and has not failed to respond. */
+    boolean isUp(int node) {
+        return image.isUp(node) && !unresponsive.contains(node);
+    }
+}

@@ -1,0 +1,63 @@
+package io.kq.broker.health;
+
+import io.kq.log.disk.DiskHealth;
+import io.kq.protocol.SortedCopy;
+import io.kq.protocol.TopicPartition;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What one node says about itself.
+ *
+ * @param details empty if the node runs a version that reports its directories only
+ */
+public record NodeReport(int nodeId, List<Directory> directories, Optional<Details> details) {
+
+    public NodeReport {
+        directories = List.copyOf(directories);
+    }
+
+    /**
+     * One data directory.
+     *
+     * @param problem why it is not writable; empty if it is
+     * @param indexMissing the node knows that the directory's RocksDB index is not open
+     */
+    public record Directory(
+            String path,
+            DiskHealth state,
+            String problem,
+            int quarantinedCount,
+            boolean indexMissing) {}
+
+    /**
+     * The state of the process.
+     *
+     * @param controllerId -1 if the node has no contact with an active controller
+     * @param raftGroups the Raft groups that run on the node; none if it is not a voter
+     * @param brokenCodecs why a compression codec does not work, by its name
+     * @param haltedReplicas followers that stopped rather than truncate committed records
+     */
+    public record Details(
+            int controllerId,
+            List<RaftView> raftGroups,
+            Map<String, String> brokenCodecs,
+            int openingLogCount,
+            List<TopicPartition> haltedReplicas) {
+
+        public Details {
+            raftGroups = List.copyOf(raftGroups);
+            brokenCodecs = SortedCopy.of(brokenCodecs);
+            haltedReplicas = List.copyOf(haltedReplicas);
+        }
+    }
+
+    /** The node's view of a shard, or of {@link RaftView#METADATA}. */
+    Optional<RaftView> view(int group) {
+        return details.stream()
+                .flatMap(known -> known.raftGroups().stream())
+                .filter(view -> view.group() == group)
+                .findFirst();
+    }
+}

@@ -1,0 +1,271 @@
+package io.kq.broker.health;
+
+import io.kq.broker.health.Assessment.PartitionCounts;
+import io.kq.metadata.decision.ElectionDecisions;
+import io.kq.metadata.image.PartitionImage;
+import io.kq.metadata.image.TopicImage;
+import io.kq.protocol.TopicPartition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Findings about partitions, from one pass over the metadata. Pure. */
+final class PartitionFindings {
+
+    private final HealthFacts facts;
+    private final Tally undecided = new Tally();
+    private final Tally offline = new Tally();
+    private final Tally underMinIsr = new Tally();
+    private final Tally minIsrTooHigh = new Tally();
+    private final Tally underReplicated = new Tally();
+    private int total;
+
+    /** Unlike {@link #underMinIsr}, this includes offline and misconfigured partitions. */
+    private int underMinIsrTotal;
+
+    /** Partitions with the same fault, and the nodes that they need. */
+    private final class Tally {
+        private final List<TopicPartition> visible = new ArrayList<>();
+        private final Set<Integer> nodes = new TreeSet<>();
+        private int count;
+
+        void add(TopicPartition partition, Stream<Integer> needed) {
+            count++;
+            needed.forEach(nodes::add);
+            if (facts.topicVisible().test(partition.topic())) {
+                visible.add(partition);
+            }
+        }
+
+        String problem(String singularVerb, String pluralVerb, String rest) {
+            return Phrases.count(count, "partition", singularVerb, pluralVerb)
+                    + " "
+                    + rest
+                    + Phrases.listing(visible, count);
+        }
+
+        List<Integer> nodes(Predicate<Integer> wanted) {
+            return nodes.stream().filter(wanted).toList();
+        }
+
+        /** Names one partition: each unclean election is a decision of its own. */
+        String uncleanElection() {
+            return "kq leaders --elect --election-type unclean "
+                    + (visible.isEmpty()
+                            ? "--topic T --partition P"
+                            : "--topic %s --partition %s"
+                                    .formatted(visible.get(0).topic(), visible.get(0).partition()));
+        }
+    }
+
+    PartitionFindings(HealthFacts facts) {
+        this.facts = facts;
+        for (TopicImage topic : facts.image().topics().values()) {
+            for (int i = 0; i < topic.partitions().size(); i++) {
+                add(topic, new TopicPartition(topic.name(), i), topic.partitions().get(i));
+            }
+        }
+    }
+
+    private void add(TopicImage topic, TopicPartition id, PartitionImage partition) {
+        total++;
+        int minIsr = topic.minIsr(partition);
+        boolean belowMinIsr = partition.isr().size() < minIsr;
+        underMinIsrTotal += belowMinIsr ? 1 : 0;
+        if (partition.isUnderReplicated()) {
+            underReplicated.add(id, partition.replicas().stream().filter(partition::misses));
+        }
+        if (ElectionDecisions.waitsForUnclean(partition)) {
+            undecided.add(id, partition.replicas().stream());
+        } else if (!partition.hasLeader()) {
+            offline.add(id, Stream.concat(partition.isr().stream(), partition.elr().stream()));
+        } else if (facts.unresponsive().contains(partition.leader())) {
+            offline.add(id, Stream.of(partition.leader()));
+        } else if (partition.replicas().size() < minIsr) {
+            minIsrTooHigh.add(id, Stream.empty());
+        } else if (belowMinIsr) {
+            underMinIsr.add(id, partition.replicas().stream().filter(partition::misses));
+        }
+    }
+
+    PartitionCounts counts() {
+        return new PartitionCounts(
+                total, offline.count + undecided.count, underReplicated.count, underMinIsrTotal);
+    }
+
+    List<Finding> findings() {
+        List<Finding> findings = new ArrayList<>();
+        if (undecided.count > 0) {
+            findings.add(undecided());
+        }
+        if (offline.count > 0) {
+            findings.add(offline());
+        }
+        if (underMinIsr.count > 0) {
+            findings.add(underMinIsr());
+        }
+        if (minIsrTooHigh.count > 0) {
+            findings.add(minIsrTooHigh());
+        }
+        if (underReplicated.count > 0) {
+            findings.add(underReplicated());
+        }
+        facts.reports().keySet().forEach(node -> halted(node).ifPresent(findings::add));
+        singleReplica().ifPresent(findings::add);
+        return findings;
+    }
+
+    private Finding undecided() {
+        List<Integer> missing = undecided.nodes(node -> !facts.isUp(node));
+        return Finding.of(
+                FindingKind.PARTITION_UNDECIDED,
+                undecided.count,
+                undecided.problem("is", "are", "offline until a complete replica is found"),
+                "A replica came back with older data or may have lost unsynced writes, and"
+                        + " electing it could lose acknowledged records. All files are kept.",
+                missing.isEmpty()
+                        ? "all replicas are up: wait until their logs are open and compared"
+                        : "start " + Phrases.nodes(missing) + ", so that the logs can be compared",
+                undecided.uncleanElection() + " (only to accept possible data loss)",
+                "kq topics --describe --unavailable-partitions");
+    }
+
+    private Finding offline() {
+        List<Integer> missing = offline.nodes(node -> !facts.isUp(node));
+        return Finding.of(
+                FindingKind.PARTITION_OFFLINE,
+                offline.count,
+                offline.problem("is", "are", "offline"),
+                "Without a responding leader, a partition can be neither read nor written.",
+                missing.isEmpty()
+                        ? "read the log of " + Phrases.nodes(offline.nodes)
+                        : "start " + Phrases.nodes(missing),
+                "kq topics --describe --unavailable-partitions",
+                offline.uncleanElection() + " (only if the disks are lost: accepts data loss)");
+    }
+
+    private Finding underMinIsr() {
+        List<String> steps = stepsToRejoin(underMinIsr);
+        steps.add("do not lower min.insync.replicas: the next failure would lose records");
+        steps.add("kq topics --describe --under-min-isr-partitions");
+        return new Finding(
+                FindingKind.UNDER_MIN_ISR,
+                underMinIsr.count,
+                underMinIsr.problem("is", "are", "below min.insync.replicas"),
+                "All writes are rejected, whatever their acks setting. Reads continue.",
+                steps);
+    }
+
+    private Finding minIsrTooHigh() {
+        return Finding.of(
+                FindingKind.MIN_ISR_TOO_HIGH,
+                minIsrTooHigh.count,
+                minIsrTooHigh.problem("has", "have", "fewer replicas than min.insync.replicas"),
+                "The setting can never be met, so all writes are rejected. Reads continue.",
+                "kq configs --alter --topic "
+                        + minIsrTooHigh.visible.stream()
+                                .map(TopicPartition::topic)
+                                .findFirst()
+                                .orElse("T")
+                        + " --delete-config min.insync.replicas");
+    }
+
+    private Finding underReplicated() {
+        List<String> steps = stepsToRejoin(underReplicated);
+        steps.add("kq topics --describe --under-replicated-partitions");
+        return new Finding(
+                FindingKind.UNDER_REPLICATED,
+                underReplicated.count,
+                underReplicated.problem("is", "are", "under-replicated"),
+                "Replicas on "
+                        + Phrases.nodes(underReplicated.nodes)
+                        + " are out of sync. One more failure may stop writes.",
+                steps);
+    }
+
+    private List<String> stepsToRejoin(Tally tally) {
+        List<String> steps = new ArrayList<>();
+        List<Integer> down = tally.nodes(node -> !facts.isUp(node));
+        if (!down.isEmpty()) {
+            steps.add("start " + Phrases.nodes(down));
+        }
+        tally.nodes(node -> facts.isUp(node) && !facts.image().isActive(node))
+                .forEach(drained -> steps.add("kq node undrain " + drained + " (it is drained)"));
+        List<Integer> behind =
+                tally.nodes(node -> facts.isUp(node) && facts.image().isActive(node));
+        if (!behind.isEmpty()) {
+            steps.add(
+                    "wait for "
+                            + Phrases.nodes(behind)
+                            + " to catch up; if it takes long, check the disk and network");
+        }
+        return steps;
+    }
+
+    private Optional<Finding> halted(int node) {
+        Tally halted = new Tally();
+        for (TopicPartition id :
+                facts.details(node).map(NodeReport.Details::haltedReplicas).orElse(List.of())) {
+            facts.image()
+                    .topic(id.topic())
+                    .filter(topic -> id.partition() < topic.partitions().size())
+                    .map(topic -> topic.partitions().get(id.partition()))
+                    .ifPresent(partition -> halted.add(id, partition.replicas().stream()));
+        }
+        if (halted.count == 0) {
+            return Optional.empty();
+        }
+        List<Integer> missing = halted.nodes(other -> !facts.isUp(other));
+        List<String> steps = new ArrayList<>();
+        steps.add("copy these partitions' directories on node " + node + " to a safe place first");
+        if (!missing.isEmpty()) {
+            steps.add("start " + Phrases.nodes(missing) + ", which may have the records too");
+        }
+        steps.add(
+                halted.uncleanElection()
+                        + " (after stopping the nodes in the partition's ISR: keeps the records on"
+                        + " node "
+                        + node
+                        + " and loses those written to the current leader since)");
+        steps.add(
+                "or give these records up: stop node "
+                        + node
+                        + ", delete the partition's directory there, and start it");
+        return Optional.of(
+                new Finding(
+                        FindingKind.REPLICA_HALTED,
+                        halted.count,
+                        halted.problem("has", "have", "stopped replicating on broker " + node),
+                        "The leader lacks committed records that this replica has. The replica"
+                                + " keeps them instead of truncating its log.",
+                        steps));
+    }
+
+    private Optional<Finding> singleReplica() {
+        List<String> topics =
+                facts.image().topics().values().stream()
+                        .filter(topic -> topic.replicationFactor() == 1)
+                        .map(TopicImage::name)
+                        .toList();
+        if (topics.isEmpty() || facts.image().brokers().size() < 2) {
+            return Optional.empty();
+        }
+        List<String> visible = topics.stream().filter(facts.topicVisible()).toList();
+        return Optional.of(
+                Finding.of(
+                        FindingKind.SINGLE_REPLICA,
+                        topics.size(),
+                        Phrases.count(topics.size(), "topic", "has", "have")
+                                + " one replica"
+                                + Phrases.listing(visible, topics.size()),
+                        "A partition is offline while its broker is down, and lost with its disk.",
+                        "kq reassign --execute --topic %s --replication-factor %s --wait"
+                                .formatted(
+                                        visible.isEmpty() ? "T" : visible.get(0),
+                                        Math.min(3, facts.image().brokers().size()))));
+    }
+}
