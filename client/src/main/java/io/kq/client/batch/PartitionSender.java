@@ -394,10 +394,7 @@ final class PartitionSender {
         }
         return Objects.requireNonNullElseGet(
                 lastRefusal,
-                () ->
-                        new RejectedException(
-                                ErrorCode.UNREACHABLE,
-                                "its leader, node " + leader.nodeId() + ", has not answered"));
+                () -> Obstacles.waitingFor(leader.nodeId(), sentCount > 0, wantsIdentity()));
     }
 
     // ---- failing for good

@@ -314,6 +314,20 @@ class ProducerSimulationTest {
         assertThat(stalls(producer, Duration.ZERO)).isEmpty();
     }
 
+    /** A live leader is silent while it waits for dead in-sync replicas. */
+    @Test
+    void aLeaderThatTookTheBatchIsNotCalledUnreachable() {
+        SimulatedProducer producer = new SimulatedProducer(5, 1, SimulatedProducer.SETTINGS);
+        producer.send(0, "first");
+        producer.finish(Duration.ofSeconds(1));
+        producer.cluster.setSilent();
+        producer.send(0, "waits");
+        producer.run(Duration.ofSeconds(3));
+        assertThat(stalls(producer, Duration.ofSeconds(2)).get(0))
+                .hasMessageContaining("in-sync replicas")
+                .hasFieldOrPropertyWithValue("code", ErrorCode.NOT_READY);
+    }
+
     private static Map<Integer, RejectedException> stalls(
             SimulatedProducer producer, Duration atLeast) {
         Map<Integer, RejectedException> stalls = new HashMap<>();
