@@ -182,3 +182,153 @@ tests:
         exp_samples:
           - labels: ALERTS{alertname="KqNodeDown", alertstate="firing", job="kq", instance="a", severity="warning"}
             value: 1
+
+  - name: a voter restarts, then stays down
+    interval: 1m
+    input_series:
+      - series: kq_metadata_voters_down{job="kq", instance="a"}
+        values: '0 1 0 1x5'
+      - series: kq_metadata_voters_down{job="kq", instance="b"}
+        values: '0x8'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 4m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 5m
+        exp_samples:
+          - labels: ALERTS{alertname="KqMetadataVoterDown", alertstate="firing", job="kq", severity="warning"}
+            value: 1
+
+  - name: a non-voter loses the quorum but remembers its leader
+    interval: 1m
+    input_series:
+      - series: kq_health_findings{job="kq", instance="a", finding="node_isolated", level="warning"}
+        values: '0 1x5'
+      - series: kq_metadata_leader_known{job="kq", instance="a"}
+        values: '1x6'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 1m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 2m
+        exp_samples:
+          - labels: ALERTS{alertname="KqNodeIsolated", alertstate="firing", job="kq", instance="a", severity="critical"}
+            value: 1
+
+  - name: shards do not follow a voter change, then lose their majority while the metadata quorum is healthy
+    interval: 1m
+    input_series:
+      - series: kq_health_findings{job="kq", instance="a", finding="shard_voters_differ", level="warning"}
+        values: '0 4 4 4 0x4'
+      - series: kq_health_findings{job="kq", instance="a", finding="shard_no_majority", level="critical"}
+        values: '0 0 0 0 4x4'
+      - series: kq_health_findings{job="kq", instance="b", finding="shard_no_majority", level="critical"}
+        values: '0x8'
+      - series: kq_metadata_leader_known{job="kq", instance="a"}
+        values: '1x8'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 2m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 3m
+        exp_samples:
+          - labels: ALERTS{alertname="KqShardDegraded", alertstate="firing", job="kq", severity="warning"}
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 5m
+        exp_samples:
+          - labels: ALERTS{alertname="KqShardUnavailable", alertstate="firing", job="kq", severity="critical"}
+            value: 1
+
+  - name: a shard misses a voter, then has no leader
+    interval: 1m
+    input_series:
+      - series: kq_health_findings{job="kq", instance="a", finding="shard_voter_down", level="warning"}
+        values: '1 1 1 0x4'
+      - series: kq_health_findings{job="kq", instance="a", finding="shard_no_leader", level="critical"}
+        values: '0 0 0 1x4'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 2m
+        exp_samples:
+          - labels: ALERTS{alertname="KqShardDegraded", alertstate="firing", job="kq", severity="warning"}
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 3m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 4m
+        exp_samples:
+          - labels: ALERTS{alertname="KqShardUnavailable", alertstate="firing", job="kq", severity="critical"}
+            value: 1
+
+  - name: faults of one node; another node opens its logs in time
+    interval: 1m
+    input_series:
+      - series: kq_health_findings{job="kq", instance="a", finding="replica_halted", level="critical"}
+        values: '1x12'
+      - series: kq_health_findings{job="kq", instance="a", finding="codec_unavailable", level="critical"}
+        values: '2x12'
+      - series: kq_health_findings{job="kq", instance="a", finding="index_unavailable", level="warning"}
+        values: '1x12'
+      - series: kq_health_findings{job="kq", instance="a", finding="replica_damaged", level="warning"}
+        values: '1x12'
+      - series: kq_health_findings{job="kq", instance="a", finding="logs_opening", level="warning"}
+        values: '40x12'
+      - series: kq_health_findings{job="kq", instance="b", finding="logs_opening", level="warning"}
+        values: '40 30 20 10 0x8'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 30s
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 1m
+        exp_samples:
+          - labels: ALERTS{alertname="KqReplicaHalted", alertstate="firing", job="kq", instance="a", severity="critical"}
+            value: 1
+          - labels: ALERTS{alertname="KqCodecUnavailable", alertstate="firing", job="kq", instance="a", severity="critical"}
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 9m
+        exp_samples:
+          - labels: ALERTS{alertname="KqReplicaHalted", alertstate="firing", job="kq", instance="a", severity="critical"}
+            value: 1
+          - labels: ALERTS{alertname="KqCodecUnavailable", alertstate="firing", job="kq", instance="a", severity="critical"}
+            value: 1
+          - labels: ALERTS{alertname="KqIndexUnavailable", alertstate="firing", job="kq", instance="a", severity="warning"}
+            value: 1
+          - labels: ALERTS{alertname="KqReplicaDamaged", alertstate="firing", job="kq", instance="a", severity="warning"}
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 10m
+        exp_samples:
+          - labels: ALERTS{alertname="KqReplicaHalted", alertstate="firing", job="kq", instance="a", severity="critical"}
+            value: 1
+          - labels: ALERTS{alertname="KqCodecUnavailable", alertstate="firing", job="kq", instance="a", severity="critical"}
+            value: 1
+          - labels: ALERTS{alertname="KqIndexUnavailable", alertstate="firing", job="kq", instance="a", severity="warning"}
+            value: 1
+          - labels: ALERTS{alertname="KqReplicaDamaged", alertstate="firing", job="kq", instance="a", severity="warning"}
+            value: 1
+          - labels: ALERTS{alertname="KqLogsOpening", alertstate="firing", job="kq", instance="a", severity="warning"}
+            value: 1
+
+  - name: a pod is recreated at another address and never starts; the ServiceMonitor keeps its instance label
+    interval: 1m
+    input_series:
+      - series: up{job="kq", instance="kq-1", pod="kq-1"}
+        values: '1 1 stale _ 0x8'
+      - series: kq_build_info{job="kq", instance="kq-1", pod="kq-1", version="1"}
+        values: '1 1 stale'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 5m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 6m
+        exp_samples:
+          - labels: ALERTS{alertname="KqNodeDown", alertstate="firing", job="kq", instance="kq-1", pod="kq-1", severity="warning"}
+            value: 1

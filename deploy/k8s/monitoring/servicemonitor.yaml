@@ -25,3 +25,7 @@ spec:
         - sourceLabels: [__meta_kubernetes_namespace]
           targetLabel: job
           replacement: $1/kq
+        # By default `instance` is the pod's address, which changes when the pod is recreated. KqNodeDown and
+        # KqRestartLoop need a name that stays.
+        - sourceLabels: [__meta_kubernetes_pod_name]
+          targetLabel: instance

@@ -4,31 +4,80 @@ import io.kq.broker.membership.BrokerState;
 import io.kq.broker.rpc.server.HealthNames;
 import io.kq.broker.rpc.server.NodeServer;
 import io.kq.metadata.MetadataSource.Controller;
+import io.kq.runtime.EventLoop;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the health service how the node is. Serving is latched: once active, a lost session does
- * not make it unready, only broken disks or the end do. An orchestrator that took every node out of
- * service while the quorum is away would make it worse. Any thread.
+ * Decides whether the node is ready, for {@code /readyz} and the gRPC health service alike. A node
+ * becomes ready once it is an active member and its startup check passes. That is latched: only
+ * failed disks or shutdown make it unready again, not a lost session. An orchestrator that took
+ * every node out of service while the quorum is away would make the outage worse. Any thread.
  */
 final class NodeHealth {
 
     private static final Logger log = LoggerFactory.getLogger(NodeHealth.class);
+
+    private static final Duration STARTUP_POLL = Duration.ofMillis(200);
 
     private final NodeServer server;
     private final Set<String> failed = new HashSet<>();
     private int directoryCount = 1;
     private boolean active;
 
+    /** What kept the starting node from being ready at the last check. Once empty, stays so. */
+    private Optional<String> startupBlocker = Optional.of("still starting");
+
+    private volatile Supplier<Optional<String>> startupCheck = () -> Optional.of("still starting");
+
     NodeHealth(NodeServer server) {
         this.server = server;
     }
 
-    synchronized void onState(BrokerState state) {
+    /** Keeps the node unready until {@code check} returns nothing while the node is active. */
+    void awaitStartup(Supplier<Optional<String>> check, EventLoop timers) {
+        startupCheck = check;
+        pollStartup(timers);
+    }
+
+    /** The gRPC health service does not ask: it has to be told when the check passes. */
+    private void pollStartup(EventLoop timers) {
+        if (!checkStartup()) {
+            timers.schedule(STARTUP_POLL, () -> pollStartup(timers));
+        }
+    }
+
+    /**
+     * Whether the startup check has passed. It reads the log store, so it runs outside this lock:
+     * the store reports failed directories while holding its own.
+     */
+    private boolean checkStartup() {
+        synchronized (this) {
+            if (startupBlocker.isEmpty() || !active) {
+                return startupBlocker.isEmpty();
+            }
+        }
+        Optional<String> blocker = startupCheck.get();
+        synchronized (this) {
+            if (startupBlocker.isPresent()) {
+                startupBlocker = blocker;
+                tell();
+            }
+            return startupBlocker.isEmpty();
+        }
+    }
+
+    void onState(BrokerState state) {
+        setState(state);
+        checkStartup();
+    }
+
+    private synchronized void setState(BrokerState state) {
         switch (state) {
             case ACTIVE -> active = true;
             case DRAINING, STOPPED -> active = false;
@@ -57,17 +106,23 @@ final class NodeHealth {
     synchronized void onDirectoryFailed(String where) {
         failed.add(where);
         if (!storageWorks()) {
-            log.error("Takes no traffic until it is started anew where={}", where);
+            log.error(
+                    "All data directories have failed; not ready until restarted where={}", where);
         }
         tell();
     }
 
     /** Why it should get no traffic; empty: it should. */
-    synchronized Optional<String> notReady() {
+    Optional<String> notReady() {
+        checkStartup();
+        return reason();
+    }
+
+    private synchronized Optional<String> reason() {
         if (!storageWorks()) {
-            return Optional.of("no data directory takes writes");
+            return Optional.of("no data directory is writable");
         }
-        return active ? Optional.empty() : Optional.of("not an active member of its cluster");
+        return active ? startupBlocker : Optional.of("not an active member of its cluster");
     }
 
     private boolean storageWorks() {
@@ -75,6 +130,6 @@ final class NodeHealth {
     }
 
     private synchronized void tell() {
-        server.setHealth(HealthNames.LOG, notReady().isEmpty());
+        server.setHealth(HealthNames.LOG, reason().isEmpty());
     }
 }

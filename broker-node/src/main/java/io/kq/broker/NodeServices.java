@@ -10,6 +10,8 @@ import io.kq.broker.config.LiveSettings;
 import io.kq.broker.config.NodeKeys;
 import io.kq.broker.console.Console;
 import io.kq.broker.console.rpc.JsonApi;
+import io.kq.broker.health.CodecProbe;
+import io.kq.broker.health.LocalHealth;
 import io.kq.broker.history.rpc.LocalTraffic;
 import io.kq.broker.history.rpc.NodeHistory;
 import io.kq.broker.membership.BrokerLifecycle;
@@ -47,6 +49,8 @@ import io.kq.broker.rpc.quota.QuotaGate;
 import io.kq.broker.rpc.quota.QuotaService;
 import io.kq.broker.rpc.replica.ReplicationService;
 import io.kq.broker.rpc.survey.DiskSurvey;
+import io.kq.broker.rpc.survey.HealthSurvey;
+import io.kq.broker.rpc.survey.NodeHealthService;
 import io.kq.broker.rpc.survey.TrafficService;
 import io.kq.broker.rpc.survey.UpgradeService;
 import io.kq.metadata.MetadataQuorum;
@@ -70,7 +74,7 @@ record NodeServices(
     private static final int GROUPS_PART = 4;
 
     /** What is looked at from outside. */
-    record Served(LogService logs, AccessRecord refusals) {}
+    record Served(LogService logs, AccessRecord refusals, LocalHealth health) {}
 
     /** Makes all services and opens them to callers. */
     Served serve(
@@ -89,8 +93,8 @@ record NodeServices(
         ImageWaits waits = new ImageWaits(metadata, born.control());
         stop.add(Stage.LEAVE, "image waits", waits);
         Mutations mutations = new Mutations(controller, waits, environment.random());
-        DiskSurvey disks = new DiskSurvey(config.nodeId(), storage, channels);
 
+        LocalHealth health = localHealth(storage, partitions, lifecycle);
         LogService logs = logService(partitions, lifecycle);
         stop.add(Stage.REST, "log service", logs);
         ReplicationService replication =
@@ -113,14 +117,7 @@ record NodeServices(
                                 new QuotaService(metadata, mutations),
                                 new ConfigService(
                                         config.nodeId(), metadata, mutations, channels, settings),
-                                new ClusterService(
-                                        new ClusterPicture(
-                                                config.nodeId(), metadata, quorum, clock),
-                                        watch,
-                                        disks,
-                                        mutations,
-                                        new VoterCalls(
-                                                voterChanges(), controller, quorum, waits, disks)),
+                                clusterService(quorum, watch, waits, mutations, storage, health),
                                 new UpgradeService(controller, channels)),
                         List.of(
                                 new VoterService(knowledge.member()),
@@ -128,9 +125,41 @@ record NodeServices(
                                 new MetadataFeedService(
                                         () -> knowledge.quorum().map(MetadataQuorum::feed)),
                                 new StorageService(storage, partitions, lifecycle::brokerEpoch),
+                                new NodeHealthService(health),
                                 replication),
                         quotas(metadata, logs, stop).behind(clients.gate()));
-        return new Served(logs, clients.refusals());
+        return new Served(logs, clients.refusals(), health);
+    }
+
+    private LocalHealth localHealth(
+            NodeStorage storage, PartitionRegistry partitions, BrokerLifecycle lifecycle) {
+        return new LocalHealth(
+                config.nodeId(),
+                knowledge.source(),
+                knowledge::quorum,
+                lifecycle::isOutOfTouch,
+                storage::directories,
+                partitions::conditionOf,
+                CodecProbe.brokenCodecs());
+    }
+
+    private ClusterService clusterService(
+            QuorumView quorum,
+            MetadataWatch watch,
+            ImageWaits waits,
+            Mutations mutations,
+            NodeStorage storage,
+            LocalHealth health) {
+        Clock clock = environment.clock();
+        DiskSurvey disks = new DiskSurvey(config.nodeId(), storage, channels);
+        return new ClusterService(
+                new ClusterPicture(
+                        config.nodeId(), knowledge.source(), quorum, health.outOfTouch(), clock),
+                watch,
+                disks,
+                new HealthSurvey(health, channels, born.control(), clock),
+                mutations,
+                new VoterCalls(voterChanges(), controller, quorum, waits, disks));
     }
 
     private QuotaGate quotas(MetadataSource metadata, LogService logs, StopSequence stop) {
@@ -200,16 +229,19 @@ record NodeServices(
                         born.server().connections(),
                         born.sockets().tls().map(tls -> tls::status),
                         served.logs().traffic(),
-                        served.refusals());
+                        served.refusals(),
+                        served.health()::assess);
         NodeMetrics metrics =
                 new NodeMetrics(sources, config.settings().get(NodeKeys.METRICS_TOPIC_LABELS_MAX));
         metrics.subscriptions().forEach(one -> stop.add(Stage.LEAVE, "metrics", one));
         Optional<Console> console = console(history, stop);
         CatchUp catchUp = new CatchUp(config.nodeId(), knowledge.source());
+        health.awaitStartup(
+                () -> served.health().readinessBlocker().or(catchUp::missing), born.control());
         born.admin()
                 .ifPresent(
                         port -> {
-                            port.show(metrics, () -> health.notReady().or(catchUp::missing));
+                            port.show(metrics, health::notReady);
                             console.ifPresent(port::show);
                         });
     }

@@ -9,6 +9,7 @@ import io.kq.client.admin.DeletionOutcome;
 import io.kq.client.admin.ElectionOutcome;
 import io.kq.client.admin.GroupDescription;
 import io.kq.client.admin.GroupListing;
+import io.kq.client.admin.HealthReport;
 import io.kq.client.admin.MetadataUpgrade;
 import io.kq.client.admin.NewPartitions;
 import io.kq.client.admin.NewTopic;
@@ -133,6 +134,11 @@ final class AdminClient implements KqAdmin {
     @Override
     public CompletableFuture<ClusterDescription.Health> health() {
         return calls.health();
+    }
+
+    @Override
+    public CompletableFuture<HealthReport> healthReport() {
+        return calls.healthReport();
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.kq.client.admin.DeletionOutcome;
 import io.kq.client.admin.ElectionOutcome;
 import io.kq.client.admin.GroupDescription;
 import io.kq.client.admin.GroupListing;
+import io.kq.client.admin.HealthReport;
 import io.kq.client.admin.MetadataUpgrade;
 import io.kq.client.admin.NewPartitions;
 import io.kq.client.admin.NewTopic;
@@ -82,6 +83,11 @@ public interface KqAdmin extends AutoCloseable {
     CompletableFuture<ClusterDescription> describeCluster();
 
     CompletableFuture<ClusterDescription.Health> health();
+
+    /** What {@link #health} says, with the severity, cause and next steps of each problem. */
+    default CompletableFuture<HealthReport> healthReport() {
+        return health().thenApply(HealthReport::of);
+    }
 
     /** Who answers. Of all calls the smallest: no other node is asked for it. */
     CompletableFuture<NodeAnswer> askNode();

@@ -15,12 +15,12 @@ final class ConnectionMetrics {
     static void register(
             MeterRegistry registry, ScrapedMeters meters, ClientConnections connections) {
         Gauge.builder("kq.connections", connections, ClientConnections::count)
-                .description("Connections that clients have to this node")
+                .description("Open client connections")
                 .strongReference(true)
                 .register(registry);
         meters.counter(
                 "kq_connections_refused_total",
-                "Connections that were closed at once, by max.connections and its like",
+                "Connections rejected by max.connections and related limits",
                 connections::refusedCount);
     }
 
@@ -29,14 +29,13 @@ final class ConnectionMetrics {
         Gauge.builder(
                         "kq.certificate.left",
                         () -> (certificate.get().endsAtMillis() - clock.epochMillis()) / 1000.0)
-                .description(
-                        "How long the node's certificate is still valid; below 0: it has ended")
+                .description("Time until the node's certificate expires; negative once it has")
                 .baseUnit("seconds")
                 .register(registry);
         Gauge.builder("kq.certificate.unusable", () -> certificate.get().refusesNewer() ? 1 : 0)
                 .description(
-                        "1: the certificate files were replaced and cannot be used, so the node"
-                                + " goes on with the former ones")
+                        "1 if the updated certificate files are unusable and the node keeps using"
+                            + " the previous ones")
                 .register(registry);
     }
 }

@@ -69,22 +69,19 @@ final class GroupMetrics {
                 .description("Members of the groups that are coordinated here")
                 .register(registry);
         FunctionCounter.builder("kq.group.commits", this, GroupMetrics::commitCount)
-                .description(
-                        "Offsets of partitions that were written down for groups coordinated here")
+                .description("Partition offsets committed for groups coordinated here")
                 .register(registry);
         this.lagRecords =
                 MultiGauge.builder("kq.group.lag.records")
                         .description(
-                                "Records that a group has not committed, in the partitions of a"
-                                        + " topic that are led here; its coordinator adds those"
-                                        + " that no voter leads")
+                                "Consumer lag in a topic's partitions led here; the group's"
+                                    + " coordinator adds partitions led by non-voters")
                         .register(registry);
         this.lagSeconds =
                 MultiGauge.builder("kq.group.lag.seconds")
                         .description(
-                                "How long the first record that a group has not committed has been"
-                                    + " there; missing where that would have to be read from the"
-                                    + " disk")
+                                "Age of a group's oldest uncommitted record; absent if finding it"
+                                    + " would need a disk read")
                         .register(registry);
     }
 

@@ -53,9 +53,7 @@ final class LogMetrics {
                         .description("Bytes of a topic's replicas here, of the largest topics")
                         .register(registry);
         scraped.durations(
-                "kq_log_fsync_duration_seconds",
-                "Time to bring the new bytes of one log to the disk",
-                this::syncs);
+                "kq_log_fsync_duration_seconds", "Duration of the fsync of one log", this::syncs);
     }
 
     private static List<Column> columns(MeterRegistry registry) {
@@ -63,8 +61,7 @@ final class LogMetrics {
                 column(
                         registry,
                         "writable",
-                        "1 if the data directory takes writes; else 0: it is full, its"
-                                + " disk failed, or it is offline",
+                        "1 if the data directory is writable; 0 if it is full, failed or offline",
                         report -> report.health() == DiskHealth.WRITABLE ? 1 : 0),
                 column(
                         registry,
@@ -90,19 +87,17 @@ final class LogMetrics {
                 column(
                         registry,
                         "free.bytes",
-                        "Bytes that are free on the directory's file system, the reserve among"
-                                + " them",
+                        "Free bytes on the directory's file system, including the reserve",
                         DirectoryReport::freeBytes),
                 column(
                         registry,
                         "reserve.bytes",
-                        "Bytes of the directory's file system that records leave free: less, and"
-                                + " appends are refused",
+                        "Bytes kept free on the file system; appends are rejected below this",
                         DirectoryReport::reserveBytes),
                 column(
                         registry,
                         "size.bytes",
-                        "Bytes of the directory's file system, free or not",
+                        "Total size of the directory's file system",
                         DirectoryReport::totalBytes));
     }
 

@@ -1,5 +1,6 @@
 package io.kq.broker.admin;
 
+import io.kq.broker.health.Assessment;
 import io.kq.broker.rpc.LogTraffic;
 import io.kq.broker.rpc.NodeTls;
 import io.kq.broker.rpc.access.AccessRecord;
@@ -30,6 +31,7 @@ import java.util.function.Supplier;
  * @param connections of clients
  * @param certificate of this node; empty: it speaks in the clear
  * @param refusals of clients that are not known, or may not
+ * @param health the health model applied to this node's own facts
  */
 public record MeterSources(
         int nodeId,
@@ -46,4 +48,5 @@ public record MeterSources(
         ClientConnections connections,
         Optional<Supplier<NodeTls.Status>> certificate,
         LogTraffic traffic,
-        AccessRecord refusals) {}
+        AccessRecord refusals,
+        Supplier<Assessment> health) {}

@@ -16,6 +16,7 @@ public final class NodeMetrics {
     private final ReplicationMetrics replication;
     private final GroupMetrics groups;
     private final QuorumMetrics quorum;
+    private final HealthMetrics health;
 
     /**
      * Begins to count.
@@ -39,6 +40,7 @@ public final class NodeMetrics {
                         sources.metadata(),
                         sources.partitions()::lags,
                         labelsMax);
+        health = new HealthMetrics(registry, sources.health());
         groups = new GroupMetrics(registry, sources, labelsMax);
         quorum =
                 new QuorumMetrics(
@@ -58,6 +60,7 @@ public final class NodeMetrics {
         logs.refresh();
         replication.refresh();
         groups.refresh();
+        health.refresh();
         return registry.scrape();
     }
 

@@ -42,7 +42,7 @@ final class QuorumMetrics {
         gauge(
                 registry,
                 "kq.metadata.leader.known",
-                "1 if this node knows an active controller, else 0: then nothing can be changed",
+                "1 if this node knows an active controller, else 0",
                 () -> metadata.controller().nodeId() >= 0 ? 1 : 0);
         gauge(
                 registry,
@@ -52,7 +52,7 @@ final class QuorumMetrics {
         gauge(
                 registry,
                 "kq.metadata.applied.index",
-                "Entry of the metadata log that this node has applied last; compare nodes",
+                "Index of the last metadata log entry that this node has applied",
                 () -> metadata.image().index());
         gauge(
                 registry,
@@ -62,17 +62,16 @@ final class QuorumMetrics {
         gauge(
                 registry,
                 "kq.metadata.voters.down",
-                "Voters that the active controller does not hear; 0 on all other nodes",
+                "Voters that do not respond to the active controller; 0 on all other nodes",
                 this::votersDown);
         gauge(
                 registry,
                 "kq.metadata.fsync.p99.seconds",
-                "What 99 of 100 fsyncs of the metadata log here took at most, in the last minutes;"
-                        + " 0 without a vote",
+                "p99 fsync duration of the metadata log over the last minutes; 0 on non-voters",
                 syncSeconds::getAsDouble);
         this.elections =
                 Counter.builder("kq.metadata.elections")
-                        .description("Times that this node heard of a new active controller")
+                        .description("Controller changes seen by this node")
                         .register(registry);
         this.subscription = metadata.subscribeController(this::onController);
     }

@@ -22,7 +22,7 @@ import java.util.function.Function;
 
 /**
  * All meters of replication on one node: what it leads, how its followers keep up, how often
- * leaders and in-sync sets changed. Meters of the controller and of logs are not here.
+ * leaders and ISRs changed. Meters of the controller and of logs are not here.
  */
 final class ReplicationMetrics {
 
@@ -65,23 +65,23 @@ final class ReplicationMetrics {
                 counter(
                         registry,
                         "kq.replication.elections",
-                        "Partitions that this node began to lead in a new leader epoch");
+                        "Leader elections that this node won");
         this.uncleanElections =
                 counter(
                         registry,
                         "kq.replication.unclean.elections",
-                        "Partitions that this node began to lead although committed records may be"
-                                + " lost");
+                        "Unclean leader elections that this node won; committed records may be"
+                            + " lost");
         this.isrShrinks =
                 counter(
                         registry,
                         "kq.replication.isr.shrinks",
-                        "Replicas that left the in-sync set of a partition led here");
+                        "Replicas that left the ISR of a partition led here");
         this.isrExpands =
                 counter(
                         registry,
                         "kq.replication.isr.expands",
-                        "Replicas that joined the in-sync set of a partition led here");
+                        "Replicas that joined the ISR of a partition led here");
         gauge(registry, "partitions", "Partitions with a replica here", this::isHere);
         gauge(registry, "leaders", "Partitions led here", (topic, partition) -> leads(partition));
         gauge(
@@ -92,7 +92,7 @@ final class ReplicationMetrics {
         gauge(
                 registry,
                 "under.min.isr.partitions",
-                "Partitions led here that take no writes with acks=all",
+                "Partitions led here that are below min.insync.replicas and reject all writes",
                 (topic, partition) ->
                         leads(partition) && partition.isr().size() < topic.minIsr(partition));
         gauge(
@@ -101,11 +101,11 @@ final class ReplicationMetrics {
                 "Partitions of the cluster without a leader, as this node knows",
                 (topic, partition) -> !partition.hasLeader());
         Gauge.builder("kq.replication.lag.max.records", this, ReplicationMetrics::largestLag)
-                .description("Records that the farthest follower of a partition led here lacks")
+                .description("Largest follower lag among partitions led here")
                 .register(registry);
         this.lagOfReplicas =
                 MultiGauge.builder("kq.replication.lag.records")
-                        .description("Records that a follower of a partition led here lacks")
+                        .description("Follower lag of a partition led here")
                         .register(registry);
         this.subscription = metadata.subscribe(this::count);
     }

@@ -33,16 +33,11 @@ final class RequestMetrics {
     RequestMetrics(MeterRegistry registry, ScrapedMeters scraped, Map<String, CallCounts> ports) {
         this.ports = ports;
         scraped.durations(
-                "kq_request_duration_seconds",
-                "Calls with one answer, from their start to their end",
-                this::durations);
-        scraped.counters(
-                "kq_request_streams_total",
-                "Calls that are streams: they last for as long as their caller likes",
-                this::streams);
+                "kq_request_duration_seconds", "Duration of unary calls", this::durations);
+        scraped.counters("kq_request_streams_total", "Streaming calls started", this::streams);
         scraped.counters(
                 "kq_request_failures_total",
-                "Calls of both kinds that failed, by reason; there is none before the first",
+                "Failed unary and streaming calls, by reason; absent until the first",
                 this::failures);
         openStreams =
                 MultiGauge.builder("kq.request.open.streams")

@@ -30,17 +30,17 @@ final class TrafficMetrics {
                 traffic.all()::producedBytes);
         meters.counters(
                 "kq_produce_failures_total",
-                "Batches that this node refused, or whose outcome it did not learn, by reason;"
-                        + " there is none before the first",
+                "Batches rejected or with an unknown outcome, by reason; absent until the first",
                 () -> byReason(traffic.failures()));
         meters.durations(
                 "kq_produce_ack_duration_seconds",
-                "From a batch's arrival to its acknowledgement, replicas and other nodes included",
+                "Time from a batch's arrival to its acknowledgement, including replication and"
+                    + " forwarding",
                 () -> Map.of(Labels.EMPTY, traffic.acknowledgements()));
         meters.counter(
                 "kq_fetch_records_total",
-                "Records sent to consumers from partitions led here; where compaction has been,"
-                        + " offsets",
+                "Records sent to consumers from partitions led here; counts offsets in compacted"
+                    + " ranges",
                 traffic.all()::fetchedRecords);
         meters.counter(
                 "kq_fetch_bytes_total",
@@ -48,7 +48,7 @@ final class TrafficMetrics {
                 traffic.all()::fetchedBytes);
         meters.durations(
                 "kq_quota_pause_duration_seconds",
-                "How long calls were held back as their clients were over a quota, by quota",
+                "Time for which calls were throttled, by quota",
                 () -> pauses(traffic));
     }
 

@@ -42,7 +42,7 @@ public final class DiskUseCodec {
                 .build();
     }
 
-    private static DataDirectoryState state(DiskHealth health) {
+    public static DataDirectoryState state(DiskHealth health) {
         return switch (health) {
             case WRITABLE -> DataDirectoryState.DATA_DIRECTORY_STATE_WRITABLE;
             case DISK_FULL -> DataDirectoryState.DATA_DIRECTORY_STATE_FULL;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Struct;
 import com.google.protobuf.util.JsonFormat;
+import io.kq.broker.health.FindingKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What {@code deploy/monitoring} watches exists, and what it says is explained. */
@@ -88,6 +90,25 @@ class MonitoringFilesTest {
         assertThat(read(copy))
                 .as("run this test with -Dkq.write.reference=true to write it anew")
                 .isEqualTo(forOperator());
+    }
+
+    @Test
+    void rulesSelectOnlyFindingsOfTheHealthModel() throws IOException {
+        List<String> selected =
+                all(
+                        Pattern.compile("(?<=finding=~?\")[^\"]+"),
+                        read(FILES.resolve("kq-alerts.yml")));
+
+        assertThat(selected.stream().flatMap(Pattern.compile("\\|")::splitAsStream))
+                .contains("shard_no_majority")
+                .isSubsetOf(Stream.of(FindingKind.values()).map(FindingKind::code).toList());
+    }
+
+    /** KqNodeDown matches a target that is down with what the same instance served before. */
+    @Test
+    void theServiceMonitorNamesInstancesAfterTheirPods() throws IOException {
+        assertThat(read(Path.of("..", "deploy", "k8s", "monitoring", "servicemonitor.yaml")))
+                .containsPattern("\\[__meta_kubernetes_pod_name]\\s+targetLabel: instance");
     }
 
     @Test

@@ -28,6 +28,15 @@ class NodeMetricsTest {
     }
 
     @Test
+    void everyFindingOfTheHealthModelHasASeries() {
+        String findings = "kq_health_findings{finding=\"%s\",level=\"%s\"}";
+        assertThat(samples())
+                .containsEntry(findings.formatted("codec_unavailable", "critical"), 1.0)
+                .containsEntry(findings.formatted("logs_opening", "warning"), 1.0)
+                .containsEntry(findings.formatted("shard_no_leader", "critical"), 0.0);
+    }
+
+    @Test
     void bucketsOfDurationsAddUp() {
         assertThat(samples())
                 .containsEntry("kq_produce_ack_duration_seconds_bucket{le=\"0.0025\"}", 0.0)

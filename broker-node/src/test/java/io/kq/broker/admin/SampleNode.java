@@ -1,6 +1,8 @@
 package io.kq.broker.admin;
 
 import io.kq.broker.doubles.HandMadeMetadata;
+import io.kq.broker.health.LocalHealth;
+import io.kq.broker.partition.ReplicaCondition;
 import io.kq.broker.rpc.LogTraffic;
 import io.kq.broker.rpc.NodeTls;
 import io.kq.broker.rpc.access.SampleRefusals;
@@ -78,7 +80,16 @@ final class SampleNode implements HostedPartitions, Coordination {
                 new ClientConnections(10, 10, clock),
                 Optional.of(this::certificate),
                 traffic,
-                SampleRefusals.some());
+                SampleRefusals.some(),
+                new LocalHealth(
+                                ID,
+                                metadata,
+                                Optional::empty,
+                                () -> false,
+                                List::of,
+                                partition -> ReplicaCondition.OPENING,
+                                Map.of("zstd", "no such library"))
+                        ::assess);
     }
 
     private NodeTls.Status certificate() {

@@ -2,6 +2,7 @@ package io.kq.client.rpc;
 
 import io.kq.client.admin.ClusterDescription;
 import io.kq.client.admin.CreationOutcome;
+import io.kq.client.admin.HealthReport;
 import io.kq.client.admin.NewTopic;
 import io.kq.client.admin.NodeAnswer;
 import io.kq.client.admin.TopicCreated;
@@ -204,9 +205,13 @@ public final class AdminCalls {
     }
 
     public CompletableFuture<ClusterDescription.Health> health() {
+        return healthReport().thenApply(HealthReport::summary);
+    }
+
+    public CompletableFuture<HealthReport> healthReport() {
         return calls.call(
                         ClusterServiceGrpc.getGetHealthMethod(),
                         GetHealthRequest.getDefaultInstance())
-                .thenApply(AdminMapping::health);
+                .thenApply(HealthMapping::report);
     }
 }

@@ -232,8 +232,11 @@ final class CoordinatorTenure {
         } else if (isStalled()) {
             reply.completeExceptionally(
                     new RejectedException(
-                            ErrorCode.QUORUM_LOST,
-                            "the coordinator waits for a majority of the voters to answer"));
+                                    ErrorCode.QUORUM_LOST,
+                                    "the coordinator of shard "
+                                            + shard
+                                            + " is waiting for a majority of the shard's voters")
+                            .with("shard", Integer.toString(shard)));
         } else if (queue.size() >= QUEUE_MAX) {
             reply.completeExceptionally(
                     new RejectedException(

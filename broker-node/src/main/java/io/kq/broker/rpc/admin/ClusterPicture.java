@@ -9,17 +9,37 @@ import io.kq.runtime.Clock;
 import io.kq.v1.ClusterImage;
 import io.kq.v1.GetMetadataRequest;
 import io.kq.v1.GetMetadataResponse;
+import io.kq.v1.Quorum;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
-/** The cluster as one node knows it at a moment. Asks nobody. Any thread. */
-public record ClusterPicture(int nodeId, MetadataSource metadata, QuorumView quorum, Clock clock) {
+/**
+ * The cluster as one node knows it at a moment. Asks nobody. Any thread.
+ *
+ * @param outOfTouch whether no controller has answered this node for a session timeout
+ */
+public record ClusterPicture(
+        int nodeId,
+        MetadataSource metadata,
+        QuorumView quorum,
+        BooleanSupplier outOfTouch,
+        Clock clock) {
+
+    /** Whether this node has no contact with an active controller. */
+    boolean isStale() {
+        return metadata.controller().nodeId() < 0 || outOfTouch.getAsBoolean();
+    }
+
+    /** A node that is not a voter remembers the last leader; clients must not rely on that one. */
+    private Quorum quorumNow() {
+        Quorum now = quorum.now();
+        return outOfTouch.getAsBoolean() ? now.toBuilder().setLeaderId(-1).build() : now;
+    }
 
     GetMetadataResponse take(GetMetadataRequest request, Access access) {
         MetadataImage image = metadata.image();
         ClusterImage.Builder cluster =
-                ClusterImage.newBuilder()
-                        .setClusterId(image.cluster().id())
-                        .setQuorum(quorum.now());
+                ClusterImage.newBuilder().setClusterId(image.cluster().id()).setQuorum(quorumNow());
         image.allBrokers().forEach(broker -> cluster.addBrokers(ImageCodec.broker(broker)));
         if (request.getTopicsCount() > 0) {
             request.getTopicsList().stream()

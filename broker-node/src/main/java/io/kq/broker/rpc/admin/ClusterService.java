@@ -5,9 +5,11 @@ import static io.kq.broker.rpc.admin.Mutations.fromVersion;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.kq.broker.rpc.Answers;
+import io.kq.broker.rpc.CallContext;
 import io.kq.broker.rpc.access.Access;
 import io.kq.broker.rpc.admin.Mutations.Mutation;
 import io.kq.broker.rpc.survey.DiskSurvey;
+import io.kq.broker.rpc.survey.HealthSurvey;
 import io.kq.internal.v1.DescribeStorageResponse;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.decision.MetadataOperation.DrainBroker;
@@ -20,6 +22,7 @@ import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.restore.MetadataBackup;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.acl.ResourceType;
 import io.kq.protocol.backup.BackupText;
 import io.kq.v1.AddVoterRequest;
 import io.kq.v1.AddVoterResponse;
@@ -48,6 +51,7 @@ import io.kq.v1.UnregisterBrokerRequest;
 import io.kq.v1.UnregisterBrokerResponse;
 import io.kq.v1.WatchMetadataRequest;
 import io.kq.v1.WatchMetadataResponse;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -56,11 +60,14 @@ import java.util.UUID;
 /** The cluster as this node's image shows it. */
 public final class ClusterService extends ClusterServiceImplBase {
 
+    /** For callers without a deadline. */
+    private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(30);
+
     private final ClusterPicture picture;
     private final MetadataSource metadata;
-    private final QuorumView quorum;
     private final MetadataWatch watch;
     private final DiskSurvey disks;
+    private final HealthSurvey health;
     private final Mutations mutations;
     private final VoterCalls voters;
 
@@ -69,13 +76,14 @@ public final class ClusterService extends ClusterServiceImplBase {
             ClusterPicture picture,
             MetadataWatch watch,
             DiskSurvey disks,
+            HealthSurvey health,
             Mutations mutations,
             VoterCalls voters) {
         this.picture = picture;
         this.metadata = picture.metadata();
-        this.quorum = picture.quorum();
         this.watch = watch;
         this.disks = disks;
+        this.health = health;
         this.mutations = mutations;
         this.voters = voters;
     }
@@ -111,21 +119,22 @@ public final class ClusterService extends ClusterServiceImplBase {
 
     @Override
     public void getHealth(GetHealthRequest request, StreamObserver<GetHealthResponse> observer) {
-        MetadataImage image = metadata.image();
-        int controllerId = metadata.controller().nodeId();
+        Access access = Access.current();
+        Duration waitMax = CallContext.timeLeft(HEALTH_TIMEOUT).dividedBy(2);
         Answers.unary(
                 observer,
-                () -> disks.ask(image.brokers().keySet()),
-                answers -> HealthReport.of(image, controllerId, quorum.downVoters(), answers));
+                () -> health.assess(topic -> access.shows(ResourceType.TOPIC, topic), waitMax),
+                HealthReport::of);
     }
 
     @Override
     public void exportMetadata(
             ExportMetadataRequest request, StreamObserver<ExportMetadataResponse> observer) {
-        if (metadata.controller().nodeId() < 0) {
+        if (picture.isStale()) {
             throw new RejectedException(
                     ErrorCode.QUORUM_LOST,
-                    "no active controller is known: what this node has may be old");
+                    "this node has no contact with an active controller, so its metadata may be"
+                            + " stale");
         }
         Answers.one(
                 observer,

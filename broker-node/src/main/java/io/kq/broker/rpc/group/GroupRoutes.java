@@ -125,7 +125,10 @@ public final class GroupRoutes {
         RejectedException refusal =
                 new RejectedException(
                         ErrorCode.NOT_COORDINATOR,
-                        "node " + nodeId + " does not coordinate the group");
+                        "node "
+                                + nodeId
+                                + " does not coordinate "
+                                + (shard < 0 ? "the group" : "the groups of shard " + shard));
         return coordinatorId(shard)
                 .filter(id -> id != nodeId)
                 .map(id -> refusal.with("leader_id", Integer.toString(id)))

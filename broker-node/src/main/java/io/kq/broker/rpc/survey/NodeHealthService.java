@@ -1,0 +1,24 @@
+package io.kq.broker.rpc.survey;
+
+import io.grpc.stub.StreamObserver;
+import io.kq.broker.health.LocalHealth;
+import io.kq.broker.rpc.Answers;
+import io.kq.internal.v1.DescribeNodeRequest;
+import io.kq.internal.v1.DescribeNodeResponse;
+import io.kq.internal.v1.NodeHealthServiceGrpc.NodeHealthServiceImplBase;
+
+/** Reports this node's own state to the node that assesses the cluster's health. */
+public final class NodeHealthService extends NodeHealthServiceImplBase {
+
+    private final LocalHealth local;
+
+    public NodeHealthService(LocalHealth local) {
+        this.local = local;
+    }
+
+    @Override
+    public void describeNode(
+            DescribeNodeRequest request, StreamObserver<DescribeNodeResponse> observer) {
+        Answers.one(observer, NodeReportCodec.toProto(local.report()));
+    }
+}

@@ -1,0 +1,133 @@
+package io.kq.broker.rpc.survey;
+
+import io.kq.broker.health.NodeReport;
+import io.kq.broker.health.NodeReport.Directory;
+import io.kq.broker.health.RaftView;
+import io.kq.broker.rpc.DiskUseCodec;
+import io.kq.internal.v1.DescribeNodeResponse;
+import io.kq.internal.v1.DescribeStorageResponse;
+import io.kq.internal.v1.HaltedReplica;
+import io.kq.internal.v1.RaftGroupView;
+import io.kq.log.disk.DiskHealth;
+import io.kq.protocol.TopicPartition;
+import io.kq.v1.DataDirectory;
+import io.kq.v1.DataDirectoryState;
+import io.kq.v1.Quorum;
+import io.kq.v1.Voter;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Node reports as they travel between nodes. */
+final class NodeReportCodec {
+
+    private NodeReportCodec() {}
+
+    static DescribeNodeResponse toProto(NodeReport report) {
+        DescribeNodeResponse.Builder proto = DescribeNodeResponse.newBuilder();
+        for (Directory directory : report.directories()) {
+            proto.addDirectories(
+                    DataDirectory.newBuilder()
+                            .setPath(directory.path())
+                            .setState(DiskUseCodec.state(directory.state()))
+                            .setProblem(directory.problem())
+                            .setQuarantinedCount(directory.quarantinedCount()));
+            if (directory.indexMissing()) {
+                proto.addDirectoriesWithoutIndex(directory.path());
+            }
+        }
+        NodeReport.Details details = report.details().orElseThrow();
+        details.raftGroups().forEach(view -> proto.addRaftGroups(toProto(view)));
+        for (TopicPartition halted : details.haltedReplicas()) {
+            proto.addHaltedReplicas(
+                    HaltedReplica.newBuilder()
+                            .setTopic(halted.topic())
+                            .setPartition(halted.partition()));
+        }
+        return proto.setControllerId(details.controllerId())
+                .putAllBrokenCodecs(details.brokenCodecs())
+                .setOpeningLogCount(details.openingLogCount())
+                .build();
+    }
+
+    private static RaftGroupView toProto(RaftView view) {
+        Quorum.Builder quorum =
+                Quorum.newBuilder().setLeaderId(view.leaderId()).setTerm(view.term());
+        for (RaftView.Member voter : view.voters()) {
+            quorum.addVoters(
+                    Voter.newBuilder()
+                            .setId(voter.nodeId())
+                            .setDirectoryId(voter.directoryId().toString())
+                            .setUp(voter.up())
+                            .setLag(voter.lag()));
+        }
+        return RaftGroupView.newBuilder().setShard(view.group()).setQuorum(quorum).build();
+    }
+
+    static NodeReport fromProto(int nodeId, DescribeNodeResponse proto) {
+        return new NodeReport(
+                nodeId,
+                directories(proto.getDirectoriesList(), proto.getDirectoriesWithoutIndexList()),
+                Optional.of(
+                        new NodeReport.Details(
+                                proto.getControllerId(),
+                                proto.getRaftGroupsList().stream()
+                                        .map(NodeReportCodec::view)
+                                        .toList(),
+                                proto.getBrokenCodecsMap(),
+                                proto.getOpeningLogCount(),
+                                proto.getHaltedReplicasList().stream()
+                                        .map(
+                                                one ->
+                                                        new TopicPartition(
+                                                                one.getTopic(), one.getPartition()))
+                                        .toList())));
+    }
+
+    /** All that a node of an older version reports. */
+    static NodeReport fromStorage(int nodeId, DescribeStorageResponse proto) {
+        return new NodeReport(
+                nodeId, directories(proto.getDirectoriesList(), List.of()), Optional.empty());
+    }
+
+    private static List<Directory> directories(List<DataDirectory> all, List<String> withoutIndex) {
+        return all.stream()
+                .map(
+                        one ->
+                                new Directory(
+                                        one.getPath(),
+                                        state(one.getState()),
+                                        one.getProblem(),
+                                        one.getQuarantinedCount(),
+                                        withoutIndex.contains(one.getPath())))
+                .toList();
+    }
+
+    /** A state that this version does not know is not reported as a fault. */
+    private static DiskHealth state(DataDirectoryState state) {
+        return switch (state) {
+            case DATA_DIRECTORY_STATE_FULL -> DiskHealth.DISK_FULL;
+            case DATA_DIRECTORY_STATE_FAILED -> DiskHealth.FAILED;
+            case DATA_DIRECTORY_STATE_OFFLINE -> DiskHealth.OFFLINE;
+            case DATA_DIRECTORY_STATE_WRITABLE, DATA_DIRECTORY_STATE_UNSPECIFIED, UNRECOGNIZED ->
+                    DiskHealth.WRITABLE;
+        };
+    }
+
+    private static RaftView view(RaftGroupView proto) {
+        Quorum quorum = proto.getQuorum();
+        return new RaftView(
+                proto.getShard(),
+                quorum.getLeaderId(),
+                quorum.getTerm(),
+                quorum.getVotersList().stream()
+                        .map(
+                                voter ->
+                                        new RaftView.Member(
+                                                voter.getId(),
+                                                UUID.fromString(voter.getDirectoryId()),
+                                                voter.getUp(),
+                                                voter.getLag()))
+                        .toList());
+    }
+}
