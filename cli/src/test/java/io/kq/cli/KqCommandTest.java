@@ -242,11 +242,7 @@ class KqCommandTest {
     /** However it shows, it is told as what it is, with what ends it. */
     @Test
     void aLostQuorumIsNamedWhoeverMissesIt() {
-        for (ErrorCode code :
-                List.of(
-                        ErrorCode.QUORUM_LOST,
-                        ErrorCode.NOT_CONTROLLER,
-                        ErrorCode.NOT_COORDINATOR)) {
+        for (ErrorCode code : List.of(ErrorCode.QUORUM_LOST, ErrorCode.NOT_CONTROLLER)) {
             cluster.goDown(new RejectedException(code, "nobody is known"));
             assertThat(run("topics --list").err())
                     .startsWith(

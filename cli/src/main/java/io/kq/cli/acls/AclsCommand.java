@@ -91,7 +91,11 @@ public final class AclsCommand implements Callable<Integer> {
                         OutputFormat.WIDE,
                         OutputFormat.JSON,
                         OutputFormat.JSONL)) {
-            verb.accept(session);
+            if (action.list) {
+                session.showMetadata(() -> verb.accept(session));
+            } else {
+                verb.accept(session);
+            }
         }
         return ExitCode.OK;
     }

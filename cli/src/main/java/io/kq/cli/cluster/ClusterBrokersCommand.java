@@ -42,7 +42,11 @@ public final class ClusterBrokersCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (Session session = Session.open(shell, global, OutputFormat.values())) {
-            print(session, session.await(session.admin().describeCluster()).brokers());
+            session.showMetadata(
+                    () ->
+                            print(
+                                    session,
+                                    session.await(session.admin().describeCluster()).brokers()));
         }
         return ExitCode.OK;
     }

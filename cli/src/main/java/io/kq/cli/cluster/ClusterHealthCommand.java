@@ -9,6 +9,7 @@ import io.kq.cli.shell.Shell;
 import io.kq.cli.shell.Terminal;
 import io.kq.client.admin.ClusterDescription;
 import io.kq.client.admin.ClusterDescription.Health;
+import io.kq.client.admin.HealthReport;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Command;
 /** {@code kq cluster health}: for scripts and probes; exit 10 when something is wrong. */
 @Command(
         customSynopsis = "kq cluster health [OPTIONS]",
-        description = {"", "Say whether all is well: exit 0, or 10 and one problem a line."},
+        description = {"", "Check cluster health: exit 0, or exit 10 and list the problems."},
         footer = {
             "",
             "Examples:",
@@ -41,22 +42,23 @@ public final class ClusterHealthCommand implements Callable<Integer> {
                 Session.open(
                         shell, global, OutputFormat.TABLE, OutputFormat.JSON, OutputFormat.JSONL)) {
             var description = session.admin().describeCluster();
-            var health = session.admin().health();
+            var health = session.admin().healthReport();
             return print(session, session.await(description), session.await(health));
         }
     }
 
-    private static int print(Session session, ClusterDescription cluster, Health health) {
+    private static int print(Session session, ClusterDescription cluster, HealthReport report) {
+        Health health = report.summary();
         Terminal terminal = session.terminal();
         if (session.format().isJson()) {
             JsonText json = new JsonText();
-            ClusterJson.write(json, health);
+            ClusterJson.write(json, report);
             terminal.println(json.toString());
         } else {
-            terminal.println(ClusterHealth.of(cluster, health).text(session.color()));
+            terminal.println(ClusterHealth.of(cluster, report).text(session.color()));
             health.problems().forEach(problem -> terminal.println("  " + problem));
             if (!health.healthy()) {
-                session.notice("next: kq doctor (says what it means, and what to do)");
+                session.notice("next: kq doctor (explains each problem and what to do)");
             }
         }
         return health.healthy() ? ExitCode.OK : ExitCode.UNHEALTHY;

@@ -5,6 +5,8 @@ import io.kq.client.admin.ClusterDescription.BrokerDescription;
 import io.kq.client.admin.ClusterDescription.DirectoryDescription;
 import io.kq.client.admin.ClusterDescription.Health;
 import io.kq.client.admin.ClusterDescription.Quorum;
+import io.kq.client.admin.HealthReport;
+import io.kq.client.admin.HealthReport.RaftGroup;
 
 /** Brokers, quorum and health as JSON; {@code schema/cluster.json} says what is in it. */
 final class ClusterJson {
@@ -60,7 +62,8 @@ final class ClusterJson {
         json.endObject();
     }
 
-    static void write(JsonText json, Health health) {
+    static void write(JsonText json, HealthReport report) {
+        Health health = report.summary();
         json.beginObject();
         json.name("healthy").value(health.healthy());
         json.name("problems").array(health.problems(), json::value);
@@ -68,6 +71,31 @@ final class ClusterJson {
         json.name("offlineCount").value(health.offlineCount());
         json.name("underReplicatedCount").value(health.underReplicatedCount());
         json.name("underMinIsrCount").value(health.underMinIsrCount());
+        json.name("stale").value(report.stale());
+        json.name("findings").array(report.findings(), finding -> write(json, finding));
+        json.name("shards")
+                .array(
+                        report.raftGroups().stream().filter(RaftGroup::isShard).toList(),
+                        shard -> write(json, shard));
+        json.endObject();
+    }
+
+    private static void write(JsonText json, HealthReport.Finding finding) {
+        json.beginObject();
+        json.name("code").value(finding.code());
+        json.name("severity").value(finding.severity().name());
+        json.name("problem").value(finding.problem());
+        json.name("meaning").value(finding.impact());
+        json.name("next").array(finding.nextSteps(), json::value);
+        json.endObject();
+    }
+
+    private static void write(JsonText json, RaftGroup shard) {
+        json.beginObject();
+        json.name("shard").value(shard.shard());
+        json.name("leader").value(shard.leader());
+        json.name("voters").numbers(shard.voters());
+        json.name("up").numbers(shard.upVoters());
         json.endObject();
     }
 }

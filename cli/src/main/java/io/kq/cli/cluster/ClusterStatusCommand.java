@@ -11,6 +11,7 @@ import io.kq.client.admin.ClusterDescription;
 import io.kq.client.admin.ClusterDescription.Health;
 import io.kq.client.admin.ClusterDescription.Quorum;
 import io.kq.client.admin.ClusterDescription.Voter;
+import io.kq.client.admin.HealthReport;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.ArgGroup;
@@ -53,7 +54,7 @@ public final class ClusterStatusCommand implements Callable<Integer> {
                         OutputFormat.JSON,
                         OutputFormat.JSONL)) {
             var description = session.admin().describeCluster();
-            var health = session.admin().health();
+            var health = session.admin().healthReport();
             // The node that answers may follow, and only the leader knows how far the others are.
             var quorum = session.admin().describeQuorum();
             print(
@@ -64,22 +65,31 @@ public final class ClusterStatusCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private static void print(Session session, ClusterDescription cluster, Health health) {
-        Terminal terminal = session.terminal();
+    private static void print(Session session, ClusterDescription cluster, HealthReport report) {
         if (session.format().isJson()) {
-            terminal.println(json(cluster, health));
-            return;
+            session.terminal().println(json(cluster, report));
+        } else {
+            printText(session, cluster, report);
         }
+        if (report.stale()) {
+            session.warnStale();
+        }
+    }
+
+    private static void printText(
+            Session session, ClusterDescription cluster, HealthReport report) {
+        Terminal terminal = session.terminal();
+        Health health = report.summary();
         terminal.println(
                 "CLUSTER  "
                         + cluster.clusterId()
                         + "      HEALTH  "
-                        + ClusterHealth.of(cluster, health).text(session.color()));
+                        + ClusterHealth.of(cluster, report).text(session.color()));
         terminal.println(metadata(cluster.quorum()));
         if (cluster.quorum().leader() < 0) {
             terminal.println(
-                    "  without a metadata leader nobody knows who is up: what follows is as it last"
-                            + " was; brokers without DISK-USED do not answer now");
+                    "  no metadata leader: the states below are the last known; brokers without"
+                            + " DISK-USED do not respond");
         }
         BrokerTable.print(terminal, cluster.brokers());
         terminal.println(
@@ -117,16 +127,17 @@ public final class ClusterStatusCommand implements Callable<Integer> {
                 + (known && lag >= 0 ? Long.toString(lag) : "unknown");
     }
 
-    private static String json(ClusterDescription cluster, Health health) {
+    private static String json(ClusterDescription cluster, HealthReport report) {
         JsonText json = new JsonText();
         json.beginObject();
         json.name("clusterId").value(cluster.clusterId());
-        json.name("state").value(ClusterHealth.of(cluster, health).state().name());
+        json.name("state").value(ClusterHealth.of(cluster, report).state().name());
+        json.name("stale").value(report.stale());
         json.name("answeredBy").value(cluster.answeredBy());
         json.name("metadataVersion").value(cluster.version());
         json.name("topicCount").value(cluster.topicCount());
         json.name("health");
-        ClusterJson.write(json, health);
+        ClusterJson.write(json, report);
         json.name("quorum");
         ClusterJson.write(json, cluster.quorum());
         json.name("brokers").array(cluster.brokers(), b -> ClusterJson.write(json, b));

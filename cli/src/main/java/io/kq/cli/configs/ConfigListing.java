@@ -154,9 +154,9 @@ final class ConfigListing {
         return table;
     }
 
-    private static String json(Map<ConfigResource, List<ConfigDescription>> described) {
+    private String json(Map<ConfigResource, List<ConfigDescription>> described) {
         JsonText json = new JsonText();
-        json.beginObject().name("resources").beginArray();
+        session.markStale(json.beginObject()).name("resources").beginArray();
         described.forEach(
                 (resource, configs) -> {
                     json.beginObject().name("resource");

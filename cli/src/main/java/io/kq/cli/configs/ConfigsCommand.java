@@ -104,7 +104,8 @@ public final class ConfigsCommand implements Callable<Integer> {
         ConfigResource.Type type = entity.type();
         try (Session session = Session.open(shell, global, OutputFormat.values())) {
             if (action.describe) {
-                new ConfigListing(session, action.all).print(entity.resources(session, type));
+                ConfigListing listing = new ConfigListing(session, action.all);
+                session.showMetadata(() -> listing.print(entity.resources(session, type)));
             } else {
                 new ConfigAlteration(session, changes).run(entity.resource(type));
             }
@@ -115,7 +116,7 @@ public final class ConfigsCommand implements Callable<Integer> {
     private int quotas(QuotaChoice clients) {
         try (Session session = Session.open(shell, global, OutputFormat.values())) {
             if (action.describe) {
-                new QuotaListing(session).print(clients);
+                session.showMetadata(() -> new QuotaListing(session).print(clients));
             } else {
                 new QuotaAlteration(session, changes).run(clients.entity());
             }

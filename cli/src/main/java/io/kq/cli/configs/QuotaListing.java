@@ -30,7 +30,7 @@ final class QuotaListing {
         Terminal terminal = session.terminal();
         switch (session.format()) {
             case JSON -> {
-                JsonText json = new JsonText().beginObject();
+                JsonText json = session.markStale(new JsonText().beginObject());
                 json.name("quotas").array(quotas, quota -> write(json, quota));
                 terminal.println(json.endObject().toString());
             }

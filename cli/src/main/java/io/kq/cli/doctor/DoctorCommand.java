@@ -29,19 +29,19 @@ import picocli.CommandLine.Option;
         },
         description = {
             "",
-            "Look at the whole cluster, and at the way to it from here. Say what is",
-            "wrong, why it matters, and what to do next. Nothing is changed.",
+            "Diagnose the cluster and the connection to it. Report what is wrong, why it",
+            "matters and what to do next. Changes nothing.",
             "",
-            "Exit code: 0 if all is well, notes aside; 10 if not; 5 if no node answers.",
+            "Exit code: 0 if healthy (notes aside), 10 if not, 5 if no node responds.",
             "",
-            "With --bundle, write what it finds to a file for those who help you, with what",
-            "the cluster's commands print, and each node's settings, metrics and the end of",
-            "its log where it is on this machine. No records, keys, passwords or tokens. It",
-            "takes a minute at most, and exits 0 once the file is there."
+            "With --bundle, write a support bundle: the report, the output of the cluster",
+            "commands, and each node's settings, metrics and, for nodes on this machine, the",
+            "end of its log. It holds no records, keys, passwords or tokens. This takes at",
+            "most a minute and exits 0 once the file is written."
         },
         footer = {
             "",
-            "It takes 5 s at most, whatever hangs; --request-timeout gives it more.",
+            "It takes at most 5 s even if nodes hang; --request-timeout allows more.",
             "",
             "Examples:",
             "  kq doctor",
@@ -69,22 +69,22 @@ public final class DoctorCommand implements Callable<Integer> {
                 names = "--config",
                 paramLabel = "FILE",
                 description =
-                        "The settings of a node on this machine (kq.properties): look at its"
-                                + " process, limits and disks too.")
+                        "Settings file (kq.properties) of a node on this machine: also check its"
+                                + " process, limits and disks.")
         @Nullable Path config;
 
         @Option(
                 names = "--bundle",
                 paramLabel = "FILE",
-                description = "Write all that may help others to help you to this zip file.")
+                description = "Write a support bundle to this zip file.")
         @Nullable Path bundle;
 
         @Option(
                 names = "--logs",
                 paramLabel = "DIR",
                 description =
-                        "With --bundle: the logging.directory of a node that does not answer, on"
-                                + " this machine, or a copy. Can be given again.")
+                        "With --bundle: the logging.directory of an unresponsive node on this"
+                                + " machine, or a copy of it. Repeatable.")
         List<Path> logs = new ArrayList<>();
     }
 

@@ -82,7 +82,7 @@ record DoctorReport(Facts facts, List<Checks.Result> results) {
     /** What was looked at, in a few numbers. */
     private String what() {
         if (facts.cluster().value().isEmpty()) {
-            return "no cluster to be seen";
+            return "no cluster found";
         }
         ClusterDescription cluster = facts.cluster().value().get();
         List<TopicDescription> topics = facts.topics().value().orElse(List.of());
@@ -105,7 +105,7 @@ record DoctorReport(Facts facts, List<Checks.Result> results) {
                         .map(DoctorReport::name)
                         .collect(Collectors.joining(", "));
         if (!names.isEmpty()) {
-            terminal.println("nothing found: " + names);
+            terminal.println(fitted(terminal, "nothing found: " + names));
         }
     }
 
@@ -163,6 +163,7 @@ record DoctorReport(Facts facts, List<Checks.Result> results) {
                         result.found(),
                         finding -> {
                             json.beginObject();
+                            json.name("code").value(finding.code());
                             json.name("severity").value(finding.severity().name());
                             json.name("problem").value(finding.problem());
                             json.name("meaning").value(finding.meaning());

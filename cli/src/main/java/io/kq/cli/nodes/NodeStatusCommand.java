@@ -10,27 +10,24 @@ import io.kq.cli.shell.Terminal;
 import io.kq.cli.shell.TextTable;
 import io.kq.client.admin.ClusterDescription;
 import io.kq.client.admin.ClusterDescription.BrokerDescription;
-import io.kq.client.admin.ClusterDescription.Quorum;
+import io.kq.client.admin.HealthReport;
 import io.kq.client.admin.TopicDescription;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 
 /** {@code kq node status}: what a node holds, and what its stop would mean. */
 @Command(
         customSynopsis = "kq node status [ID] [OPTIONS]",
-        description = {
-            "",
-            "Show what a node holds, or all nodes, and what would become of partitions if it",
-            "stopped now."
-        },
+        description = {"", "Show what a node, or each node, holds and whether it is safe to stop."},
         footer = {
             "",
-            "ARRIVING, LEAVING: replicas that a reassignment brings or takes. STOP-OFFLINE:",
-            "partitions that nobody could lead if it stopped now. STOP-READONLY: those that",
-            "could be read then, and not written with acks=all. STOP-METADATA: lost if too",
-            "few voters would be up to elect a leader, or to change anything at all.",
+            "ARRIVING, LEAVING: replicas that a reassignment adds or removes. STOP-OFFLINE:",
+            "partitions that would have no leader if the node stopped now. STOP-READONLY:",
+            "partitions that would reject writes. STOP-METADATA: lost if the metadata quorum",
+            "or a coordination shard (consumer groups) cannot do without the node.",
             "",
             "Examples:",
             "  kq node status",
@@ -61,32 +58,46 @@ public final class NodeStatusCommand implements Callable<Integer> {
                         OutputFormat.WIDE,
                         OutputFormat.JSON,
                         OutputFormat.JSONL)) {
-            ClusterDescription cluster = session.await(session.admin().describeCluster());
-            List<BrokerDescription> nodes =
-                    node.isGiven() ? List.of(node.of(session, cluster)) : cluster.brokers();
-            print(session, nodes, cluster.quorum(), session.await(session.admin().listTopics()));
-            if (cluster.quorum().leader() < 0) {
-                session.notice(
-                        "WARNING: There is no metadata leader, so this is what was known before:"
-                                + " nodes may be down by now. Stop none of them.\n"
-                                + "  next: kq doctor");
-            }
+            session.showMetadata(() -> show(session));
         }
         return ExitCode.OK;
+    }
+
+    private void show(Session session) {
+        var report = session.admin().healthReport();
+        ClusterDescription cluster = session.await(session.admin().describeCluster());
+        List<BrokerDescription> nodes =
+                node.isGiven() ? List.of(node.of(session, cluster)) : cluster.brokers();
+        List<TopicDescription> topics = session.await(session.admin().listTopics());
+        HealthReport health = session.await(report);
+        Function<BrokerDescription, StopEffect> effects =
+                one -> StopEffect.of(one.id(), cluster.quorum(), health, topics);
+        print(session, nodes, effects);
+        if (cluster.quorum().leader() < 0 || health.stale()) {
+            session.notice(
+                    "WARNING: There is no metadata leader, so nodes shown as UP may be down. Stop"
+                            + " none of them.\n  next: kq doctor");
+            return;
+        }
+        for (BrokerDescription one : nodes) {
+            StopEffect effect = effects.apply(one);
+            if (one.up() && effect.metadata() && !effect.shards().isEmpty()) {
+                session.notice(
+                        "WARNING: Do not stop node %s: coordination shards %s need it.\n  next: kq doctor"
+                                .formatted(one.id(), effect.shards()));
+            }
+        }
     }
 
     private static void print(
             Session session,
             List<BrokerDescription> nodes,
-            Quorum quorum,
-            List<TopicDescription> topics) {
+            Function<BrokerDescription, StopEffect> effects) {
         Terminal terminal = session.terminal();
         switch (session.format()) {
             case JSON, JSONL ->
                     session.printJson(
-                            "nodes",
-                            nodes,
-                            (json, n) -> write(json, n, StopEffect.of(n.id(), quorum, topics)));
+                            "nodes", nodes, (json, n) -> write(json, n, effects.apply(n)));
             case TABLE, WIDE, NAME -> {
                 TextTable table =
                         new TextTable(
@@ -100,7 +111,7 @@ public final class NodeStatusCommand implements Callable<Integer> {
                                 "STOP-OFFLINE",
                                 "STOP-READONLY",
                                 "STOP-METADATA");
-                nodes.forEach(n -> row(table, n, StopEffect.of(n.id(), quorum, topics)));
+                nodes.forEach(n -> row(table, n, effects.apply(n)));
                 table.print(terminal);
             }
         }
@@ -117,7 +128,7 @@ public final class NodeStatusCommand implements Callable<Integer> {
                 Integer.toString(effect.leaving()),
                 effect.known() && node.up() ? Integer.toString(effect.offline()) : "-",
                 effect.known() && node.up() ? Integer.toString(effect.readOnly()) : "-",
-                !node.up() ? "-" : effect.metadata() ? "ok" : "lost");
+                !node.up() ? "-" : effect.keepsRaftGroups() ? "ok" : "lost");
     }
 
     private static void write(JsonText json, BrokerDescription node, StopEffect effect) {
@@ -133,7 +144,8 @@ public final class NodeStatusCommand implements Callable<Integer> {
             json.name("offlineIfStopped").value(effect.offline());
             json.name("readOnlyIfStopped").value(effect.readOnly());
         }
-        json.name("metadataIfStopped").value(effect.metadata());
+        json.name("metadataIfStopped").value(effect.keepsRaftGroups());
+        json.name("neededByShards").numbers(effect.shards());
         json.endObject();
     }
 }

@@ -48,6 +48,14 @@ final class LeaderElections {
      * @param all instead of {@code partitions}: all that there are
      */
     void uncleanly(List<TopicPartition> partitions, boolean all) {
+        // Stale metadata still names dead leaders, so it would seem that nothing needs electing.
+        if (session.await(session.admin().healthReport()).stale()) {
+            throw CommandFailure.of(
+                            ErrorCode.QUORUM_LOST,
+                            "No leader can be elected without an active controller, and the node"
+                                    + " that answered has no contact with one.")
+                    .next("kq cluster health (shows which voters to start)");
+        }
         SortedMap<TopicPartition, PartitionDescription> leaderless =
                 new TreeMap<>(
                         all

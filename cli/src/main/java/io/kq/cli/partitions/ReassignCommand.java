@@ -137,7 +137,7 @@ public final class ReassignCommand implements Callable<Integer> {
             } else if (action.cancel) {
                 new ReassignmentStatus(session).cancel(target, action.all);
             } else {
-                new ReassignmentStatus(session).list(target.topics);
+                session.showMetadata(() -> new ReassignmentStatus(session).list(target.topics));
             }
         }
         return ExitCode.OK;

@@ -27,7 +27,11 @@ public final class Explanation {
             case STORAGE_FAULT -> storageFault(rejected);
             case CORRUPT_BATCH -> corrupt(rejected, failure);
             case PERMISSION_DENIED -> denied(rejected.metadata(), failure);
-            case QUORUM_LOST, NOT_CONTROLLER, NOT_COORDINATOR -> quorumLost(rejected);
+            case NOT_COORDINATOR -> shardUnavailable(rejected);
+            case QUORUM_LOST, NOT_CONTROLLER ->
+                    rejected.metadata().containsKey("shard")
+                            ? shardUnavailable(rejected)
+                            : quorumLost(rejected);
             default -> failure.next(next(rejected));
         };
     }
@@ -80,14 +84,22 @@ public final class Explanation {
     }
 
     /**
-     * Whoever led the metadata or the group is gone, and in all the time of the call nobody took
-     * its place: that is what a lost quorum looks like to those who ask.
+     * Whoever led the metadata is gone, and in all the time of the call nobody took its place: that
+     * is what a lost quorum looks like to those who ask.
      */
     private static CommandFailure quorumLost(RejectedException rejected) {
         String what = rejected.getMessage().replaceFirst("\\.$", "");
         return CommandFailure.from(rejected, what + ": the metadata quorum seems to be lost.")
                 .next("kq cluster quorum (shows which voters are down)")
                 .next("start them; once a majority of the voters is up, all goes on");
+    }
+
+    /** A shard is a Raft group of its own: it can fail while the metadata quorum is healthy. */
+    private static CommandFailure shardUnavailable(RejectedException rejected) {
+        String what = rejected.getMessage().replaceFirst("\\.$", "");
+        return CommandFailure.from(
+                        rejected, what + ": the coordination shard has no leader or no majority.")
+                .next("kq doctor (shows the state of the shards, and what to do)");
     }
 
     /** A node does not tell why: that would show its rules to those whom they keep out. */

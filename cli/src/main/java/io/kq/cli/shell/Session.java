@@ -32,6 +32,12 @@ public final class Session implements AutoCloseable {
     private final OutputFormat format;
     private @Nullable KqAdmin admin;
 
+    /** Whether the command prints a node's copy of the metadata. */
+    private boolean showsMetadata;
+
+    /** Whether that node has no contact with an active controller; null until it was asked. */
+    private @Nullable Boolean stale;
+
     private Session(
             Shell shell, GlobalOptions options, ClientSettings settings, OutputFormat format) {
         this.shell = shell;
@@ -120,7 +126,7 @@ public final class Session implements AutoCloseable {
         if (format == OutputFormat.JSON) {
             JsonText json = new JsonText();
             json.beginObject().name(name).array(things, thing -> write.accept(json, thing));
-            terminal().println(json.endObject().toString());
+            terminal().println(markStale(json).endObject().toString());
             return;
         }
         for (T thing : things) {
@@ -128,6 +134,35 @@ public final class Session implements AutoCloseable {
             write.accept(json, thing);
             terminal().println(json.toString());
         }
+    }
+
+    /** Runs a read that prints a node's copy of the metadata, and warns if that may be stale. */
+    public void showMetadata(Runnable readAndPrint) {
+        showsMetadata = true;
+        readAndPrint.run();
+        if (isStale()) {
+            warnStale();
+        }
+    }
+
+    /** Within {@link #showMetadata}: adds {@code "stale":true} to the open object if it applies. */
+    public JsonText markStale(JsonText json) {
+        return isStale() ? json.name("stale").value(true) : json;
+    }
+
+    /** Asked after the read: the client then prefers the node that answered it. */
+    private boolean isStale() {
+        if (showsMetadata && stale == null) {
+            stale = await(admin().askNode()).metadataLeader() < 0;
+        }
+        return Boolean.TRUE.equals(stale);
+    }
+
+    /** Says on standard error that the output may be out of date. */
+    public void warnStale() {
+        notice(
+                "WARNING: The node that answered has no contact with an active controller, so this"
+                        + " output may be stale.\n  next: kq cluster health");
     }
 
     /** Whether standard output may be coloured. */

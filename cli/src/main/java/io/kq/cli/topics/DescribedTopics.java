@@ -24,8 +24,7 @@ final class DescribedTopics {
         switch (session.format()) {
             case JSON, JSONL ->
                     TopicJson.print(
-                            terminal,
-                            session.format(),
+                            session,
                             shown.stream()
                                     .filter(
                                             t ->

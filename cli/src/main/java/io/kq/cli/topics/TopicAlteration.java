@@ -119,7 +119,7 @@ final class TopicAlteration {
             session.notice(KEY_WARNING);
         }
         switch (session.format()) {
-            case JSON, JSONL -> TopicJson.print(terminal, session.format(), grown);
+            case JSON, JSONL -> TopicJson.print(session, grown);
             case NAME -> grown.forEach(topic -> terminal.println(topic.name()));
             case TABLE, WIDE -> {
                 for (int i = 0; i < grown.size(); i++) {

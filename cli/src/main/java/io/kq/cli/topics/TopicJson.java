@@ -1,8 +1,7 @@
 package io.kq.cli.topics;
 
 import io.kq.cli.shell.JsonText;
-import io.kq.cli.shell.OutputFormat;
-import io.kq.cli.shell.Terminal;
+import io.kq.cli.shell.Session;
 import io.kq.client.admin.TopicDescription;
 import io.kq.client.admin.TopicDescription.PartitionDescription;
 import java.util.List;
@@ -13,18 +12,8 @@ final class TopicJson {
     private TopicJson() {}
 
     /** {@code {"topics":[...]}}, or a topic a line. */
-    static void print(Terminal terminal, OutputFormat format, List<TopicDescription> topics) {
-        if (format == OutputFormat.JSON) {
-            JsonText json = new JsonText();
-            json.beginObject().name("topics").array(topics, t -> write(json, t)).endObject();
-            terminal.println(json.toString());
-            return;
-        }
-        for (TopicDescription topic : topics) {
-            JsonText json = new JsonText();
-            write(json, topic);
-            terminal.println(json.toString());
-        }
+    static void print(Session session, List<TopicDescription> topics) {
+        session.printJson("topics", topics, TopicJson::write);
     }
 
     static void write(JsonText json, TopicDescription topic) {

@@ -14,7 +14,7 @@ final class TopicListing {
     static void print(Session session, List<TopicDescription> topics) {
         Terminal terminal = session.terminal();
         switch (session.format()) {
-            case JSON, JSONL -> TopicJson.print(terminal, session.format(), topics);
+            case JSON, JSONL -> TopicJson.print(session, topics);
             case TABLE, NAME -> topics.forEach(topic -> terminal.println(topic.name()));
             case WIDE -> {
                 TextTable table =

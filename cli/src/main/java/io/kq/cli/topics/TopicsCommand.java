@@ -87,9 +87,10 @@ public final class TopicsCommand implements Callable<Integer> {
             if (action.create) {
                 creation.run(session, topicFor("--create"), partitions);
             } else if (action.list) {
-                TopicListing.print(session, selection.find(session));
+                session.showMetadata(() -> TopicListing.print(session, selection.find(session)));
             } else if (action.describe) {
-                DescribedTopics.print(session, selection.require(session), filter);
+                session.showMetadata(
+                        () -> DescribedTopics.print(session, selection.require(session), filter));
             } else if (action.alter) {
                 String typed = topicFor("--alter");
                 new TopicAlteration(session, partitions).run(typed, selection.require(session));

@@ -81,7 +81,7 @@ class ClusterCommandsTest {
     @Test
     void aFullDiskIsAsBadHereAsForTheDoctor() {
         cluster.fillDisk(0);
-        String verdict = "CRITICAL (The disk of /b of node 0 is full)\n";
+        String verdict = "CRITICAL (Data directory /b of broker 0 is full)\n";
         assertThat(run("doctor").out()).startsWith("CRITICAL  cluster ");
         assertThat(run("cluster status").out()).contains("HEALTH  " + verdict);
         assertThat(run("cluster status -o json").out()).contains("\"state\":\"CRITICAL\"");

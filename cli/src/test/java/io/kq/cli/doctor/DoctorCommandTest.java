@@ -28,7 +28,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void saysWhatIsWrongWhyItMattersAndWhatToDo() {
+    void showsTheProblemsThatAnOlderNodeReports() {
         cluster.fillDisk(0);
         CommandRun run = run("doctor");
         assertThat(run.exitCode()).isEqualTo(10);
@@ -40,10 +40,9 @@ class DoctorCommandTest {
                 .contains(
                         """
 
-                        CRITICAL: The disk of /b of node 0 is full.
-                          Its partitions refuse writes until there is space again; reads go on.
-                          next: kq configs --alter --topic T --add-config retention.ms=1d (of a topic that is large)
-                          next: kq cluster brokers -o wide
+                        CRITICAL: Data directory /b of broker 0 is full: it takes no writes.
+                          The answering node runs an older version and gives no details.
+                          next: kq cluster status
                         """)
                 .contains("\nnothing found: ");
     }
@@ -52,7 +51,7 @@ class DoctorCommandTest {
     void commandsThatItNamesGoToTheClusterThatItLookedAt() {
         cluster.fillDisk(0);
         assertThat(run("doctor -b kq-0:9092").out())
-                .contains("  next: kq -b kq-0:9092 cluster brokers -o wide\n");
+                .contains("  next: kq -b kq-0:9092 cluster status\n");
     }
 
     /** Commands stay whole, to be copied. */
@@ -85,7 +84,7 @@ class DoctorCommandTest {
         CommandRun run = run("doctor");
         assertThat(run.exitCode()).isEqualTo(5);
         assertThat(run.out())
-                .startsWith("CRITICAL  no cluster to be seen\n")
+                .startsWith("CRITICAL  no cluster found\n")
                 .contains("CRITICAL: No node answers: 127.0.0.1:9092 connection refused.\n")
                 .contains("not known: clocks, quorum, nodes, ")
                 .endsWith(" (no node answers)\n");

@@ -13,6 +13,7 @@ import io.kq.client.admin.DeletionOutcome;
 import io.kq.client.admin.ElectionOutcome;
 import io.kq.client.admin.GroupDescription;
 import io.kq.client.admin.GroupListing;
+import io.kq.client.admin.HealthReport;
 import io.kq.client.admin.MetadataUpgrade;
 import io.kq.client.admin.NewPartitions;
 import io.kq.client.admin.NewTopic;
@@ -152,13 +153,21 @@ final class FakeAdmin implements KqAdmin {
         return answer(
                 () -> {
                     List<String> problems = new ArrayList<>();
+                    if (cluster.quorum().leader() < 0) {
+                        problems.add("No active controller is known: nothing can be changed.");
+                    }
                     for (BrokerDescription broker : cluster.brokers()) {
                         if (!broker.up()) {
                             problems.add("Broker " + broker.id() + " is down.");
                         }
                         broker.directories().stream()
                                 .filter(directory -> directory.state() == DirectoryState.FULL)
-                                .forEach(full -> problems.add(full.path() + " is full."));
+                                .forEach(
+                                        full ->
+                                                problems.add(
+                                                        "Data directory %s of broker %s is full: it takes no writes."
+                                                                .formatted(
+                                                                        full.path(), broker.id())));
                     }
                     boolean allUp = cluster.brokers().stream().allMatch(BrokerDescription::up);
                     return new ClusterDescription.Health(
@@ -166,9 +175,19 @@ final class FakeAdmin implements KqAdmin {
                 });
     }
 
+    /** Like a node of an older version, unless the test gave a report. */
+    @Override
+    public CompletableFuture<HealthReport> healthReport() {
+        return cluster.operator()
+                .healthReport()
+                .map(report -> answer(() -> report))
+                .orElseGet(KqAdmin.super::healthReport);
+    }
+
     @Override
     public CompletableFuture<NodeAnswer> askNode() {
-        return answer(() -> new NodeAnswer(0, FakeCluster.CLUSTER_ID, 1, 12, 0));
+        return answer(
+                () -> new NodeAnswer(0, FakeCluster.CLUSTER_ID, cluster.quorum().leader(), 12, 0));
     }
 
     @Override

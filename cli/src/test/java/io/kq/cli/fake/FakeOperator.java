@@ -7,6 +7,7 @@ import io.kq.client.admin.ConfigDescription.Synonym;
 import io.kq.client.admin.ConfigResource;
 import io.kq.client.admin.DeletionOutcome;
 import io.kq.client.admin.ElectionOutcome;
+import io.kq.client.admin.HealthReport;
 import io.kq.client.admin.NewPartitions;
 import io.kq.client.admin.PlacementWish;
 import io.kq.client.admin.ReassignmentDescription;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class FakeOperator {
 
     private final FakeCluster cluster;
+    private volatile Optional<HealthReport> healthReport = Optional.empty();
     private final List<String> asked = new ArrayList<>();
     private final List<ElectionOutcome> elections = new ArrayList<>();
     private final Map<TopicPartition, List<Integer>> plan = new TreeMap<>();
@@ -289,5 +291,14 @@ public final class FakeOperator {
             throw new RejectedException(ErrorCode.BROKER_IN_USE, "Broker " + brokerId + " is up.");
         }
         cluster.removeBroker(brokerId);
+    }
+
+    /** What the cluster's health model finds from now on. */
+    public void reports(HealthReport report) {
+        healthReport = Optional.of(report);
+    }
+
+    Optional<HealthReport> healthReport() {
+        return healthReport;
     }
 }

@@ -96,7 +96,8 @@ class NodeCommandsTest {
                         "{\"nodes\":[{\"id\":0,\"address\":\"kq-0:9092\",\"state\":\"UP\","
                                 + "\"leaderCount\":11,\"replicaCount\":30,\"arrivingCount\":0,"
                                 + "\"leavingCount\":0,\"offlineIfStopped\":1,"
-                                + "\"readOnlyIfStopped\":1,\"metadataIfStopped\":false}]}\n");
+                                + "\"readOnlyIfStopped\":1,\"metadataIfStopped\":false,"
+                                + "\"neededByShards\":[]}]}\n");
     }
 
     @Test

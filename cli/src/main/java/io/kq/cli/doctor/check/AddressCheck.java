@@ -41,14 +41,14 @@ final class AddressCheck {
         boolean tls = tried.stream().anyMatch(why -> why.contains("TLS"));
         return Finding.critical(
                 "No node answers: " + String.join("; ", tried) + ".",
-                "From this machine nothing can be read, written or changed.",
+                "Nothing can be read, written or changed from this machine.",
                 unknown
                         ? "correct the address: -b HOST:PORT, or KQ_BOOTSTRAP_SERVER"
                         : tls
-                                ? "name the authority of the nodes' certificates: KQ_TLS_CA=ca.pem"
-                                : "see on the machines of the nodes whether they run, and what the"
-                                        + " ends of their logs say",
-                "kq doctor -b HOST:PORT (asks at another address)");
+                                ? "set the CA of the nodes' certificates: KQ_TLS_CA=ca.pem"
+                                : "check that the nodes are running, and read the end of their"
+                                        + " logs",
+                "kq doctor -b HOST:PORT (try another address)");
     }
 
     private static void answered(
@@ -78,8 +78,8 @@ final class AddressCheck {
                                     + ", leads to node "
                                     + answer.nodeId()
                                     + " from here.",
-                            "That one passes requests on: it works, and is slower than to go"
-                                    + " straight.",
+                            "That node forwards requests. This works but is slower than a direct"
+                                    + " connection.",
                             "give each node an address of its own in advertised.listeners"));
         }
     }
@@ -90,17 +90,24 @@ final class AddressCheck {
             findings.add(
                     Finding.note(
                             "No node answers at " + address.address() + ": " + why + ".",
-                            "Clients that know this address only find nobody.",
-                            "name nodes that are up: kq cluster brokers"));
+                            "Clients that know only this address cannot connect.",
+                            "use the address of a node that is up: kq cluster brokers"));
             return;
         }
         int id = address.advertisedBy().getAsInt();
         BrokerDescription node =
                 facts.nodes().stream().filter(n -> n.id() == id).findFirst().orElse(null);
-        if (node == null || !node.up()) {
-            return; // told by the check of nodes
+        if (node == null) {
+            return;
         }
-        findings.add(facts.isGone(node) ? gone(facts, address, id) : elsewhere(facts, address, id));
+        // The health model reports a node that is gone, but cannot tell that its process hangs.
+        if (facts.answersNobody(node)) {
+            if (address.hangs()) {
+                findings.add(hanging(address, id));
+            }
+        } else if (node.up()) {
+            findings.add(elsewhere(facts, address, id));
+        }
     }
 
     /** Others reach it: this machine is in another place than the nodes' names are for. */
@@ -117,27 +124,19 @@ final class AddressCheck {
                         + ".",
                 "Requests for it are forwarded by "
                         + through
-                        + ": it works, and is slower than to go straight.",
-                "to go straight, let its advertised.listeners name an address that clients reach");
+                        + ". This works but is slower than a direct connection.",
+                "for direct connections, set its advertised.listeners to an address that clients"
+                        + " can reach");
     }
 
-    /** The metadata does not know yet, or without a leader nobody finds out. */
-    private static Finding gone(Facts facts, AddressFacts address, int id) {
-        boolean led = facts.votes().map(quorum -> quorum.leader() >= 0).orElse(false);
+    private static Finding hanging(AddressFacts address, int id) {
         return Finding.warning(
                 "Node "
                         + id
                         + " ("
                         + address.address()
-                        + ") counts as up and answers nobody: "
-                        + address.answer().problem()
-                        + ".",
-                "It has stopped, hangs, or is cut off. "
-                        + (led
-                                ? "Within seconds others lead what it led."
-                                : "Without a metadata leader nobody leads in its place."),
-                address.hangs()
-                        ? Words.HANGS
-                        : "look at its process and the end of its log, and start it anew");
+                        + ") accepts connections but does not respond.",
+                "Its process exists but is stopped or hangs.",
+                "kill -CONT the process if it was stopped; otherwise kill it and start it again");
     }
 }

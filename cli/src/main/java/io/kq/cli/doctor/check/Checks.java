@@ -2,7 +2,6 @@ package io.kq.cli.doctor.check;
 
 import io.kq.cli.doctor.facts.Facts;
 import io.kq.cli.doctor.facts.Learned;
-import io.kq.client.admin.ClusterDescription;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,13 +13,14 @@ public enum Checks {
     ADDRESSES(AddressCheck::check),
     CERTIFICATES(CertificateCheck::check),
     CLOCKS(ClockCheck::check),
-    QUORUM(QuorumCheck::check),
-    NODES(NodeCheck::check),
-    VERSIONS(NodeCheck::versions),
-    PARTITIONS(PartitionCheck::check),
-    DISKS(DiskCheck::check),
+    QUORUM(ClusterCheck::quorum),
+    NODES(ClusterCheck::nodes),
+    VERSIONS(VersionCheck::check),
+    PARTITIONS(ClusterCheck::partitions),
+    DISKS(ClusterCheck::disks),
     LEADERS(LeaderCheck::check),
     GROUPS(GroupCheck::check),
+    SHARDS(ClusterCheck::shards),
     MACHINE(LocalCheck::check);
 
     private final Function<Facts, Learned<List<Finding>>> look;
@@ -50,16 +50,6 @@ public enum Checks {
             }
         }
         return results;
-    }
-
-    /**
-     * Disks that take no writes, by what a cluster says of itself: for those who do not look at
-     * everything, and have to come to the same verdict.
-     */
-    public static List<Finding> stoppedDisks(ClusterDescription cluster) {
-        return DiskCheck.of(cluster.brokers()).stream()
-                .filter(finding -> finding.severity() == Severity.CRITICAL)
-                .toList();
     }
 
     /** What was found, the worst first. */

@@ -1,7 +1,5 @@
 package io.kq.cli.doctor.check;
 
-import io.kq.cli.doctor.facts.Facts;
-import io.kq.cli.doctor.facts.Learned;
 import io.kq.cli.shell.Quantity;
 import io.kq.client.admin.ClusterDescription.BrokerDescription;
 import io.kq.client.admin.ClusterDescription.DirectoryDescription;
@@ -10,7 +8,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
-/** Data directories that take no writes, or soon will not. */
+/** Warns of disks that will soon be full. The health model reports those that are. */
 final class DiskCheck {
 
     /** As in the alert: less of a disk, and it is nearly full. */
@@ -32,22 +30,6 @@ final class DiskCheck {
         }
     }
 
-    static Learned<List<Finding>> check(Facts facts) {
-        List<Place> places = places(facts.nodes());
-        if (places.isEmpty()) {
-            return Learned.unknown(
-                    facts.cluster().isKnown()
-                            ? "no node told of its disks"
-                            : facts.cluster().problem());
-        }
-        return Learned.of(findings(places));
-    }
-
-    /** What these nodes say of their disks. */
-    static List<Finding> of(Collection<BrokerDescription> nodes) {
-        return findings(places(nodes));
-    }
-
     private static List<Place> places(Collection<BrokerDescription> nodes) {
         List<Place> places = new ArrayList<>();
         for (BrokerDescription node : nodes) {
@@ -56,59 +38,10 @@ final class DiskCheck {
         return places;
     }
 
-    private static List<Finding> findings(List<Place> places) {
-        List<Finding> findings = new ArrayList<>();
-        for (Place place : places) {
-            switch (place.directory().state()) {
-                case FULL -> findings.add(full(place));
-                case FAILED, OFFLINE -> findings.add(broken(place));
-                case WRITABLE, UNKNOWN -> {
-                    // Told below if it soon is.
-                }
-            }
-            if (place.directory().quarantinedCount() > 0) {
-                findings.add(damaged(place));
-            }
-        }
-        nearlyFull(places, findings);
-        return findings;
-    }
-
-    private static Finding full(Place place) {
-        return Finding.critical(
-                "The disk of " + place.text() + " is full.",
-                "Its partitions refuse writes until there is space again; reads go on.",
-                "kq configs --alter --topic T --add-config retention.ms=1d (of a topic that is"
-                        + " large)",
-                LOOK);
-    }
-
-    private static Finding broken(Place place) {
-        String why = place.directory().problem();
-        return Finding.critical(
-                "Data directory "
-                        + place.text()
-                        + " failed"
-                        + (why.isEmpty() ? "." : ": " + why + "."),
-                "Its partitions take no writes there until the node is started anew.",
-                "see what the system says of that disk (dmesg), then restart node " + place.node(),
-                LOOK);
-    }
-
-    private static Finding damaged(Place place) {
-        return Finding.warning(
-                Words.count(place.directory().quarantinedCount(), "partition", "has", "have")
-                        + " damaged data in "
-                        + place.text()
-                        + ".",
-                "That copy is not served; others are, if there are any.",
-                "kq inspect " + place.directory().path() + " --verify (on that machine)");
-    }
-
     /** One finding for all: nodes of one machine share a disk. */
-    private static void nearlyFull(List<Place> places, List<Finding> findings) {
+    static List<Finding> nearlyFull(Collection<BrokerDescription> nodes) {
         List<Place> scarce =
-                places.stream()
+                places(nodes).stream()
                         .filter(p -> p.directory().state().name().equals("WRITABLE"))
                         .filter(
                                 p ->
@@ -118,7 +51,7 @@ final class DiskCheck {
                         .sorted(Comparator.comparingDouble(Place::freeShare))
                         .toList();
         if (scarce.isEmpty()) {
-            return;
+            return List.of();
         }
         List<String> each =
                 scarce.stream()
@@ -131,12 +64,12 @@ final class DiskCheck {
                                                 + Quantity.bytes(p.directory().totalBytes())
                                                 + " free)")
                         .toList();
-        findings.add(
+        return List.of(
                 Finding.warning(
                         "Disks are nearly full: " + Words.names(each) + ".",
-                        "Writes are refused once only disk.reserve is left.",
-                        "kq configs --alter --topic T --add-config retention.ms=1d (of a topic that"
-                                + " is large)",
+                        "Writes are rejected once only disk.reserve is left.",
+                        "kq configs --alter --topic T --add-config retention.ms=1d (for a large"
+                                + " topic)",
                         LOOK));
     }
 }

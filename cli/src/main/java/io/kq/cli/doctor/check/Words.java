@@ -10,11 +10,6 @@ final class Words {
     /** Names in one sentence; the others are counted. */
     private static final int NAMES_MAX = 5;
 
-    /** What to do with a node whose port is open and which says nothing. */
-    static final String HANGS =
-            "its process is there and hangs: kill -CONT it if it was stopped, else kill it and"
-                    + " start it anew";
-
     private Words() {}
 
     /** {@code 1 partition}, {@code 2 partitions}. */

@@ -10,7 +10,7 @@ import io.kq.cli.shell.Clients;
 import io.kq.client.ClientConfig;
 import io.kq.client.KqAdmin;
 import io.kq.client.admin.ClusterDescription;
-import io.kq.client.admin.ClusterDescription.Quorum;
+import io.kq.client.admin.HealthReport;
 import io.kq.client.admin.TopicDescription;
 import io.kq.client.metadata.NodeAddress;
 import io.kq.runtime.Clock;
@@ -49,7 +49,7 @@ public final class Survey {
     /** What was asked at one address. */
     private record Asked(
             Learned<ClusterDescription> cluster,
-            Learned<Quorum> quorum,
+            Learned<HealthReport> health,
             Learned<List<TopicDescription>> topics,
             Learned<GroupFacts> groups) {
 
@@ -104,7 +104,7 @@ public final class Survey {
         return new Facts(
                 clock.epochMillis(),
                 asked.cluster(),
-                asked.quorum(),
+                asked.health(),
                 asked.topics(),
                 asked.groups(),
                 withOwners(addresses, asked.cluster()),
@@ -146,7 +146,7 @@ public final class Survey {
                 config.to(List.of(address), time.compareTo(MARGIN) > 0 ? time : MARGIN);
         try (KqAdmin admin = clients.admin(there)) {
             var cluster = admin.describeCluster();
-            var quorum = admin.describeQuorum();
+            var health = admin.healthReport();
             var topics = admin.listTopics();
             var groups = admin.listGroups();
             Learned<ClusterDescription> known = deadline.await(cluster);
@@ -156,7 +156,7 @@ public final class Survey {
             Learned<List<TopicDescription>> described = deadline.await(topics);
             GroupSurvey readers = new GroupSurvey(admin, deadline, clock.epochMillis());
             Learned<GroupFacts> read = readers.of(deadline.await(groups), described);
-            return new Asked(known, deadline.await(quorum), described, read);
+            return new Asked(known, deadline.await(health), described, read);
         }
     }
 

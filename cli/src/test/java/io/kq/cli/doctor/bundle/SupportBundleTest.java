@@ -62,7 +62,7 @@ class SupportBundleTest {
         assertThat(contents.get("topics.txt"))
                 .isEqualTo(CommandRun.against(cluster).run("topics --describe -o wide").out())
                 .contains("trucks");
-        assertThat(contents.get("doctor.txt")).startsWith("DEGRADED  cluster 7Jq-fake-cluster: ");
+        assertThat(contents.get("doctor.txt")).startsWith("HEALTHY  cluster 7Jq-fake-cluster: ");
         assertThat(contents.get("nodes/0/settings.txt")).contains("node.id=0  # NODE\n");
         assertThat(contents.get("README.txt"))
                 .contains("topics.txt               kq topics --describe -o wide\n")

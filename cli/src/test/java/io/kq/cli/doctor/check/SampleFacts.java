@@ -10,13 +10,11 @@ import io.kq.client.admin.ClusterDescription;
 import io.kq.client.admin.ClusterDescription.BrokerDescription;
 import io.kq.client.admin.ClusterDescription.DirectoryDescription;
 import io.kq.client.admin.ClusterDescription.DirectoryState;
+import io.kq.client.admin.ClusterDescription.Health;
 import io.kq.client.admin.ClusterDescription.Quorum;
-import io.kq.client.admin.ClusterDescription.Voter;
+import io.kq.client.admin.HealthReport;
 import io.kq.client.admin.NodeAnswer;
-import io.kq.client.admin.TopicDescription;
-import io.kq.client.admin.TopicDescription.PartitionDescription;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,7 +22,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.UUID;
 
 /** Three nodes that are well, until a test says otherwise. */
 final class SampleFacts {
@@ -33,10 +30,8 @@ final class SampleFacts {
     static final String CLUSTER = "7Jq-sample";
 
     private final Map<Integer, BrokerDescription> nodes = new TreeMap<>();
-    private final Map<Integer, Voter> voters = new TreeMap<>();
     private final Map<String, AddressFacts> addresses = new TreeMap<>();
-    private final List<TopicDescription> topics = new ArrayList<>();
-    private int leader = 0;
+    private HealthReport health = HealthReport.of(new Health(true, List.of(), 0, 0, 0, 0));
     private Learned<GroupFacts> groups = Learned.of(new GroupFacts(List.of(), 0, Map.of()));
     private List<CertificateFile> certificates = List.of();
     private Optional<LocalNode> local = Optional.empty();
@@ -44,7 +39,6 @@ final class SampleFacts {
     SampleFacts() {
         for (int id = 0; id < 3; id++) {
             node(id, true, false, Duration.ofHours(1), 4, directory(80));
-            voters.put(id, new Voter(id, "kq-" + id + ":9093", 0, true, "d" + id));
             answers(id, id, Duration.ZERO);
         }
     }
@@ -106,41 +100,13 @@ final class SampleFacts {
 
     /** Killed: the cluster knows, and nobody answers. */
     SampleFacts down(int id) {
-        voter(id, false, -1);
         return node(id, false, false, Duration.ofSeconds(42), 0).silent(id, "connection refused");
     }
 
-    SampleFacts voter(int id, boolean up, long lag) {
-        voters.put(id, new Voter(id, "kq-" + id + ":9093", lag, up, "d" + id));
+    /** What the cluster's health model reports. */
+    SampleFacts health(boolean stale, HealthReport.Finding... findings) {
+        health = new HealthReport(health.summary(), List.of(findings), List.of(), stale);
         return this;
-    }
-
-    SampleFacts withoutVoter(int id) {
-        voters.remove(id);
-        return this;
-    }
-
-    /** As the node that was asked knows. */
-    SampleFacts leader(int id) {
-        leader = id;
-        return this;
-    }
-
-    /** Nobody knows of a leader. */
-    SampleFacts leaderless() {
-        leader = -1;
-        addresses.replaceAll(
-                (text, at) -> at.answer().value().map(node -> with(at, node.nodeId())).orElse(at));
-        return this;
-    }
-
-    private static AddressFacts with(AddressFacts at, int nodeId) {
-        return new AddressFacts(
-                at.address(),
-                at.advertisedBy(),
-                Learned.of(new NodeAnswer(nodeId, CLUSTER, -1, 12, NOW_MILLIS)),
-                at.clockAhead(),
-                at.certificateEndMillis());
     }
 
     /** At the address of one node another one may answer, with a clock of its own. */
@@ -166,40 +132,6 @@ final class SampleFacts {
         return this;
     }
 
-    /** A topic of one partition. */
-    SampleFacts partition(String topic, int leaderId, List<Integer> replicas, List<Integer> isr) {
-        return add(topic, leaderId, replicas, isr, Map.of());
-    }
-
-    /** The same with a setting of {@code min.insync.replicas}. */
-    SampleFacts partition(
-            String topic, int leaderId, List<Integer> replicas, List<Integer> isr, int minIsr) {
-        Map<String, String> configs = Map.of("min.insync.replicas", Integer.toString(minIsr));
-        return add(topic, leaderId, replicas, isr, configs);
-    }
-
-    private SampleFacts add(
-            String topic,
-            int leaderId,
-            List<Integer> replicas,
-            List<Integer> isr,
-            Map<String, String> configs) {
-        topics.add(
-                new TopicDescription(
-                        topic,
-                        new UUID(0, topics.size()),
-                        replicas.size(),
-                        replicas.size() > 2 ? 2 : 1,
-                        List.of(
-                                new PartitionDescription(
-                                        0, leaderId, 1, 1, replicas, isr, List.of(), List.of(),
-                                        List.of(), List.of())),
-                        configs,
-                        false,
-                        NOW_MILLIS));
-        return this;
-    }
-
     SampleFacts groups(GroupFacts facts) {
         groups = Learned.of(facts);
         return this;
@@ -216,19 +148,14 @@ final class SampleFacts {
     }
 
     Facts facts() {
-        Quorum quorum = new Quorum(leader, 7, 40_112, List.copyOf(voters.values()));
+        Quorum quorum = new Quorum(0, 7, 40_112, List.of());
         return new Facts(
                 NOW_MILLIS,
                 Learned.of(
                         new ClusterDescription(
-                                CLUSTER,
-                                0,
-                                12,
-                                List.copyOf(nodes.values()),
-                                quorum,
-                                topics.size())),
-                Learned.of(quorum),
-                Learned.of(List.copyOf(topics)),
+                                CLUSTER, 0, 12, List.copyOf(nodes.values()), quorum, 0)),
+                Learned.of(health),
+                Learned.of(List.of()),
                 groups,
                 List.copyOf(addresses.values()),
                 certificates,
