@@ -101,7 +101,7 @@ async function signedIn(page) {
     await signIn(page, `Bearer ${token("admin")}`);
     await page.getByRole("button", { name: "Sign out" }).waitFor();
     await page.reload();
-    return await all(page, { "#/": /All is well/, "#/topics": /orders[^]*payroll/, "#/brokers": /Up/ })
+    return await all(page, { "#/": /The cluster is healthy/, "#/topics": /orders[^]*payroll/, "#/brokers": /Up/ })
       || same(await kept(page), [{}, "", `${ADMIN}/#/brokers`]);
   });
 }

@@ -20,7 +20,7 @@ export const signOut = () => sessionStorage.removeItem(CREDENTIALS);
 /** Has the node look at a token as it was pasted, and keeps it if it holds. */
 export async function signIn(pasted) {
   const token = pasted.replace(/^\s*Bearer\s/i, "").replace(/\s/g, "");
-  if (!/^[\w.~+/=-]+$/.test(token)) throw new Error("That is no token: it has characters that none has.");
+  if (!/^[\w.~+/=-]+$/.test(token)) throw new Error("This is not a valid token: it contains invalid characters.");
   const authorization = `Bearer ${token}`;
   await ask("cluster", { headers: { Authorization: authorization } });
   sessionStorage.setItem(CREDENTIALS, authorization);

@@ -38,6 +38,6 @@ export function copy(text, button) {
 /** The line with a button that copies it. */
 export function command(text) {
   return h("p", { class: "command" },
-    h("code", { title: "The same in a terminal" }, text),
+    h("code", { title: "The equivalent command" }, text),
     h("button", { type: "button", class: "quiet", onclick: (event) => copy(text, event.currentTarget) }, "Copy"));
 }

@@ -1,35 +1,30 @@
-// How the cluster is, in one sentence.
+// The cluster's health in one sentence. The node's health model decides; this only shows its findings.
 import { h } from "./dom.js";
-import { list, plural } from "./format.js";
+
+const LEVELS = { HEALTH_SEVERITY_CRITICAL: "bad", HEALTH_SEVERITY_WARNING: "warn" };
+const STALE = "This node has no contact with an active controller, so what it shows may be stale.";
 
 /**
- * {level: "good", "warn", "bad" or "", text, more: other sentences}. The words of `kq cluster status` in full.
- * refusal: why the node does not say; undefined: it does.
+ * Returns {level: "good", "warn", "bad" or "", text, more: other sentences, findings: those that are problems}.
+ * refusal: why the node gave no health report; undefined if it did.
  */
-export function headline(cluster, health, refusal) {
-  if (!cluster || !health) return { level: "", text: refusal ?? "Asking the node…", more: [] };
-  const brokers = cluster.cluster.brokers;
-  const down = brokers.filter((broker) => broker.state === "BROKER_STATE_FENCED").map((broker) => broker.id);
-  const offline = health.offlinePartitionCount;
-  const more = health.problems;
-  if (offline > 0) {
-    return { level: "bad", text: `${plural(offline, "partition")} cannot be read or written.`, more };
-  }
-  if (cluster.cluster.quorum.leaderId < 0) {
-    return { level: "bad", text: "There is no metadata leader: nothing can be changed.", more };
-  }
-  if (health.underMinIsrPartitionCount > 0) {
-    return { level: "bad", text: `${plural(health.underMinIsrPartitionCount, "partition")} refuse writes with acks=all.`, more };
-  }
-  if (down.length) {
-    const who = `Broker${down.length === 1 ? "" : "s"} ${list(down)} ${down.length === 1 ? "is" : "are"} down.`;
-    return { level: "warn", text: who, more: more.filter((one) => !/^Broker \d+ is down/.test(one)) };
-  }
-  if (!health.healthy) return { level: "warn", text: more[0], more: more.slice(1) };
-  return { level: "good", text: "All is well.", more: [] };
+export function headline(health, refusal) {
+  if (!health) return { level: "", text: refusal ?? "Loading…", more: [], findings: [] };
+  const findings = health.findings.filter((finding) => finding.severity in LEVELS);
+  if (findings.length === 0) return { level: "good", text: "The cluster is healthy.", more: [], findings };
+  const [worst, ...others] = findings;
+  const more = [...(health.stale ? [STALE] : []), ...others.map((finding) => finding.problem)];
+  return { level: LEVELS[worst.severity], text: worst.problem, more, findings };
 }
 
 export function banner({ level, text, more }) {
   if (level !== "warn" && level !== "bad") return null;
   return h("p", { class: level }, h("a", { href: "#/" }, text), more.length ? ` ${more[0]}` : "");
+}
+
+/** What goes under the headline: the impact of the worst problem and its next steps, then the other problems. */
+export function details({ more, findings: [worst] }) {
+  if (!worst) return null;
+  const lines = [worst.impact, ...worst.nextSteps.map((step) => `Next: ${step}`), ...more];
+  return h("ul", { class: "problems" }, lines.map((text) => h("li", {}, text)));
 }

@@ -119,7 +119,7 @@ function draw() {
   document.title = `${page.title} · kq`;
   const cluster = app.body("cluster");
   const health = app.body("health");
-  const state = headline(cluster, health);
+  const state = headline(health);
   render(document.getElementById("top"),
     h("a", { class: "mark", href: "#/", "aria-label": "kq, overview" }, "kq"),
     h("nav", { "aria-label": "Pages" }, PLACES.map((one) =>
@@ -131,8 +131,8 @@ function draw() {
       h("svg", { viewBox: "0 0 16 16" }, h("path", { d: "M6 2H2v12h4M6 8h8m-3-3 3 3-3 3" }))));
   render(document.getElementById("banner"),
     lost
-      ? h("p", { class: "bad" }, `${lost.status ? "No news from this node" : "This node does not answer"}: ${lost.message}. `,
-        `What you see is from ${clock(heard)}.`)
+      ? h("p", { class: "bad" }, `${lost.status ? "No updates from this node" : "This node does not answer"}: ${lost.message}. `,
+        `Showing data from ${clock(heard)}.`)
       : place !== "" && banner(state));
   render(document.getElementById("content"), stranger
     ? [h("h1", {}, "You are not signed in"), h("button", { type: "button", class: "main", onclick: () => askWho("") }, "Sign in…")]
@@ -152,9 +152,9 @@ function askWho(why) {
     title: "Sign in",
     body: [
       refused && h("p", { class: "refused" }, refused),
-      h("p", {}, "This cluster wants to know who asks. Paste a token (JWT) from your identity provider."),
+      h("p", {}, "This cluster requires authentication. Paste a token (JWT) from your identity provider."),
       field("Token", h("input", { name: "token", type: "password", required: true, autocomplete: "off", class: "mono" }),
-        "Only this tab keeps it, until you sign out or close it."),
+        "It is kept in this tab only, until you sign out or close the tab."),
     ],
     button: "Sign in",
     act: async ({ token }) => {

@@ -7,7 +7,7 @@ import { table } from "../table.js";
 
 const STATES = {
   GROUP_STATE_EMPTY: "No members",
-  GROUP_STATE_RECONCILING: "Sharing anew",
+  GROUP_STATE_RECONCILING: "Rebalancing",
   GROUP_STATE_STABLE: "Stable",
 };
 
@@ -40,12 +40,12 @@ export default function groups(app) {
           rows,
           key: (one) => one.group,
           empty: search ? `No group has '${search}' in its name.`
-            : signedIn() ? "There is no group that you may see." : "There is no group yet: kq consume --group NAME makes one.",
+            : signedIn() ? "There is no group that you may see." : "There are no groups yet: kq consume --group NAME creates one.",
           columns: [
             { name: "Group", of: (one) => one.group, show: (one) => h("a", { class: "mono", href: `#/${path("groups", one.group)}` }, one.group) },
             { name: "State", of: stateOf, show: stateOf },
             { name: "Members", number: true, of: (one) => one.memberCount, show: (one) => count(one.memberCount) },
-            { name: "Lag", number: true, title: "Records that it has not committed", of: (one) => lags.get(one.group), show: (one) => count(lags.get(one.group)) },
+            { name: "Lag", number: true, title: "Records after the committed offsets", of: (one) => lags.get(one.group), show: (one) => count(lags.get(one.group)) },
             { name: "Coordinator", number: true, of: (one) => one.coordinatorId, show: (one) => one.coordinatorId },
           ],
         }),

@@ -13,7 +13,7 @@ const STARTS = {
   latest: { name: "Newest" },
   earliest: { name: "From the beginning" },
   offset: { name: "From an offset", type: "number" },
-  time: { name: "From a moment", type: "datetime-local" },
+  time: { name: "From a point in time", type: "datetime-local" },
 };
 
 const byTime = (a, b) => b.timestampMs - a.timestampMs || b.offset - a.offset;
@@ -62,7 +62,7 @@ export default function messages(app, name) {
       const page = await get(`${own}/records${query(parameters)}`);
       const found = page.partitions.flatMap((one) => one.records.map((record) => ({ ...record, partition: one.partition })));
       const errors = page.partitions.filter((one) => one.error).map((one) => one.error.message);
-      refused = errors.length ? `Not all can be read: ${errors[0]}` : "";
+      refused = errors.length ? `Some partitions cannot be read: ${errors[0]}` : "";
       pages = page.partitions;
       const chosen = form.start === "latest" ? newest(found) : found;
       records = (more ? records.concat(chosen) : chosen).sort(byTime);
@@ -77,7 +77,7 @@ export default function messages(app, name) {
   function search(event) {
     event?.preventDefault();
     if (STARTS[form.start].type && !form.at) {
-      refused = form.start === "offset" ? "Which offset?" : "Which moment?";
+      refused = form.start === "offset" ? "Which offset?" : "Which time?";
       app.draw();
       return;
     }

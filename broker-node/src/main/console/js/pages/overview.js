@@ -3,7 +3,7 @@ import { chart } from "../chart.js";
 import { command, line } from "../command.js";
 import { h } from "../dom.js";
 import { bytes, bytesPerSecond, count, perSecond, short } from "../format.js";
-import { headline } from "../health.js";
+import { details, headline } from "../health.js";
 import { History } from "../history.js";
 import { stateOf } from "./brokers.js";
 
@@ -28,10 +28,10 @@ export default function overview(app) {
     view() {
       const health = app.body("health");
       const brokers = app.body("brokers")?.brokers ?? [];
-      const state = headline(app.body("cluster"), health, app.refusal("health"));
+      const state = headline(health, app.refusal("health"));
       return [
         h("h1", { class: `state ${state.level}` }, state.text),
-        state.more.length > 0 && h("ul", { class: "problems" }, state.more.map((problem) => h("li", {}, problem))),
+        details(state),
         command(line(["cluster", "status"], app.address())),
         health && h("dl", { class: "facts" },
           fact("Brokers", `${brokers.filter((one) => one.broker.state !== "BROKER_STATE_FENCED").length} of ${brokers.length} up`),
@@ -53,7 +53,7 @@ export default function overview(app) {
         brokers.length > 0 && h("section", {},
           h("h2", {}, h("a", { href: "#/brokers" }, "Brokers")),
           h("div", { class: "wide" }, h("table", {},
-            h("thead", {}, h("tr", {}, ["Id", "State", "Leads", "Replicas", "Disk used"].map((name, i) =>
+            h("thead", {}, h("tr", {}, ["Id", "State", "Leaders", "Replicas", "Disk used"].map((name, i) =>
               h("th", { scope: "col", class: i < 2 ? null : "n" }, name)))),
             h("tbody", {}, brokers.map((one) => h("tr", { key: one.broker.id },
               h("td", {}, one.broker.id),

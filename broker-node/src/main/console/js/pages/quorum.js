@@ -33,7 +33,7 @@ export default function quorum(app) {
             { name: "State", of: (voter) => voter.up, show: (voter) =>
               h("span", { class: `is ${voter.up ? "" : "bad"}` }, voter.id === now.leaderId ? "Leads" : voter.up ? "Follows" : "Down") },
             { name: "Entries behind", number: true, of: (voter) => Number(voter.lag), show: (voter) => (Number(voter.lag) < 0 ? "–" : count(voter.lag)) },
-            { name: "Log", class: "mono", title: "The Raft log that votes: another one after each loss of a disk", show: (voter) => voter.directoryId },
+            { name: "Log", class: "mono", title: "The voter's directory id: it changes when its disk is replaced", show: (voter) => voter.directoryId },
           ],
         }),
       ];
@@ -41,11 +41,11 @@ export default function quorum(app) {
   };
 }
 
-/** How many more may go. */
+/** How many more can stop. */
 function sentence({ voters }) {
   const up = voters.filter((voter) => voter.up).length;
   const spare = up - (Math.floor(voters.length / 2) + 1);
-  if (spare < 0) return "A majority is missing: nobody can be elected and nothing can be changed until a voter comes back.";
-  if (spare === 0) return `${up} of ${plural(voters.length, "voter")} up: if one more goes, nothing can be changed.`;
-  return `${up} of ${plural(voters.length, "voter")} up: ${spare === 1 ? "one" : count(spare)} more may go.`;
+  if (spare < 0) return "There is no majority: no leader can be elected and metadata cannot change until a voter returns.";
+  if (spare === 0) return `${up} of ${plural(voters.length, "voter")} up: if one more stops, metadata cannot change.`;
+  return `${up} of ${plural(voters.length, "voter")} up: ${spare === 1 ? "one" : count(spare)} more can stop.`;
 }

@@ -8,8 +8,8 @@ import { count } from "../format.js";
 const TARGETS = {
   earliest: { name: "The beginning", option: () => ["--to-earliest"] },
   latest: { name: "The end", option: () => ["--to-latest"] },
-  time: { name: "A moment", type: "datetime-local", option: (value) => ["--to-datetime", new Date(value).toISOString()] },
-  shift: { name: "So many records on (or, with a minus, back)", type: "number", option: (value) => ["--shift-by", value] },
+  time: { name: "A point in time", type: "datetime-local", option: (value) => ["--to-datetime", new Date(value).toISOString()] },
+  shift: { name: "Shift by a number of records (negative: back)", type: "number", option: (value) => ["--shift-by", value] },
 };
 
 /** Where each partition would go: between where its log begins and where it ends. */
@@ -31,7 +31,7 @@ export function reset(app, name, about, rows) {
   if (about.members.length) {
     ask({
       title: "Stop its members first",
-      body: h("p", {}, "Where a group with members has come to is theirs to say: what is set now, they would overwrite."),
+      body: h("p", {}, "The group has active members, which would overwrite the new offsets."),
       button: "I see",
       act: async () => {},
     });
@@ -39,17 +39,17 @@ export function reset(app, name, about, rows) {
   }
   const own = path("groups", name);
   ask({
-    title: `Where shall ${name} go on?`,
+    title: `Reset the offsets of ${name}`,
     body: [
       Object.entries(TARGETS).map(([target, { name: text, type }], i) => h("div", { class: "choice" },
         h("label", {}, h("input", { type: "radio", name: "target", value: target, checked: i === 0 }), ` ${text}`),
         type && h("input", { type, name: target, step: type === "number" ? 1 : "any", "aria-label": text }))),
-      h("p", {}, "Nothing is changed yet: the next step shows what would be."),
+      h("p", {}, "Nothing changes yet: the next step shows a preview."),
     ],
     button: "Show what would change",
     act: async (values) => {
       const { target } = values;
-      if (TARGETS[target].type && !values[target]) throw new Error("Say which one.");
+      if (TARGETS[target].type && !values[target]) throw new Error("Enter a value.");
       const planned = await plan(own, rows, target, values[target]);
       const offsets = planned.map((row) => ({ topic: row.topic, partition: row.partition, offset: row.to }));
       await post(`${own}/offsets`, { offsets, validateOnly: true });

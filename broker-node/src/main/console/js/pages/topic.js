@@ -85,7 +85,7 @@ export default function topic(app, name) {
             h("td", {}, { CONFIG_SOURCE_TOPIC: "This topic", CONFIG_SOURCE_NODE: "The node's settings" }[entry.source] ?? "Default"),
             h("td", { class: "end" }, !app.about.readOnly && !entry.readOnly
               && h("button", { type: "button", class: "quiet", onclick: () => change(entry) }, "Change…")))))))
-        : h("p", { class: "empty" }, "Nothing is set for this topic: it follows the settings of the nodes."),
+        : h("p", { class: "empty" }, "This topic has no overrides: it uses the broker defaults."),
       h("button", { type: "button", class: "quiet", onclick: () => { all = !all; app.draw(); } }, all ? "Show what is set here" : "Show all configs"));
   }
 
@@ -105,9 +105,9 @@ export default function topic(app, name) {
     ask({
       title: `Add partitions to ${name}`,
       body: [
-        h("p", {}, "Keys may belong to other partitions afterwards: the order of a key's records holds within each partition only."
+        h("p", {}, "Keys may map to different partitions afterwards, and records are ordered only within a partition."
           + " There is no way back."),
-        field("Partitions then", h("input", { name: "count", type: "number", required: true, min: partitions.length + 1, max: 10000, value: partitions.length + 1 })),
+        field("New partition count", h("input", { name: "count", type: "number", required: true, min: partitions.length + 1, max: 10000, value: partitions.length + 1 })),
       ],
       button: "Add",
       act: (values) => post(`${own}/partitions`, { partitionCount: Number(values.count) }),
@@ -118,7 +118,7 @@ export default function topic(app, name) {
     ask({
       title: `Delete ${name}?`,
       body: [
-        h("p", {}, "All its records go, on all brokers, for good."),
+        h("p", {}, "This permanently deletes all its records on all brokers."),
         field("Type its name", h("input", { name: "typed", required: true, autocomplete: "off", spellcheck: "false" })),
       ],
       button: "Delete for good",

@@ -50,7 +50,7 @@ export default function topics(app) {
           field("Partitions", h("input", { name: "partitions", type: "number", min: 1, max: 10000, placeholder: "as set" })),
           field("Replicas", h("input", { name: "replicas", type: "number", min: 1, max: 100, placeholder: "as set" }))),
         field("Configs", h("textarea", { name: "configs", rows: 3, class: "mono", spellcheck: "false", placeholder: "retention.ms=86400000" }),
-          "One name=value a line; what is not set follows the nodes' settings."),
+          "One name=value per line; other configs use the broker defaults."),
       ],
       button: "Create",
       act: async (values) => {
@@ -97,7 +97,7 @@ export default function topics(app) {
             { name: "Replicas", number: true, of: (topic) => topic.replicationFactor, show: (topic) => count(topic.replicationFactor) },
             { name: "Written", number: true, of: (topic) => rates.get(topic.name), show: (topic) => perSecond(rates.get(topic.name)) },
             { name: "Size", number: true, title: "One copy of the log", of: (topic) => sizes.get(topic.name), show: (topic) => bytes(sizes.get(topic.name)) },
-            { name: "Kept", title: "Of the topic's own settings", show: (topic) => kept(topic.configs) },
+            { name: "Retention", title: "From the topic's overrides", show: (topic) => kept(topic.configs) },
             { name: "State", show: (topic) => trouble(topic) || h("span", { class: "muted" }, "in sync") },
           ],
         }),
@@ -113,5 +113,5 @@ function kept(configs) {
   if (configs["cleanup.policy"]?.includes("compact")) ways.push("latest of each key");
   if (configs["retention.ms"]) ways.push(duration(Number(configs["retention.ms"])));
   if (Number(configs["retention.bytes"]) >= 0) ways.push(`${bytes(Number(configs["retention.bytes"]))} a partition`);
-  return ways.join(", ") || h("span", { class: "muted" }, "as the nodes are set");
+  return ways.join(", ") || h("span", { class: "muted" }, "broker default");
 }
