@@ -73,7 +73,7 @@ async function tables(page) {
 async function records(page) {
   await claim("a record is found by its key", async () => {
     await go(page, "messages");
-    await page.getByLabel("Key has").fill("customer-42");
+    await page.getByLabel("Key contains").fill("customer-42");
     await page.getByRole("button", { name: "Show" }).click();
     await until("only those are shown", async () => (await cells(page, "Key")).every(([key]) => key === "customer-42"));
     const rows = await cells(page, "Key", "Value");
@@ -93,8 +93,14 @@ async function records(page) {
   await claim("a record that is written by hand is there", async () => {
     await page.locator("[name=key]").fill("by hand");
     await page.locator("[name=value]").fill("hello");
-    await page.getByRole("button", { name: "Write" }).click();
+    await page.getByRole("button", { name: "Produce" }).click();
     await until("it is shown", async () => (await cells(page, "Key")).flat().includes("by hand"));
+  });
+  await claim("a header line without '=' is rejected, not dropped", async () => {
+    await page.locator(".produce summary").click();
+    await page.locator("[name=headers]").fill("trace-id: 42");
+    await page.getByRole("button", { name: "Produce" }).click();
+    await page.locator(".produce .refused", { hasText: "Header line 'trace-id: 42' has no '='" }).waitFor();
   });
 }
 
@@ -118,7 +124,7 @@ async function changes(page) {
   });
   await claim("a group is set back, after it was shown what that does", async () => {
     await page.getByRole("button", { name: "Reset offsets…" }).click();
-    await page.getByRole("button", { name: "Show what would change" }).click();
+    await page.getByRole("button", { name: "Preview" }).click();
     await page.getByRole("button", { name: "Reset", exact: true }).waitFor();
     const [before] = (await json("groups", "--describe", "--group", "billing")).groups;
     if (before.partitions.every((one) => one.currentOffset === 0)) return "it was done before it was asked for";
@@ -189,7 +195,7 @@ async function dialogs(browser) {
     await page.getByRole("button", { name: "Reset offsets…" }).click();
     await page.screenshot({ path: `${SHOTS}/dialog-reset.png` });
     await page.getByRole("radio").nth(1).click();
-    await page.getByRole("button", { name: "Show what would change" }).click();
+    await page.getByRole("button", { name: "Preview" }).click();
     await page.getByRole("button", { name: "Reset", exact: true }).waitFor();
     await page.screenshot({ path: `${SHOTS}/dialog-preview.png` });
     const over = await page.$$eval("dialog", (all) => Math.max(...all.map((one) => one.scrollWidth - one.clientWidth)));
@@ -207,8 +213,9 @@ async function death(page) {
     const took = await until("there is a banner", async () => (await page.locator("#banner").textContent()).includes("Broker 2 is down."), 10_000);
     console.log(`     after ${took} ms`);
     await go(page, "overview");
+    // Until the elections are over, a partition or shard without a leader is the worse finding.
+    await until("it is the headline", async () => (await page.locator("h1").textContent()) === "Broker 2 is down.");
     await page.screenshot({ path: `${SHOTS}/overview-down.png`, fullPage: true });
-    return same(await page.locator("h1").textContent(), "Broker 2 is down.");
   });
 }
 

@@ -83,7 +83,7 @@ async function wrongTokens(page) {
       "it is no JWT": "secret",
       "Invalid signature": changed("bob", { sub: "admin" }, false),
       "it has ended": ending(-1),
-      "characters that none has": "eyJ…",
+      "invalid characters": "eyJ…",
     };
     for (const [why, pasted] of Object.entries(refusals)) {
       await signIn(page, pasted);
@@ -129,7 +129,7 @@ async function limits(page) {
       "#/topics/payroll": /or User:bob may not see it/,
       "#/topics/payroll/messages": /or User:bob may not see it/,
       "#/groups/ledger": /or User:bob may not see it/,
-      "#/groups": /no group that you may see/,
+      "#/groups": /no groups that you are authorized to view/,
       "#/topics/orders": /User:bob may not DESCRIBE_CONFIGS topic 'orders'/,
       "#/topics/orders/messages": /first order/,
       "#/topics": /orders/,
@@ -139,8 +139,8 @@ async function limits(page) {
   await claim("so is what he may not change", async () => {
     await page.goto(`${ADMIN}/#/topics/orders`);
     await page.getByRole("button", { name: "Delete…" }).click();
-    await page.getByLabel("Type its name").fill("orders");
-    await page.getByRole("button", { name: "Delete for good" }).click();
+    await page.getByLabel("Type the topic name to confirm").fill("orders");
+    await page.getByRole("button", { name: "Delete permanently" }).click();
     await dialog(page).getByText("User:bob may not DELETE topic 'orders'").waitFor();
     await page.screenshot({ path: `${SHOTS}/denied.png` });
   });

@@ -5,7 +5,7 @@ const ROOT = "/api/v1/";
 /** Why the node refused, or did not answer. */
 export class Refusal extends Error {
   constructor(status, error) {
-    super(error.message || `the node answered ${status}`);
+    super(error.message || `the node returned HTTP ${status}`);
     this.status = status;
     this.reason = error.reason ?? "";
   }
@@ -52,7 +52,7 @@ async function ask(target, options) {
   try {
     response = await fetch(ROOT + target, options);
   } catch {
-    throw new Refusal(0, { message: "the node does not answer" });
+    throw new Refusal(0, { message: "the node is not responding" });
   }
   return answer(response);
 }
@@ -92,10 +92,10 @@ export function watch(calls, onAnswer, onLink) {
       onLink(null);
       retry = RETRY_FIRST_MS;
       await read(response.body.getReader(), control);
-      throw new Refusal(0, { message: "the node ended the connection" });
+      throw new Refusal(0, { message: "the node closed the connection" });
     } catch (failure) {
       if (control.signal.aborted) return;
-      onLink(failure instanceof Refusal ? failure : new Refusal(0, { message: "the node does not answer" }));
+      onLink(failure instanceof Refusal ? failure : new Refusal(0, { message: "the node is not responding" }));
       // Too many watch: who comes later still sees how things are, only not at once when they change.
       if (failure.status === 503) calls.forEach(askOnce);
       timer = setTimeout(start, retry);

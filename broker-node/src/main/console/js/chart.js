@@ -20,7 +20,7 @@ const color = (name) => getComputedStyle(document.documentElement).getPropertyVa
 export function chart({ key, title, times, lines, format, axis = format, height = 120 }) {
   return h("figure", { key, class: "chart", "aria-label": title },
     h("div", { opaque: true, class: "plot", hook: (element) => draw(element, { times, lines, format, axis, height }) }),
-    h("details", {}, h("summary", {}, "Numbers"), h("div", { class: "wide" }, numbers(times, lines, format))));
+    h("details", {}, h("summary", {}, "Data table"), h("div", { class: "wide" }, numbers(times, lines, format))));
 }
 
 function numbers(times, lines, format) {

@@ -31,8 +31,8 @@ export function copy(text, button) {
     setTimeout(() => { button.textContent = said; }, 1200);
   };
   navigator.clipboard
-    ? navigator.clipboard.writeText(text).then(() => done("Copied"), () => done("Not allowed"))
-    : done("Needs https");
+    ? navigator.clipboard.writeText(text).then(() => done("Copied"), () => done("Permission denied"))
+    : done("Requires HTTPS");
 }
 
 /** The line with a button that copies it. */

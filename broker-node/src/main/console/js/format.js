@@ -36,7 +36,7 @@ export const bytesPerSecond = (value) => (known(value) ? `${bytes(value)}/s` : N
 
 /** 604800000 -> 7 d; the largest unit that divides it. */
 export function duration(millis) {
-  if (millis < 0) return "for ever";
+  if (millis < 0) return "forever";
   for (const [size, unit] of [[86400000, "d"], [3600000, "h"], [60000, "min"], [1000, "s"]]) {
     if (millis >= size && millis % size === 0) return `${COUNT.format(millis / size)} ${unit}`;
   }

@@ -101,9 +101,9 @@ function open() {
   const parts = location.hash.slice(2).split("/").map(decoded);
   place = parts[0];
   page = found(parts) ?? {
-    title: "No such page",
+    title: "Page not found",
     calls: () => [],
-    view: () => h("p", {}, "There is nothing here. ", h("a", { href: "#/" }, "To the overview")),
+    view: () => h("p", {}, "Page not found. ", h("a", { href: "#/" }, "Go to the overview")),
   };
   for (const call of app.answers.keys()) {
     if (!EVERYWHERE.includes(call)) app.answers.delete(call);
@@ -131,7 +131,7 @@ function draw() {
       h("svg", { viewBox: "0 0 16 16" }, h("path", { d: "M6 2H2v12h4M6 8h8m-3-3 3 3-3 3" }))));
   render(document.getElementById("banner"),
     lost
-      ? h("p", { class: "bad" }, `${lost.status ? "No updates from this node" : "This node does not answer"}: ${lost.message}. `,
+      ? h("p", { class: "bad" }, `${lost.status ? "No updates from this node" : "Connection lost"}: ${lost.message}. `,
         `Showing data from ${clock(heard)}.`)
       : place !== "" && banner(state));
   render(document.getElementById("content"), stranger

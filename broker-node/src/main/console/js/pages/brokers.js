@@ -33,8 +33,8 @@ export default function brokers(app) {
     ask({
       title: `Drain broker ${broker.id}?`,
       body: [
-        h("p", {}, `Others will lead the ${plural(leaderCount, "partition")} that it leads, and it gets nothing to lead until it is`
-          + " resumed. Its copies stay, and do not count as in sync meanwhile."),
+        h("p", {}, `Leadership of ${plural(leaderCount, "partition")} moves to other brokers. Until it is resumed, this broker`
+          + " gets no leaderships and its replicas stay out of the ISR. No data is removed."),
         command(line(["node", "drain", broker.id], app.address())),
       ],
       button: "Drain",
@@ -52,7 +52,7 @@ export default function brokers(app) {
   function resume(broker) {
     ask({
       title: `Resume broker ${broker.id}?`,
-      body: [h("p", {}, "It joins the in-sync replicas again, and may lead."), command(line(["node", "undrain", broker.id], app.address()))],
+      body: [h("p", {}, "Its replicas rejoin the ISR and can become leaders again."), command(line(["node", "undrain", broker.id], app.address()))],
       button: "Resume",
       act: () => post(`brokers/${broker.id}/resume`),
     });
@@ -89,10 +89,10 @@ export default function brokers(app) {
           columns: [
             { name: "Id", of: (row) => row.broker.id, show: (row) => row.broker.id },
             { name: "State", of: (row) => row.broker.state, show: (row) => stateOf(row.broker) },
-            { name: "Leads", number: true, of: (row) => row.leaderCount, show: (row) => count(row.leaderCount) },
+            { name: "Leaders", number: true, of: (row) => row.leaderCount, show: (row) => count(row.leaderCount) },
             { name: "Replicas", number: true, of: (row) => row.replicaCount, show: (row) => count(row.replicaCount) },
-            { name: "Not in sync", number: true, of: (row) => row.underReplicatedCount, show: (row) => count(row.underReplicatedCount) },
-            { name: "Log size", number: true, title: "What its replicas take on its disks",
+            { name: "Under-replicated", number: true, of: (row) => row.underReplicatedCount, show: (row) => count(row.underReplicatedCount) },
+            { name: "Log size", number: true, title: "Disk space used by its replicas",
               of: (row) => Number(row.diskUsedBytes), show: (row) => bytes(Number(row.diskUsedBytes)) },
             { name: "Disks", show: directories },
             { name: "Address", class: "mono", show: (row) => address(row.broker) },

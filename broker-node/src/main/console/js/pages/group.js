@@ -54,7 +54,7 @@ export default function group(app, name) {
     }, text);
     return h("section", {},
       h("div", { class: "row tools" }, h("h2", {}, "Lag over time"), choice("Hour", "hour"), choice("Day", "day")),
-      marked && h("p", { class: "figures" }, h("span", {}, h("b", { class: "mono" }, marked), " is marked; choose another one in the table.")),
+      marked && h("p", { class: "figures" }, h("span", {}, h("b", { class: "mono" }, marked), " is highlighted; select another partition in the table.")),
       chart({ key: `lag-${span}`, title: `Lag of ${name} by partition`, times: history.times(), lines, format: count, axis: short, height: 200 }));
   }
 
@@ -101,11 +101,11 @@ export default function group(app, name) {
             draw: app.draw,
             rows,
             key: (row) => row.id,
-            empty: "It has committed nothing yet.",
+            empty: "The group has no committed offsets.",
             columns: [
               { name: "Topic", of: (row) => row.topic, show: (row) => h("a", { class: "mono", href: `#/${path("topics", row.topic)}` }, row.topic) },
               { name: "Partition", number: true, of: (row) => row.partition, show: (row) => h("button", {
-                type: "button", class: "quiet", title: "Mark it in the chart", "aria-pressed": String(row.id === chosen),
+                type: "button", class: "quiet", title: "Highlight in the chart", "aria-pressed": String(row.id === chosen),
                 onclick: () => { chosen = row.id; app.draw(); } }, row.partition) },
               { name: "Committed", number: true, of: (row) => row.current, show: (row) => count(row.current) },
               { name: "End", number: true, of: (row) => row.end, show: (row) => count(row.end) },

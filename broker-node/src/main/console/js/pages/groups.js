@@ -39,8 +39,8 @@ export default function groups(app) {
           draw: app.draw,
           rows,
           key: (one) => one.group,
-          empty: search ? `No group has '${search}' in its name.`
-            : signedIn() ? "There is no group that you may see." : "There are no groups yet: kq consume --group NAME creates one.",
+          empty: search ? `No groups match '${search}'.`
+            : signedIn() ? "There are no groups that you are authorized to view." : "There are no groups yet: kq consume --group NAME creates one.",
           columns: [
             { name: "Group", of: (one) => one.group, show: (one) => h("a", { class: "mono", href: `#/${path("groups", one.group)}` }, one.group) },
             { name: "State", of: stateOf, show: stateOf },

@@ -77,7 +77,7 @@ export default function messages(app, name) {
   function search(event) {
     event?.preventDefault();
     if (STARTS[form.start].type && !form.at) {
-      refused = form.start === "offset" ? "Which offset?" : "Which time?";
+      refused = form.start === "offset" ? "Enter an offset." : "Enter a time.";
       app.draw();
       return;
     }
@@ -94,7 +94,7 @@ export default function messages(app, name) {
     return h("button", {
       type: "button", class: "quiet", disabled: busy,
       onclick: () => read({ [back ? "before" : "at"]: at, partition, key, value, limit: LIMIT }, true),
-    }, back ? "Older ones" : "Newer ones");
+    }, back ? "Load older" : "Load newer");
   }
 
   const set = (field) => (event) => {
@@ -111,10 +111,10 @@ export default function messages(app, name) {
         choice("", "All"), partitions.map((one) => choice(one.index, one.index)))),
       h("label", { class: "field" }, h("span", {}, "Start"), h("select", { onchange: set("start") },
         Object.entries(STARTS).map(([value, { name: text }]) => choice(value, text)))),
-      start.type && h("label", { class: "field", key: form.start }, h("span", {}, form.start === "offset" ? "Offset" : "Moment"),
+      start.type && h("label", { class: "field", key: form.start }, h("span", {}, form.start === "offset" ? "Offset" : "Time"),
         h("input", { type: start.type, min: 0, step: form.start === "offset" ? 1 : "any", oninput: set("at") })),
-      h("label", { class: "field" }, h("span", {}, "Key has"), h("input", { type: "search", spellcheck: "false", oninput: set("key") })),
-      h("label", { class: "field" }, h("span", {}, "Value has"), h("input", { type: "text", spellcheck: "false", oninput: set("value") })),
+      h("label", { class: "field" }, h("span", {}, "Key contains"), h("input", { type: "search", spellcheck: "false", oninput: set("key") })),
+      h("label", { class: "field" }, h("span", {}, "Value contains"), h("input", { type: "text", spellcheck: "false", oninput: set("value") })),
       h("button", { type: "submit", class: "main", disabled: busy }, busy ? "Reading…" : "Show"));
   }
 
@@ -166,9 +166,9 @@ export default function messages(app, name) {
           refused && h("p", { class: "refused", role: "alert" }, refused),
           records.length
             ? h("div", { class: "wide" }, h("table", { class: "records" },
-              h("caption", { class: "unseen" }, "Records, the newest first"),
+              h("caption", { class: "unseen" }, "Records, newest first"),
               h("thead", {}, h("tr", {}, h("th", { scope: "col", class: "n", title: "Partition and offset" }, "Offset"),
-                ["Written", "Key", "Value"].map((text) => h("th", { scope: "col" }, text)))),
+                ["Timestamp", "Key", "Value"].map((text) => h("th", { scope: "col" }, text)))),
               h("tbody", {}, records.map(row))))
             : !busy && !refused && h("p", { class: "empty" }, nothing(form, pages)),
           h("p", { class: "row" }, onwards()),
@@ -180,9 +180,9 @@ export default function messages(app, name) {
 }
 
 function nothing(form, pages) {
-  if (!form.key && !form.value) return "There are no records here.";
+  if (!form.key && !form.value) return "No records found.";
   const read = pages.reduce((sum, one) => sum + Number(one.nextOffset) - Number(one.fromOffset), 0);
-  return `None of the ${count(read)} offsets that were searched has it.`;
+  return `No match in the ${count(read)} offsets searched.`;
 }
 
 function shown({ text, kind }) {
@@ -192,7 +192,7 @@ function shown({ text, kind }) {
 
 function whole(record, key, value) {
   const part = (name, { text, kind }) => kind !== "null" && h("div", { class: "part" },
-    h("div", { class: "row" }, h("b", {}, name), kind === "bytes" && h("span", { class: "muted" }, "no text, so in hexadecimal"),
+    h("div", { class: "row" }, h("b", {}, name), kind === "bytes" && h("span", { class: "muted" }, "binary, shown as hex"),
       h("button", { type: "button", class: "quiet", onclick: (event) => copy(text, event.currentTarget) }, "Copy")),
     h("pre", {}, kind === "json" ? pretty(text) : text));
   const headers = record.headers.map((one) => `${one.key}=${content(one.value).text ?? "null"}`);

@@ -40,15 +40,15 @@ export default function overview(app) {
           fact("Offline", count(health.offlinePartitionCount), health.offlinePartitionCount > 0)),
         !app.refusal("history/cluster") && h("div", { class: "charts" },
           rates("Records", "records", perSecond, short, [
-            { measure: "MEASURE_RECORDS_IN", label: "written", color: "--accent", width: 2 },
-            { measure: "MEASURE_RECORDS_OUT", label: "read", color: "--muted" },
+            { measure: "MEASURE_RECORDS_IN", label: "produced", color: "--accent", width: 2 },
+            { measure: "MEASURE_RECORDS_OUT", label: "consumed", color: "--muted" },
           ]),
           rates("Bytes", "bytes", bytesPerSecond, bytes, [
-            { measure: "MEASURE_BYTES_IN", label: "written", color: "--accent", width: 2 },
-            { measure: "MEASURE_BYTES_OUT", label: "read", color: "--muted" },
+            { measure: "MEASURE_BYTES_IN", label: "produced", color: "--accent", width: 2 },
+            { measure: "MEASURE_BYTES_OUT", label: "consumed", color: "--muted" },
           ]),
-          rates("Lag of all groups", "lag", count, short, [
-            { measure: "MEASURE_LAG", label: "records not committed", color: "--accent", width: 2 },
+          rates("Total consumer lag", "lag", count, short, [
+            { measure: "MEASURE_LAG", label: "records behind", color: "--accent", width: 2 },
           ])),
         brokers.length > 0 && h("section", {},
           h("h2", {}, h("a", { href: "#/brokers" }, "Brokers")),

@@ -18,7 +18,7 @@ export default function quorum(app) {
         refused && h("p", { class: "refused" }, refused),
         now && h("p", { class: "lead" }, sentence(now)),
         now && h("dl", { class: "facts" },
-          [["Leader", now.leaderId < 0 ? "none" : `node ${now.leaderId}`], ["Term", count(now.term)], ["Committed entry", count(now.committedIndex)]]
+          [["Leader", now.leaderId < 0 ? "none" : `node ${now.leaderId}`], ["Term", count(now.term)], ["Commit index", count(now.committedIndex)]]
             .map(([name, value]) => h("div", {}, h("dt", {}, name), h("dd", {}, value)))),
         now && table({
           caption: "Voters",
@@ -26,14 +26,14 @@ export default function quorum(app) {
           draw: app.draw,
           rows: now.voters,
           key: (voter) => voter.id,
-          empty: "No voter is known.",
+          empty: "No voters are known.",
           columns: [
             { name: "Id", of: (voter) => voter.id, show: (voter) => voter.id },
             { name: "Address", class: "mono", show: (voter) => voter.address },
             { name: "State", of: (voter) => voter.up, show: (voter) =>
-              h("span", { class: `is ${voter.up ? "" : "bad"}` }, voter.id === now.leaderId ? "Leads" : voter.up ? "Follows" : "Down") },
+              h("span", { class: `is ${voter.up ? "" : "bad"}` }, voter.id === now.leaderId ? "Leader" : voter.up ? "Follower" : "Down") },
             { name: "Entries behind", number: true, of: (voter) => Number(voter.lag), show: (voter) => (Number(voter.lag) < 0 ? "–" : count(voter.lag)) },
-            { name: "Log", class: "mono", title: "The voter's directory id: it changes when its disk is replaced", show: (voter) => voter.directoryId },
+            { name: "Directory id", class: "mono", title: "Changes when the voter's disk is replaced", show: (voter) => voter.directoryId },
           ],
         }),
       ];

@@ -6,8 +6,8 @@ import { h } from "../dom.js";
 import { count } from "../format.js";
 
 const TARGETS = {
-  earliest: { name: "The beginning", option: () => ["--to-earliest"] },
-  latest: { name: "The end", option: () => ["--to-latest"] },
+  earliest: { name: "Earliest offset", option: () => ["--to-earliest"] },
+  latest: { name: "Latest offset", option: () => ["--to-latest"] },
   time: { name: "A point in time", type: "datetime-local", option: (value) => ["--to-datetime", new Date(value).toISOString()] },
   shift: { name: "Shift by a number of records (negative: back)", type: "number", option: (value) => ["--shift-by", value] },
 };
@@ -30,9 +30,9 @@ async function plan(own, rows, target, value) {
 export function reset(app, name, about, rows) {
   if (about.members.length) {
     ask({
-      title: "Stop its members first",
+      title: "Stop the group's consumers first",
       body: h("p", {}, "The group has active members, which would overwrite the new offsets."),
-      button: "I see",
+      button: "OK",
       act: async () => {},
     });
     return;
@@ -46,7 +46,7 @@ export function reset(app, name, about, rows) {
         type && h("input", { type, name: target, step: type === "number" ? 1 : "any", "aria-label": text }))),
       h("p", {}, "Nothing changes yet: the next step shows a preview."),
     ],
-    button: "Show what would change",
+    button: "Preview",
     act: async (values) => {
       const { target } = values;
       if (TARGETS[target].type && !values[target]) throw new Error("Enter a value.");
@@ -61,15 +61,15 @@ export function reset(app, name, about, rows) {
 /** What the members will notice. */
 function effect({ current, to }) {
   if (current === null || current === to) return "–";
-  return to < current ? `${count(current - to)} again` : `${count(to - current)} skipped`;
+  return to < current ? `${count(current - to)} replayed` : `${count(to - current)} skipped`;
 }
 
 function confirm(app, name, planned, offsets, option) {
   ask({
-    title: `This is what would change for ${name}`,
+    title: `Preview of the offset reset for ${name}`,
     body: [
       h("div", { class: "wide preview" }, h("table", {},
-        h("thead", {}, h("tr", {}, ["Partition", "Now", "Then", "Records"].map((text, i) => h("th", { scope: "col", class: i ? "n" : null }, text)))),
+        h("thead", {}, h("tr", {}, ["Partition", "Current", "New", "Records"].map((text, i) => h("th", { scope: "col", class: i ? "n" : null }, text)))),
         h("tbody", {}, planned.map((row) => h("tr", {},
           h("td", { class: "mono" }, row.id),
           h("td", { class: "n" }, count(row.current)),

@@ -12,7 +12,7 @@ import { trouble } from "./topics.js";
 const REPLICAS = {
   leader: ["L", "Leader"],
   synced: ["S", "In sync"],
-  lagging: ["–", "Not in sync"],
+  lagging: ["–", "Out of sync"],
   offline: ["×", "Offline"],
   adding: ["+", "Being added"],
 };
@@ -52,7 +52,7 @@ export default function topic(app, name) {
         h("tr", {},
           h("th", { scope: "col", rowspan: 2 }, "Partition"),
           h("th", { scope: "colgroup", class: "cell", colspan: brokers.length || 1 }, "Broker"),
-          ["First offset", "Next offset", "Offsets"].map((text) => h("th", { scope: "col", class: "n", rowspan: 2 }, text))),
+          ["Start offset", "End offset", "Offsets"].map((text) => h("th", { scope: "col", class: "n", rowspan: 2 }, text))),
         h("tr", {}, brokers.map((id) => h("th", { scope: "col", class: "cell" }, id)))),
       h("tbody", {}, partitions.map((partition, i) => h("tr", { key: partition.index },
         h("th", { scope: "row" }, partition.index),
@@ -78,15 +78,15 @@ export default function topic(app, name) {
       command(line(["configs", "--describe", "--entity-type", "topics", "--entity-name", name, ...(all ? ["--all"] : [])], app.address())),
       shown.length
         ? h("div", { class: "wide" }, h("table", {},
-          h("thead", {}, h("tr", {}, ["Name", "Value", "From", ""].map((text) => h("th", { scope: "col" }, text)))),
+          h("thead", {}, h("tr", {}, ["Name", "Value", "Source", ""].map((text) => h("th", { scope: "col" }, text)))),
           h("tbody", {}, shown.map((entry) => h("tr", { key: entry.name, title: entry.documentation },
             h("td", { class: "mono" }, entry.name),
             h("td", { class: "mono" }, entry.value),
-            h("td", {}, { CONFIG_SOURCE_TOPIC: "This topic", CONFIG_SOURCE_NODE: "The node's settings" }[entry.source] ?? "Default"),
+            h("td", {}, { CONFIG_SOURCE_TOPIC: "Topic override", CONFIG_SOURCE_NODE: "Broker setting" }[entry.source] ?? "Default"),
             h("td", { class: "end" }, !app.about.readOnly && !entry.readOnly
               && h("button", { type: "button", class: "quiet", onclick: () => change(entry) }, "Change…")))))))
         : h("p", { class: "empty" }, "This topic has no overrides: it uses the broker defaults."),
-      h("button", { type: "button", class: "quiet", onclick: () => { all = !all; app.draw(); } }, all ? "Show what is set here" : "Show all configs"));
+      h("button", { type: "button", class: "quiet", onclick: () => { all = !all; app.draw(); } }, all ? "Show overrides only" : "Show all configs"));
   }
 
   function change(entry) {
@@ -94,7 +94,7 @@ export default function topic(app, name) {
       title: entry.name,
       body: [
         h("p", {}, entry.documentation),
-        field("Value", h("input", { name: "value", class: "mono", value: entry.value, autocomplete: "off", spellcheck: "false" }), "Empty: back to the default."),
+        field("Value", h("input", { name: "value", class: "mono", value: entry.value, autocomplete: "off", spellcheck: "false" }), "Leave empty to restore the default."),
       ],
       button: "Change",
       act: ({ value }) => post(`${own}/configs`, { changes: [value === "" ? { name: entry.name } : { name: entry.name, value }] }),
@@ -106,7 +106,7 @@ export default function topic(app, name) {
       title: `Add partitions to ${name}`,
       body: [
         h("p", {}, "Keys may map to different partitions afterwards, and records are ordered only within a partition."
-          + " There is no way back."),
+          + " This cannot be undone."),
         field("New partition count", h("input", { name: "count", type: "number", required: true, min: partitions.length + 1, max: 10000, value: partitions.length + 1 })),
       ],
       button: "Add",
@@ -119,12 +119,12 @@ export default function topic(app, name) {
       title: `Delete ${name}?`,
       body: [
         h("p", {}, "This permanently deletes all its records on all brokers."),
-        field("Type its name", h("input", { name: "typed", required: true, autocomplete: "off", spellcheck: "false" })),
+        field("Type the topic name to confirm", h("input", { name: "typed", required: true, autocomplete: "off", spellcheck: "false" })),
       ],
-      button: "Delete for good",
+      button: "Delete permanently",
       danger: true,
       act: async ({ typed }) => {
-        if (typed !== name) throw new Error("That is not its name.");
+        if (typed !== name) throw new Error("The name does not match.");
         await post(`${own}/delete`);
         location.hash = "#/topics";
       },
@@ -153,10 +153,10 @@ export default function topic(app, name) {
           map(partitions),
           legend(partitions),
           h("section", {},
-            h("h2", {}, "Records written"),
+            h("h2", {}, "Records produced"),
             h("p", { class: "figures" }, h("span", {}, h("b", {}, perSecond(History.last(values))), " now")),
-            chart({ key: "rate", title: `Records written to ${name} in the last hour`, times: history.times(), format: perSecond, axis: short,
-              lines: [{ label: "written", values, color: "--accent", width: 2 }] })),
+            chart({ key: "rate", title: `Records produced to ${name} in the last hour`, times: history.times(), format: perSecond, axis: short,
+              lines: [{ label: "produced", values, color: "--accent", width: 2 }] })),
           configs(),
         ],
       ];

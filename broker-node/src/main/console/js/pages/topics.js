@@ -14,7 +14,7 @@ export function trouble(topic) {
   const missing = topic.partitions.filter((one) => one.isrIds.length < one.replicaIds.length - one.addingIds.length).length;
   if (offline) return h("span", { class: "is bad" }, `${plural(offline, "partition")} offline`);
   if (missing) return h("span", { class: "is warn" }, `${count(missing)} under-replicated`);
-  return topic.partitions.some((one) => one.addingIds.length + one.removingIds.length) ? h("span", { class: "is" }, "Moving") : "";
+  return topic.partitions.some((one) => one.addingIds.length + one.removingIds.length) ? h("span", { class: "is" }, "Reassigning") : "";
 }
 
 export default function topics(app) {
@@ -47,8 +47,8 @@ export default function topics(app) {
         field("Name", h("input", { name: "name", required: true, maxlength: 249, pattern: "[a-zA-Z0-9._\\-]+", autocomplete: "off", spellcheck: "false" }),
           "Letters, digits, '.', '_' and '-'."),
         h("div", { class: "row" },
-          field("Partitions", h("input", { name: "partitions", type: "number", min: 1, max: 10000, placeholder: "as set" })),
-          field("Replicas", h("input", { name: "replicas", type: "number", min: 1, max: 100, placeholder: "as set" }))),
+          field("Partitions", h("input", { name: "partitions", type: "number", min: 1, max: 10000, placeholder: "default" })),
+          field("Replicas", h("input", { name: "replicas", type: "number", min: 1, max: 100, placeholder: "default" }))),
         field("Configs", h("textarea", { name: "configs", rows: 3, class: "mono", spellcheck: "false", placeholder: "retention.ms=86400000" }),
           "One name=value per line; other configs use the broker defaults."),
       ],
@@ -56,7 +56,7 @@ export default function topics(app) {
       act: async (values) => {
         const configs = Object.fromEntries(values.configs.split("\n").filter((one) => one.trim()).map((one) => {
           const at = one.indexOf("=");
-          if (at < 1) throw new Error(`'${one}' is not like name=value`);
+          if (at < 1) throw new Error(`Config line '${one}' must have the form name=value.`);
           return [one.slice(0, at).trim(), one.slice(at + 1).trim()];
         }));
         await post("topics", {
@@ -90,18 +90,19 @@ export default function topics(app) {
           draw: app.draw,
           rows: answer.topics,
           key: (topic) => topic.name,
-          empty: search ? `No topic has '${search}' in its name.` : signedIn() ? "There is no topic that you may see." : "There is no topic yet. Create the first one.",
+          empty: search ? `No topics match '${search}'.`
+            : signedIn() ? "There are no topics that you are authorized to view." : "There are no topics yet.",
           columns: [
             { name: "Topic", of: (topic) => topic.name, show: (topic) => h("a", { class: "mono", href: `#/${path("topics", topic.name)}` }, topic.name) },
             { name: "Partitions", number: true, of: (topic) => topic.partitions.length, show: (topic) => count(topic.partitions.length) },
             { name: "Replicas", number: true, of: (topic) => topic.replicationFactor, show: (topic) => count(topic.replicationFactor) },
-            { name: "Written", number: true, of: (topic) => rates.get(topic.name), show: (topic) => perSecond(rates.get(topic.name)) },
-            { name: "Size", number: true, title: "One copy of the log", of: (topic) => sizes.get(topic.name), show: (topic) => bytes(sizes.get(topic.name)) },
+            { name: "Produced", number: true, of: (topic) => rates.get(topic.name), show: (topic) => perSecond(rates.get(topic.name)) },
+            { name: "Size", number: true, title: "Size of one replica of each partition", of: (topic) => sizes.get(topic.name), show: (topic) => bytes(sizes.get(topic.name)) },
             { name: "Retention", title: "From the topic's overrides", show: (topic) => kept(topic.configs) },
             { name: "State", show: (topic) => trouble(topic) || h("span", { class: "muted" }, "in sync") },
           ],
         }),
-        answer?.nextPageToken && h("p", { class: "empty" }, `Only the first ${count(answer.topics.length)} are shown: search for others.`),
+        answer?.nextPageToken && h("p", { class: "empty" }, `Only the first ${count(answer.topics.length)} are shown. Use the search to find others.`),
       ];
     },
   };
@@ -110,8 +111,8 @@ export default function topics(app) {
 /** What a topic's own settings say about how long records stay. */
 function kept(configs) {
   const ways = [];
-  if (configs["cleanup.policy"]?.includes("compact")) ways.push("latest of each key");
+  if (configs["cleanup.policy"]?.includes("compact")) ways.push("compacted");
   if (configs["retention.ms"]) ways.push(duration(Number(configs["retention.ms"])));
-  if (Number(configs["retention.bytes"]) >= 0) ways.push(`${bytes(Number(configs["retention.bytes"]))} a partition`);
+  if (Number(configs["retention.bytes"]) >= 0) ways.push(`${bytes(Number(configs["retention.bytes"]))} per partition`);
   return ways.join(", ") || h("span", { class: "muted" }, "broker default");
 }
