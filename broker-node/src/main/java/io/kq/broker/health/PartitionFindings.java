@@ -24,6 +24,9 @@ final class PartitionFindings {
     private final Tally underReplicated = new Tally();
     private int total;
 
+    /** Whether an offline partition has no leader at all, rather than an unresponsive one. */
+    private boolean leaderless;
+
     /** Unlike {@link #underMinIsr}, this includes offline and misconfigured partitions. */
     private int underMinIsrTotal;
 
@@ -31,10 +34,12 @@ final class PartitionFindings {
     private final class Tally {
         private final List<TopicPartition> visible = new ArrayList<>();
         private final Set<Integer> nodes = new TreeSet<>();
+        private final Set<Integer> replicas = new TreeSet<>();
         private int count;
 
-        void add(TopicPartition partition, Stream<Integer> needed) {
+        void add(TopicPartition partition, PartitionImage state, Stream<Integer> needed) {
             count++;
+            replicas.addAll(state.replicas());
             needed.forEach(nodes::add);
             if (facts.topicVisible().test(partition.topic())) {
                 visible.add(partition);
@@ -77,18 +82,23 @@ final class PartitionFindings {
         boolean belowMinIsr = partition.isr().size() < minIsr;
         underMinIsrTotal += belowMinIsr ? 1 : 0;
         if (partition.isUnderReplicated()) {
-            underReplicated.add(id, partition.replicas().stream().filter(partition::misses));
+            underReplicated.add(
+                    id, partition, partition.replicas().stream().filter(partition::misses));
         }
         if (ElectionDecisions.waitsForUnclean(partition)) {
-            undecided.add(id, partition.replicas().stream());
+            undecided.add(id, partition, partition.replicas().stream());
         } else if (!partition.hasLeader()) {
-            offline.add(id, Stream.concat(partition.isr().stream(), partition.elr().stream()));
+            leaderless = true;
+            offline.add(
+                    id,
+                    partition,
+                    Stream.concat(partition.isr().stream(), partition.elr().stream()));
         } else if (facts.unresponsive().contains(partition.leader())) {
-            offline.add(id, Stream.of(partition.leader()));
+            offline.add(id, partition, Stream.of(partition.leader()));
         } else if (partition.replicas().size() < minIsr) {
-            minIsrTooHigh.add(id, Stream.empty());
+            minIsrTooHigh.add(id, partition, Stream.empty());
         } else if (belowMinIsr) {
-            underMinIsr.add(id, partition.replicas().stream().filter(partition::misses));
+            underMinIsr.add(id, partition, partition.replicas().stream().filter(partition::misses));
         }
     }
 
@@ -121,31 +131,58 @@ final class PartitionFindings {
 
     private Finding undecided() {
         List<Integer> missing = undecided.nodes(node -> !facts.isUp(node));
-        return Finding.of(
+        List<String> steps = new ArrayList<>();
+        if (missing.isEmpty()) {
+            steps.add("all replicas are up: wait until their logs are open and compared");
+            steps.add(
+                    "if it stays offline, no readable log has all committed records (see the active"
+                            + " controller's log): repair the disk or restore the newest copy of"
+                            + " the data");
+        } else {
+            steps.add("start " + Phrases.nodes(missing) + ", so that the logs can be compared");
+        }
+        steps.add("kq topics --describe --unavailable-partitions");
+        steps.add(undecided.uncleanElection() + " (last resort: accepts possible data loss)");
+        return new Finding(
                 FindingKind.PARTITION_UNDECIDED,
                 undecided.count,
                 undecided.problem("is", "are", "offline until a complete replica is found"),
                 "A replica came back with older data or may have lost unsynced writes, and"
                         + " electing it could lose acknowledged records. All files are kept.",
-                missing.isEmpty()
-                        ? "all replicas are up: wait until their logs are open and compared"
-                        : "start " + Phrases.nodes(missing) + ", so that the logs can be compared",
-                undecided.uncleanElection() + " (only to accept possible data loss)",
-                "kq topics --describe --unavailable-partitions");
+                steps);
     }
 
     private Finding offline() {
         List<Integer> missing = offline.nodes(node -> !facts.isUp(node));
-        return Finding.of(
+        List<Integer> others =
+                offline.replicas.stream()
+                        .filter(node -> !facts.isUp(node) && !missing.contains(node))
+                        .toList();
+        List<String> steps = new ArrayList<>();
+        steps.add(
+                missing.isEmpty()
+                        ? "read the log of " + Phrases.nodes(offline.nodes)
+                        : "start " + Phrases.nodes(missing));
+        if (!others.isEmpty()) {
+            steps.add(
+                    "start "
+                            + Phrases.nodes(others)
+                            + " too: after an unclean restart, the logs of all replicas are"
+                            + " compared");
+        }
+        steps.add("kq topics --describe --unavailable-partitions");
+        // The controller elects uncleanly only where the metadata names no leader.
+        if (leaderless) {
+            steps.add(
+                    offline.uncleanElection()
+                            + " (last resort, if the disks are lost: accepts data loss)");
+        }
+        return new Finding(
                 FindingKind.PARTITION_OFFLINE,
                 offline.count,
                 offline.problem("is", "are", "offline"),
                 "Without a responding leader, a partition can be neither read nor written.",
-                missing.isEmpty()
-                        ? "read the log of " + Phrases.nodes(offline.nodes)
-                        : "start " + Phrases.nodes(missing),
-                "kq topics --describe --unavailable-partitions",
-                offline.uncleanElection() + " (only if the disks are lost: accepts data loss)");
+                steps);
     }
 
     private Finding underMinIsr() {
@@ -214,7 +251,8 @@ final class PartitionFindings {
                     .topic(id.topic())
                     .filter(topic -> id.partition() < topic.partitions().size())
                     .map(topic -> topic.partitions().get(id.partition()))
-                    .ifPresent(partition -> halted.add(id, partition.replicas().stream()));
+                    .ifPresent(
+                            partition -> halted.add(id, partition, partition.replicas().stream()));
         }
         if (halted.count == 0) {
             return Optional.empty();
@@ -226,15 +264,15 @@ final class PartitionFindings {
             steps.add("start " + Phrases.nodes(missing) + ", which may have the records too");
         }
         steps.add(
-                halted.uncleanElection()
-                        + " (after stopping the nodes in the partition's ISR: keeps the records on"
-                        + " node "
-                        + node
-                        + " and loses those written to the current leader since)");
-        steps.add(
-                "or give these records up: stop node "
+                "to give these records up: stop node "
                         + node
                         + ", delete the partition's directory there, and start it");
+        steps.add(
+                halted.uncleanElection()
+                        + " (last resort, with the partition's other replicas stopped and a"
+                        + " majority of the voters up: keeps the records on node "
+                        + node
+                        + " and loses those written to the current leader since)");
         return Optional.of(
                 new Finding(
                         FindingKind.REPLICA_HALTED,

@@ -27,6 +27,20 @@ class PartitionFindingsTest {
 
     private final SampleCluster cluster = new SampleCluster();
 
+    private static void assertUncleanElectionIsTheLastResort(List<String> steps) {
+        assertThat(steps).last().asString().startsWith(UNCLEAN_ELECTION + " (last resort");
+    }
+
+    @Test
+    void replicasOutsideTheIsrAreStartedBeforeAnUncleanElection() {
+        cluster.topic("orders", -1, List.of(2)).down(2).down(1);
+
+        List<String> steps = cluster.finding(PARTITION_OFFLINE).nextSteps();
+        assertThat(steps.get(0)).isEqualTo("start node 2");
+        assertThat(steps.get(1)).startsWith("start node 1 too");
+        assertUncleanElectionIsTheLastResort(steps);
+    }
+
     @Test
     void anOfflinePartitionNamesTheNodesThatWouldBringItBack() {
         cluster.topic("orders", -1, List.of(2)).down(2);
@@ -42,6 +56,8 @@ class PartitionFindingsTest {
         cluster.topic("orders", 1, ALL).unresponsive(1);
         assertThat(cluster.kinds())
                 .containsExactly(PARTITION_OFFLINE, BROKER_UNRESPONSIVE, VOTER_DOWN);
+        assertThat(cluster.finding(PARTITION_OFFLINE).nextSteps())
+                .noneMatch(step -> step.contains("unclean"));
     }
 
     @Test
@@ -52,12 +68,14 @@ class PartitionFindingsTest {
                 Map.of(),
                 new PartitionImage(
                         ALL, restored, List.of(), -1, 2, 2, List.of(), List.of(), restored, 0));
-        assertThat(cluster.finding(PARTITION_UNDECIDED).nextSteps().get(0))
-                .startsWith("all replicas are up");
+        List<String> allUp = cluster.finding(PARTITION_UNDECIDED).nextSteps();
+        assertThat(allUp.get(0)).startsWith("all replicas are up");
+        assertThat(allUp.get(1)).contains("restore the newest copy");
+        assertUncleanElectionIsTheLastResort(allUp);
 
         List<String> steps = cluster.down(2).finding(PARTITION_UNDECIDED).nextSteps();
         assertThat(steps.get(0)).startsWith("start node 2,");
-        assertThat(steps.get(1)).startsWith(UNCLEAN_ELECTION).contains("possible data loss");
+        assertUncleanElectionIsTheLastResort(steps);
         assertThat(cluster.kinds()).doesNotContain(PARTITION_OFFLINE);
         assertThat(cluster.askedAt(0).partitions().offline()).isEqualTo(1);
     }
@@ -73,9 +91,9 @@ class PartitionFindingsTest {
         Finding finding = cluster.finding(REPLICA_HALTED);
         assertThat(finding.problem())
                 .isEqualTo("1 partition has stopped replicating on broker 2: orders-0.");
-        assertThat(finding.nextSteps())
-                .anyMatch(step -> step.startsWith("start node 1"))
-                .anyMatch(step -> step.startsWith(UNCLEAN_ELECTION));
+        assertThat(finding.nextSteps().get(0)).startsWith("copy these partitions' directories");
+        assertThat(finding.nextSteps().get(1)).startsWith("start node 1");
+        assertUncleanElectionIsTheLastResort(finding.nextSteps());
     }
 
     @Test

@@ -86,14 +86,27 @@ final class LeaderElections {
                 "An unclean election makes a replica leader that may lack acknowledged records."
                         + " What it lacks is lost for good.");
         leaderless.forEach(
-                (id, partition) ->
-                        warn(
-                                id
-                                        + " has no leader; all its records are on "
-                                        + complete(partition).stream()
-                                                .map(broker -> broker(broker, partition))
-                                                .collect(Collectors.joining(", "))
-                                        + ". Once one of these leads, nothing is lost."));
+                (id, partition) -> warn(id + " has no leader; " + alternative(partition)));
+    }
+
+    /**
+     * No replica is promised to be complete: a former ISR member may have come back with older
+     * data, and then one outside the ISR is the one that has the records.
+     */
+    private static String alternative(PartitionDescription partition) {
+        String lastInSync = "last in sync: " + brokers(complete(partition), partition) + ".";
+        return partition.offline().isEmpty()
+                ? lastInSync + " All its replicas are up: run kq doctor first."
+                : lastInSync
+                        + " Start "
+                        + partition.offline().stream()
+                                .map(id -> "broker " + id)
+                                .collect(Collectors.joining(", "))
+                        + " first: with all replicas up, the controller elects a complete one.";
+    }
+
+    private static String brokers(SortedSet<Integer> ids, PartitionDescription partition) {
+        return ids.stream().map(id -> broker(id, partition)).collect(Collectors.joining(", "));
     }
 
     private static String broker(int id, PartitionDescription partition) {

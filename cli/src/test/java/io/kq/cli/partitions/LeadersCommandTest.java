@@ -25,8 +25,9 @@ class LeadersCommandTest {
             """
             WARNING: An unclean election makes a replica leader that may lack acknowledged records.\
              What it lacks is lost for good.
-            WARNING: t-1 has no leader; all its records are on broker 1 (down), broker 2 (down).\
-             Once one of these leads, nothing is lost.
+            WARNING: t-1 has no leader; last in sync: broker 1 (down), broker 2 (down).\
+             Start broker 1, broker 2 first: with all replicas up, the controller elects a complete\
+             one.
             """;
 
     private static final String LOST =
