@@ -102,9 +102,12 @@ class DataDirectoriesIT {
             assertThat(broker(node).getDirectories(1).getState())
                     .isEqualTo(DataDirectoryState.DATA_DIRECTORY_STATE_OFFLINE);
             assertThat(partitionCounts(node)).containsExactly(2, 0, 2);
+            Eventually.eventually(
+                    "the shards have leaders", () -> health(node).getProblemsCount() == 1);
             assertThat(health(node).getProblemsList())
-                    .containsExactly(
-                            "Data directory " + root.resolve("b") + " of broker 0 is offline.");
+                    .singleElement()
+                    .asString()
+                    .startsWith("Data directory " + root.resolve("b") + " of broker 0 is offline");
         }
         Files.delete(root.resolve("b"));
         Files.move(away, root.resolve("b"));

@@ -16,7 +16,7 @@ public final class HealthModel {
         RaftGroupHealth quorum = RaftGroupHealth.ofMetadata(facts);
         List<RaftGroupHealth> shards =
                 IntStream.range(0, facts.image().cluster().coordinationShardCount())
-                        .mapToObj(shard -> RaftGroupHealth.ofShard(facts, shard))
+                        .mapToObj(shard -> RaftGroupHealth.ofShard(facts, quorum, shard))
                         .flatMap(Optional::stream)
                         .toList();
         PartitionFindings partitions = new PartitionFindings(facts);

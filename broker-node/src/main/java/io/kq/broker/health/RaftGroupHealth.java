@@ -47,10 +47,16 @@ public record RaftGroupHealth(
     }
 
     /** Empty if no node reported the shard and some voter's state is unknown. */
-    static Optional<RaftGroupHealth> ofShard(HealthFacts facts, int shard) {
+    static Optional<RaftGroupHealth> ofShard(HealthFacts facts, RaftGroupHealth quorum, int shard) {
         List<Seen> views = views(facts, shard);
         if (!views.isEmpty()) {
             return Optional.of(merge(facts, views));
+        }
+        if (facts.image().voters().voters().isEmpty()) {
+            // Just after bootstrap: the shards start once the metadata lists the first voters.
+            return Optional.of(
+                    new RaftGroupHealth(
+                            shard, -1, quorum.voters, quorum.up, List.of(), false, Map.of()));
         }
         boolean allKnown =
                 facts.image().voters().voters().stream()

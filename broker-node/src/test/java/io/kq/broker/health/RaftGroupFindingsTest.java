@@ -66,6 +66,14 @@ class RaftGroupFindingsTest {
     }
 
     @Test
+    void shardsThatHaveNotStartedAfterBootstrapAreWaitedFor() {
+        cluster.justBootstrapped();
+
+        assertThat(cluster.kinds()).containsExactly(SHARD_NO_LEADER);
+        assertThat(cluster.askedAt(0).mayBeSettling()).isTrue();
+    }
+
+    @Test
     void noVoterMayStopUntilTheShardsHaveFollowedAVoterChange() {
         cluster.metadataVoters(List.of(voter(0), voter(1), successor(2)));
 

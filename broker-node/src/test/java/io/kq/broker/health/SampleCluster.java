@@ -40,6 +40,7 @@ final class SampleCluster {
     private final Set<Integer> drained = new TreeSet<>();
     private List<Voter> voters = ALL.stream().map(SampleCluster::voter).toList();
     private Predicate<String> visible = topic -> true;
+    private boolean votersWritten = true;
 
     /** A Raft group; {@code unheard} are the voters that its leader does not hear. */
     private record Group(int leader, List<Voter> voters, Set<Integer> unheard, long lag) {}
@@ -74,6 +75,13 @@ final class SampleCluster {
     SampleCluster metadataVoters(List<Voter> changed) {
         voters = changed;
         groups.put(RaftView.METADATA, new Group(0, changed, Set.of(), 0));
+        return this;
+    }
+
+    /** The metadata does not list the voters yet, so no shard has started. */
+    SampleCluster justBootstrapped() {
+        votersWritten = false;
+        groups.keySet().retainAll(Set.of(RaftView.METADATA));
         return this;
     }
 
@@ -210,7 +218,7 @@ final class SampleCluster {
                 TreePMap.from(topics),
                 base.topicNames(),
                 0,
-                new VoterSet(1, voters),
+                votersWritten ? new VoterSet(1, voters) : VoterSet.EMPTY,
                 base.coordination(),
                 base.acls(),
                 base.brokerConfigs(),
