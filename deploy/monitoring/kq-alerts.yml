@@ -53,6 +53,7 @@ groups:
           summary: "{{ $value }} metadata voters of {{ $labels.job }} are down"
           runbook: "Do not stop another voter. Start the node; if it runs with a new disk, use kq cluster replace-voter."
           command: "kq cluster quorum"
+
       - alert: KqNodeIsolated
         expr: max by (job, instance) (kq_health_findings{finding=~"no_controller|node_isolated"}) > 0 unless on (job, instance) kq_metadata_leader_known == 0
         for: 1m
@@ -62,6 +63,7 @@ groups:
           summary: "{{ $labels.instance }} has no contact with the active controller and serves stale metadata"
           runbook: "Check that the voters are up and that this node can reach their node.listener."
           command: "kq doctor"
+
       - alert: KqShardUnavailable
         expr: max by (job) (kq_health_findings{finding=~"shard_no_leader|shard_no_majority"}) > 0
         for: 1m
@@ -71,6 +73,7 @@ groups:
           summary: "{{ $value }} coordination shards of {{ $labels.job }} have no leader: their consumer groups cannot join or commit"
           runbook: "A shard is a Raft group of its own and can fail while the metadata quorum is healthy. Start the voters that kq doctor names. Replace no disk meanwhile."
           command: "kq doctor"
+
       - alert: KqShardDegraded
         expr: max by (job) (kq_health_findings{finding=~"shard_voter_down|shard_voters_differ"}) > 0
         for: 2m
@@ -80,6 +83,7 @@ groups:
           summary: "Coordination shards of {{ $labels.job }} have a voter down or have not completed a voter change"
           runbook: "Do not stop another voter or replace a disk until this clears: committed offsets could be lost."
           command: "kq doctor"
+
       - alert: KqReplicaHalted
         expr: max by (job, instance) (kq_health_findings{finding="replica_halted"}) > 0
         for: 1m
@@ -89,6 +93,7 @@ groups:
           summary: "{{ $value }} replicas on {{ $labels.instance }} stopped replicating: their leader lacks committed records"
           runbook: "These replicas may hold the only copy of acknowledged records. Copy their directories to a safe place, then follow kq doctor."
           command: "kq doctor"
+
       - alert: KqCodecUnavailable
         expr: max by (job, instance) (kq_health_findings{finding="codec_unavailable"}) > 0
         for: 1m
@@ -98,6 +103,7 @@ groups:
           summary: "{{ $labels.instance }} cannot load {{ $value }} compression codecs"
           runbook: "The log names the cause. Native libraries must be able to load: check java.io.tmpdir for noexec, then restart the node."
           command: "kq doctor"
+
       - alert: KqIndexUnavailable
         expr: max by (job, instance) (kq_health_findings{finding="index_unavailable"}) > 0
         for: 5m
@@ -107,6 +113,7 @@ groups:
           summary: "{{ $labels.instance }} runs without its RocksDB index: reads scan the segments"
           runbook: "The log names the cause. Native libraries must be able to load: check java.io.tmpdir for noexec, then restart the node."
           command: "kq doctor"
+
       - alert: KqReplicaDamaged
         expr: max by (job, instance) (kq_health_findings{finding="replica_damaged"}) > 0
         for: 5m
@@ -116,6 +123,7 @@ groups:
           summary: "{{ $value }} replicas on {{ $labels.instance }} are damaged and not served"
           runbook: "Run kq inspect --verify on the data directory, and check the disk."
           command: "kq doctor"
+
       - alert: KqLogsOpening
         expr: max by (job, instance) (kq_health_findings{finding="logs_opening"}) > 0
         for: 10m
@@ -125,6 +133,7 @@ groups:
           summary: "{{ $labels.instance }} is still opening {{ $value }} logs"
           runbook: "Recovery after an unclean shutdown takes time. If the number does not shrink, check the disk. Do not stop another node meanwhile."
           command: "kq doctor"
+
       - alert: KqDiskNearlyFull
         expr: kq_log_directory_free_bytes / kq_log_directory_size_bytes < 0.15
         for: 5m

@@ -80,9 +80,9 @@ async function strangers(page) {
 async function wrongTokens(page) {
   await claim("tokens that do not hold are refused, and it is said why", async () => {
     const refusals = {
-      "it is no JWT": "secret",
+      "it is not a JWT": "secret",
       "Invalid signature": changed("bob", { sub: "admin" }, false),
-      "it has ended": ending(-1),
+      "it has expired": ending(-1),
       "invalid characters": "eyJ…",
     };
     for (const [why, pasted] of Object.entries(refusals)) {
@@ -160,7 +160,7 @@ try {
   await signedOut(page);
   await limits(page);
   await claim("whose token ends is told so, and asked for another", async () => {
-    await dialog(other).getByText("it has ended").waitFor();
+    await dialog(other).getByText("it has expired").waitFor();
     return SECRETS.test(await shown(other)) ? "the cluster is still shown" : "";
   });
   await claim("no page of a closed cluster had an error", () => problems.slice(0, 10).join("\n"));

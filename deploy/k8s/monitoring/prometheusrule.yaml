@@ -14,9 +14,9 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $value }} partitions of {{ $labels.job }} have no leader: nobody can write or read them"
-            runbook: "All replicas that may lead are down. Start their nodes again, the last ones that ran first; give up on them only if their disks are gone."
-            command: "kq topics --describe --unavailable-partitions"
+            summary: "{{ $value }} partitions of {{ $labels.job }} have no leader and can be neither read nor written"
+            runbook: "Start the nodes that kq doctor names: they hold the replicas that can lead, or whose logs must be compared first. Use an unclean election only if their disks are lost; it can lose records."
+            command: "kq doctor"
 
         - alert: KqUnderMinIsr
           expr: sum by (job) (kq_replication_under_min_isr_partitions) > 0
@@ -24,8 +24,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $value }} partitions of {{ $labels.job }} refuse writes with acks=all"
-            runbook: "Fewer replicas are in sync than min.insync.replicas asks for. Bring the missing nodes back; do not lower the number."
+            summary: "{{ $value }} partitions of {{ $labels.job }} are below min.insync.replicas and reject all writes"
+            runbook: "Writes are rejected whatever their acks setting; reads continue. Bring the missing nodes back. Do not lower min.insync.replicas."
             command: "kq topics --describe --under-min-isr-partitions"
 
         - alert: KqUnderReplicated
@@ -34,8 +34,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $value }} partitions of {{ $labels.job }} have fewer copies in sync than they should"
-            runbook: "A node is down or cannot keep up. Look which node is missing in all of them, then at its disk and its log."
+            summary: "{{ $value }} partitions of {{ $labels.job }} are under-replicated"
+            runbook: "A node is down or cannot keep up. Find the node that is missing from every ISR, then check its disk and its log."
             command: "kq topics --describe --under-replicated-partitions"
 
         - alert: KqNoMetadataLeader
@@ -44,9 +44,99 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $value }} nodes of {{ $labels.job }} know no metadata leader: nothing that fails is replaced"
-            runbook: "If all nodes say so, a majority of the voters is down: start voters. If some do, the network keeps them from the others."
+            summary: "{{ $value }} nodes of {{ $labels.job }} have no active controller: partition leaders cannot fail over"
+            runbook: "If all nodes report this, a majority of the voters is down: start them. If only some do, they are cut off from the others."
             command: "kq cluster quorum"
+
+        - alert: KqMetadataVoterDown
+          expr: max by (job) (kq_metadata_voters_down) > 0
+          for: 2m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $value }} metadata voters of {{ $labels.job }} are down"
+            runbook: "Do not stop another voter. Start the node; if it runs with a new disk, use kq cluster replace-voter."
+            command: "kq cluster quorum"
+
+        - alert: KqNodeIsolated
+          expr: max by (job, instance) (kq_health_findings{finding=~"no_controller|node_isolated"}) > 0 unless on (job, instance) kq_metadata_leader_known == 0
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "{{ $labels.instance }} has no contact with the active controller and serves stale metadata"
+            runbook: "Check that the voters are up and that this node can reach their node.listener."
+            command: "kq doctor"
+
+        - alert: KqShardUnavailable
+          expr: max by (job) (kq_health_findings{finding=~"shard_no_leader|shard_no_majority"}) > 0
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "{{ $value }} coordination shards of {{ $labels.job }} have no leader: their consumer groups cannot join or commit"
+            runbook: "A shard is a Raft group of its own and can fail while the metadata quorum is healthy. Start the voters that kq doctor names. Replace no disk meanwhile."
+            command: "kq doctor"
+
+        - alert: KqShardDegraded
+          expr: max by (job) (kq_health_findings{finding=~"shard_voter_down|shard_voters_differ"}) > 0
+          for: 2m
+          labels:
+            severity: warning
+          annotations:
+            summary: "Coordination shards of {{ $labels.job }} have a voter down or have not completed a voter change"
+            runbook: "Do not stop another voter or replace a disk until this clears: committed offsets could be lost."
+            command: "kq doctor"
+
+        - alert: KqReplicaHalted
+          expr: max by (job, instance) (kq_health_findings{finding="replica_halted"}) > 0
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "{{ $value }} replicas on {{ $labels.instance }} stopped replicating: their leader lacks committed records"
+            runbook: "These replicas may hold the only copy of acknowledged records. Copy their directories to a safe place, then follow kq doctor."
+            command: "kq doctor"
+
+        - alert: KqCodecUnavailable
+          expr: max by (job, instance) (kq_health_findings{finding="codec_unavailable"}) > 0
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "{{ $labels.instance }} cannot load {{ $value }} compression codecs"
+            runbook: "The log names the cause. Native libraries must be able to load: check java.io.tmpdir for noexec, then restart the node."
+            command: "kq doctor"
+
+        - alert: KqIndexUnavailable
+          expr: max by (job, instance) (kq_health_findings{finding="index_unavailable"}) > 0
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $labels.instance }} runs without its RocksDB index: reads scan the segments"
+            runbook: "The log names the cause. Native libraries must be able to load: check java.io.tmpdir for noexec, then restart the node."
+            command: "kq doctor"
+
+        - alert: KqReplicaDamaged
+          expr: max by (job, instance) (kq_health_findings{finding="replica_damaged"}) > 0
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $value }} replicas on {{ $labels.instance }} are damaged and not served"
+            runbook: "Run kq inspect --verify on the data directory, and check the disk."
+            command: "kq doctor"
+
+        - alert: KqLogsOpening
+          expr: max by (job, instance) (kq_health_findings{finding="logs_opening"}) > 0
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $labels.instance }} is still opening {{ $value }} logs"
+            runbook: "Recovery after an unclean shutdown takes time. If the number does not shrink, check the disk. Do not stop another node meanwhile."
+            command: "kq doctor"
 
         - alert: KqDiskNearlyFull
           expr: kq_log_directory_free_bytes / kq_log_directory_size_bytes < 0.15
@@ -54,8 +144,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.directory }} on {{ $labels.instance }} has {{ $value | humanizePercentage }} left"
-            runbook: "Before only the reserve is left, which ends writes, shorten the retention of the largest topics, or move replicas to other nodes."
+            summary: "{{ $labels.directory }} on {{ $labels.instance }} has {{ $value | humanizePercentage }} free"
+            runbook: "Writes are rejected once only disk.reserve is left. Shorten the retention of the largest topics, or move replicas to other nodes."
             command: "kq cluster brokers -o wide"
 
         - alert: KqDirectoryNotWritable
@@ -64,8 +154,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $labels.directory }} on {{ $labels.instance }} takes no writes"
-            runbook: "A full disk takes writes again by itself once there is space. After a failed write the node has to be started anew, with a disk that works."
+            summary: "{{ $labels.directory }} on {{ $labels.instance }} is not writable"
+            runbook: "A full disk accepts writes again once space is freed. After an I/O error, repair or replace the disk and restart the node."
             command: "kq cluster brokers -o wide"
 
         - alert: KqGroupLagGrowing
@@ -76,8 +166,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.group }} is {{ $value }} records behind in {{ $labels.topic }}, and falls further behind"
-            runbook: "See whether the group has members and which partitions lag. All of them: add members, up to one for each partition. One: its member hangs, or one key is too hot."
+            summary: "Consumer lag of {{ $labels.group }} in {{ $labels.topic }} is {{ $value }} records and growing"
+            runbook: "Check that the group has members, and which partitions lag. If all do, add members, up to one per partition. If one does, its member is stuck or one key is hot."
             command: "kq groups --describe --group {{ $labels.group }} -o wide"
 
         - alert: KqProduceSlow
@@ -88,8 +178,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.instance }} takes {{ $value | humanizeDuration }} to acknowledge 99 of 100 batches"
-            runbook: "Compare nodes. One is slow: look at its disk, its collector and its processor. All are: a replica that all wait for is slow, or there is more load than before."
+            summary: "Produce p99 latency on {{ $labels.instance }} is {{ $value | humanizeDuration }}"
+            runbook: "Compare the nodes. If one is slow, check its disk, GC pauses and CPU. If all are, a shared follower is slow or the load has grown."
             command: "kq cluster status"
 
         - alert: KqCertificateEnds
@@ -98,8 +188,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "The certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}"
-            runbook: "Then neither clients nor other nodes talk to it any more. Have a new one issued and put it in the place of the old one: the node reads it without a restart."
+            summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
+            runbook: "Once it expires, clients and other nodes reject it. Replace the certificate files; the node reloads them without a restart."
             command: "kq doctor"
 
         - alert: KqCertificateUnusable
@@ -108,8 +198,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.instance }} cannot use its new certificate or keys of tokens, and goes on with the former ones"
-            runbook: "Its log says what is wrong with tls.cert, tls.key, tls.ca or auth.jwks.file. Mend it before the former certificate ends or the node is started anew: it would not come up."
+            summary: "{{ $labels.instance }} cannot use its updated certificate or token keys and keeps the previous ones"
+            runbook: "Its log says what is wrong with tls.cert, tls.key, tls.ca or the JWKS. Fix this before the previous certificate expires or the node restarts: it would not start."
             command: "kq server check-config /etc/kq/kq.properties"
 
         - alert: KqRestartLoop
@@ -117,8 +207,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $labels.instance }} was started {{ $value }} times in 15 minutes"
-            runbook: "The last lines of the node's log say why it ended. Out of memory or killed by a probe: give it more, or more time, before anything else."
+            summary: "{{ $labels.instance }} restarted {{ $value }} times in 15 minutes"
+            runbook: "The end of the node's log says why it exited. If it ran out of memory or a probe killed it, give it more memory or time first."
             command: "kq node status"
 
         - alert: KqNodeDown
@@ -127,6 +217,6 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.instance }} does not answer"
-            runbook: "It is stopped, cut off, or does not get as far as to answer: its log says which. The others go on without it as long as replicas are left."
+            summary: "{{ $labels.instance }} is down"
+            runbook: "It is stopped, cut off, or fails during startup: check its log. The other nodes continue as long as enough replicas and voters are left."
             command: "kq cluster health"

@@ -62,7 +62,7 @@ class BackupIT {
             cluster.nodes().forEach(NodeProcess::awaitReady);
             eventually(
                     "it is told that one voter is too few",
-                    () -> shell.run("kq cluster health").out().contains("has one voter only"));
+                    () -> shell.run("kq cluster health").out().contains("only metadata voter"));
             for (int id = 1; id < 3; id++) {
                 String vote = "kq cluster add-voter " + id;
                 eventually(vote, () -> shell.run(vote).exitCode() == 0);
