@@ -42,7 +42,7 @@ public final class IdleProcess {
         say("before the store is opened");
         try (LogStore store = open(directory)) {
             List<PartitionLog> logs = openLogs(store, partitions);
-            say("logs made, nothing appended");
+            say("logs created, nothing appended");
             append(logs, batch);
             say("one batch appended to each");
         }
@@ -88,7 +88,7 @@ public final class IdleProcess {
         ProcessFigures begin = ProcessFigures.now();
         Thread.sleep(seconds * 1000L);
         long millis = ProcessFigures.now().cpu().minus(begin.cpu()).toMillis();
-        OUT.println("idle for " + seconds + " s: " + millis + " ms of CPU, threads of the JVM too");
+        OUT.println("idle for " + seconds + " s: " + millis + " ms of CPU, including JVM threads");
     }
 
     private static void say(String state) throws IOException {

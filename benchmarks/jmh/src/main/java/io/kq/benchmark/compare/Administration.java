@@ -44,6 +44,6 @@ public interface Administration extends AutoCloseable {
     void close();
 
     private static UnsupportedOperationException notMeasured() {
-        return new UnsupportedOperationException("that is not measured of this product");
+        return new UnsupportedOperationException("not measured for this product");
     }
 }

@@ -72,7 +72,7 @@ final class Crowd {
         }
         while (administration.settledMembers(group) != members.size()) {
             if (System.nanoTime() - begun > WAIT_MAX_NANOS) {
-                throw new IllegalStateException("members do not come to rest");
+                throw new IllegalStateException("the group does not become stable");
             }
             // An answer names all members: asked all the time, it would be a good part of the load.
             Thread.sleep(Math.max(20, (System.nanoTime() - begun) / 25_000_000));

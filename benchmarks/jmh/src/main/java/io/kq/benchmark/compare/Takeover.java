@@ -165,7 +165,7 @@ final class Takeover {
             }
             sleep(20);
         }
-        throw new IllegalStateException("members do not come to " + wanted);
+        throw new IllegalStateException("the members do not reach " + wanted);
     }
 
     /** How much longer than usual one of these partitions was without a record, whoever read it. */

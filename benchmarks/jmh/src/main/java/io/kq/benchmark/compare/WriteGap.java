@@ -58,7 +58,8 @@ final class WriteGap {
             sender.join();
         }
         if (firstNew.get() == 0 || failed.get() > 0) {
-            throw new IllegalStateException(failed.get() + " records failed, or all that followed");
+            throw new IllegalStateException(
+                    failed.get() + " records failed, or none was acknowledged after the signal");
         }
         // A frozen node takes connections: a new client would wait for its answers.
         ProcessHandle.of(nodes.get(node))
@@ -86,7 +87,7 @@ final class WriteGap {
         }
         if (!read.equals(LongStream.range(0, sentCount.get()).boxed().toList())) {
             throw new IllegalStateException(
-                    "lost, doubled or reordered: "
+                    "lost, duplicated or reordered: "
                             + sentCount
                             + " acknowledged, "
                             + read.size()

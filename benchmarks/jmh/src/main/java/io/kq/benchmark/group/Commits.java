@@ -79,8 +79,8 @@ public final class Commits {
         System.out.printf(
                 Locale.ROOT,
                 "groups %d commits %d failed %d per_second %.0f%n"
-                        + "  commits        alone %s  beside topics  %s%n"
-                        + "  create a topic alone %s  beside commits %s%n",
+                        + "  commits        alone %s  with topics  %s%n"
+                        + "  create a topic alone %s  with commits %s%n",
                 groups,
                 measured.sent(),
                 failed.get(),

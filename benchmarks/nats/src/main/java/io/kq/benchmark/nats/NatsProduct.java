@@ -66,7 +66,7 @@ public final class NatsProduct implements Product {
 
     @Override
     public Reader member(String topic, String group) {
-        throw new UnsupportedOperationException("groups are not measured of NATS");
+        throw new UnsupportedOperationException("groups are not measured for NATS");
     }
 
     @Override
