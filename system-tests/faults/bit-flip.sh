@@ -46,7 +46,7 @@ flipped_above() { # flipped_above WHAT POSITION
   read_back
   check "$1: the injector bit: $(wc -l < "$work/out") of 20000 lines are left" test "$(wc -l < "$work/out")" -lt 20000
   check "$1: what is left is right" is_prefix
-  check "$1: the cut is told" grep -q 'Cut torn tail' "$work/node.err"
+  check "$1: the cut is told" grep -q 'Truncated torn tail' "$work/node.err"
   check "$1: nothing before the flip is cut" test "$(size_of "$segment")" -gt $(($2 - 20000))
   end_node TERM
   check "$1: no damage is left of $before bytes" "$KQ" inspect "$work/data" --verify

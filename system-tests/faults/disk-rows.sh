@@ -60,7 +60,7 @@ flip_down() {
   say "      $answer elections of preferred leaders"
   sleep "$((HOLD + 4))"
   ask state
-  say "      $answer; quarantined: $(node_count "$victim" '[Qq]uarantine'), cut by recovery: $(node_count "$victim" 'Cut torn tail')"
+  say "      $answer; quarantined: $(node_count "$victim" '[Qq]uarantine'), cut by recovery: $(node_count "$victim" 'Truncated torn tail')"
   healed "nothing to undo: the node does it itself"
 }
 
@@ -182,7 +182,7 @@ row_power_cut() {
   sleep "$HOLD"
   power_on "$victim" && await_ready "$victim" || return 1
   healed "node $victim runs again"
-  say "      found at its start: $(node_count "$victim" 'Recovered log\|Cut torn tail\|No whole checkpoint')"
+  say "      found at its start: $(node_count "$victim" 'Recovered log\|Truncated torn tail\|No valid checkpoint')"
 }
 
 row power-cut-short "the power of a leader is cut and back at once (flush=os), before its session ends"

@@ -54,7 +54,7 @@ code=$?
 say "      $(head -n 1 "$work/produce.err")"
 check "the producer got every line acknowledged" test $code -eq 0
 check "the injector bit: of $kills kills $bit came after new bytes" test "$bit" -ge $((kills / 2 + 1))
-say "      logs that recovery scanned or cut: $(grep -cE 'Recovered log|Cut torn tail' "$work/node.err") ($(grep -c 'Cut torn tail' "$work/node.err") torn)"
+say "      logs that recovery scanned or cut: $(grep -cE 'Recovered log|Truncated torn tail' "$work/node.err") ($(grep -c 'Truncated torn tail' "$work/node.err") torn)"
 "$KQ" consume --topic lines --from-beginning --until-end > "$work/out" 2> "$work/consume.err" || say "      $(head -n 1 "$work/consume.err")"
 check "$(wc -l < "$work/out") of $(wc -l < "$work/in") lines, each once and in order" cmp -s "$work/in" "$work/out"
 end_node TERM

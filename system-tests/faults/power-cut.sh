@@ -91,7 +91,7 @@ round() {
   awk 'NR == FNR { found[$1]; next } $1 in found' "$work/out" "$work/ledger" > "$work/ledger.kept"
   mv "$work/ledger.kept" "$work/ledger"
 }
-UNCLEAN='Recovered log\|Cut torn tail'
+UNCLEAN='Recovered log\|Truncated torn tail'
 
 prepare() { # prepare FLUSH
   unmount_disk

@@ -23,15 +23,15 @@ record Arguments(
             """
             usage: BrokerMain [--config FILE] [--override KEY=VALUE]...
 
-              --config FILE          settings, key=value lines
-              --override KEY=VALUE   goes before the file and the environment
-              --check-config         check the settings, start nothing
-              --show-config          print all settings and where each comes from
-              --backup FILE          write what this stopped voter has of the metadata
-              --restore FILE         make this stopped node one of a cluster restored from a backup:
-                                     says what it would do, unless --execute is given
+              --config FILE          read settings from a file of key=value lines
+              --override KEY=VALUE   override the file and the environment
+              --check-config         validate the settings and exit
+              --show-config          print all settings and their sources
+              --backup FILE          back up this stopped voter's metadata
+              --restore FILE         restore this stopped node from a cluster backup;
+                                     a dry run unless --execute is given
               --version              print the version
-              --help                 print this
+              --help                 print this help
             """;
 
     Arguments {

@@ -94,7 +94,7 @@ public final class BrokerMain {
         } catch (RuntimeException | Error bug) {
             log.error("Cannot start", bug);
             err.println("error: the node cannot start: " + bug + ". [INTERNAL]");
-            err.println("  next: this is a bug of kq; its log says where");
+            err.println("  next: this is a bug in kq; see the node's log");
             return StartRefusedException.EXIT_FAILED;
         }
     }
@@ -151,7 +151,7 @@ public final class BrokerMain {
                                                 + path
                                                 + " cannot be used: "
                                                 + problem,
-                                        "mend it, or take it out of data.dirs");
+                                        "fix it, or remove it from data.dirs");
                             });
             if (arguments.mode() == Arguments.Mode.BACKUP) {
                 DiskBackupFile.write(file, node, now, out);
@@ -191,8 +191,8 @@ public final class BrokerMain {
         log.info("Starting version={} settings={}", Version.text(), nonDefault(settings));
         if (config.listeners().insecure() && settings.find(NodeKeys.TLS_CERT).isEmpty()) {
             String risk =
-                    "security.insecure=true: whoever reaches the listeners can read, write and"
-                            + " delete everything";
+                    "security.insecure=true: anyone who can reach the listeners can read, write and"
+                            + " delete all data";
             log.warn(risk);
             if (config.own().logDirectory().isPresent()) {
                 err.println("warning: " + risk + ". [INSECURE_LISTENER]");
@@ -227,7 +227,7 @@ public final class BrokerMain {
         log.info("Ready cluster={} client={}", node.clusterId(), client);
         if (node.lostItsVote()) {
             err.println(
-                    "warning: this node's disk is new, and its vote on the metadata is lost; it"
+                    "warning: this node has a new disk and has lost its metadata quorum vote; it"
                             + " runs as a broker only. [VOTER_DISK_LOST]");
             err.println("  next: kq cluster replace-voter " + config.nodeId());
         }

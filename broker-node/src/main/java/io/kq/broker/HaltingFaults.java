@@ -63,7 +63,7 @@ final class HaltingFaults implements FaultHandler {
                                         + ") cannot read the metadata of its cluster: "
                                         + t.getMessage(),
                                 "start the version that the other nodes run (kq cluster brokers"
-                                        + " shows it), or a newer one; the data are as they were"));
+                                        + " shows it), or a newer one; the data is unchanged"));
             }
         }
         return Optional.empty();

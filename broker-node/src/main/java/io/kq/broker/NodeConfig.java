@@ -101,9 +101,9 @@ public record NodeConfig(
         if (sessions.heartbeatInterval().multipliedBy(2).compareTo(sessions.sessionTimeout()) > 0) {
             throw config(
                     "INVALID_CONFIG",
-                    "broker.heartbeat.interval is more than half of broker.session.timeout, so that"
-                            + " one late heartbeat ends the session",
-                    "make it a third or less");
+                    "broker.heartbeat.interval is more than half of broker.session.timeout, so one"
+                            + " late heartbeat would end the session",
+                    "set it to a third of broker.session.timeout or less");
         }
         return new NodeConfig(
                 nodeId,
@@ -135,14 +135,15 @@ public record NodeConfig(
                                         config(
                                                 "MISSING_CONFIG",
                                                 "node.id is not set",
-                                                "give each node its own number, from 0"));
+                                                "give each node a unique number, 0 or greater"));
         if (given.isPresent()) {
             return given.get();
         }
         if (!host.inPod()) {
             throw config(
                     "INVALID_CONFIG",
-                    "node.id=auto outside of a pod: host names are no numbers to build on",
+                    "node.id=auto outside of a pod: only a pod's host name provides a stable"
+                            + " ordinal",
                     "set node.id to a number");
         }
         int ordinal =
@@ -164,20 +165,16 @@ public record NodeConfig(
             if (text.isBlank()) {
                 throw config(
                         "INVALID_CONFIG",
-                        "data.dirs has an empty name in it",
-                        "separate directories by one comma");
+                        "data.dirs contains an empty entry",
+                        "separate directories with a single comma");
             }
             Path directory = Path.of(text.strip()).toAbsolutePath().normalize();
             for (Path other : directories) {
                 if (directory.startsWith(other) || other.startsWith(directory)) {
                     throw config(
                             "INVALID_CONFIG",
-                            "data.dirs names "
-                                    + other
-                                    + " and "
-                                    + directory
-                                    + ", which are not apart",
-                            "give each disk one directory of its own");
+                            "data.dirs lists " + other + " and " + directory + ", which overlap",
+                            "list one separate directory per disk");
                 }
             }
             directories.add(directory);
@@ -222,7 +219,7 @@ public record NodeConfig(
                                 throw config(
                                         "INVALID_CONFIG",
                                         other + " and " + key + " are both " + listener,
-                                        "give each a port of its own");
+                                        "use a different port for each");
                             }
                         });
     }
@@ -260,23 +257,23 @@ public record NodeConfig(
                             + (isVoter ? "names" : "does not name")
                             + " node "
                             + nodeId,
-                    "leave process.roles out: it follows from metadata.peers");
+                    "remove process.roles: it is derived from metadata.peers");
         }
         boolean othersNeedPorts = isVoter && peers.size() > 1;
         if (othersNeedPorts && (listeners.node().port() == 0 || listeners.metadata().port() == 0)) {
             throw config(
                     "INVALID_CONFIG",
-                    "node.listener and metadata.listener need fixed ports where there are several"
+                    "node.listener and metadata.listener need fixed ports in a quorum with several"
                             + " voters",
-                    "give them port numbers; 0 is for a lone voter");
+                    "set port numbers; port 0 is only for a single voter");
         }
         for (Peer peer : peers) {
             boolean self = peer.nodeId() == nodeId;
             if (!self && (peer.address().port() == 0 || peer.address().isWildcard())) {
                 throw config(
                         "INVALID_CONFIG",
-                        "metadata.peers has an address that cannot be dialled: " + peer,
-                        "write the host and node port that others reach it by");
+                        "metadata.peers contains an address that nodes cannot connect to: " + peer,
+                        "use the host and node port at which other nodes reach it");
             }
         }
         return new Quorum(peers, isVoter, settings.get(NodeKeys.METADATA_ELECTION_TIMEOUT));

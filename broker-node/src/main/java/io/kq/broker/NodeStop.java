@@ -40,7 +40,7 @@ record NodeStop(
         if (within(drainTimeout, lifecycle.drain())) {
             within(FAREWELL, new CompletableFuture<>()); // nothing tells when clients have moved
         } else {
-            log.warn("Stopping although the drain has not ended drainTimeout={}", drainTimeout);
+            log.warn("Leadership drain timed out, stopping anyway drainTimeout={}", drainTimeout);
         }
     }
 

@@ -82,7 +82,7 @@ final class StopSequence {
         try {
             step.action().close();
         } catch (Exception e) {
-            log.warn("Did not stop cleanly, going on part={}", step.name(), e);
+            log.warn("Component did not stop cleanly, continuing shutdown part={}", step.name(), e);
         }
     }
 }

@@ -213,7 +213,7 @@ class AccessIT {
             assertThat(refusals)
                     .filteredOn(why -> why.code() == ErrorCode.QUOTA_EXCEEDED)
                     .hasSizeGreaterThan(20)
-                    .allSatisfy(why -> assertThat(why.getMessage()).contains("looked at in"));
+                    .allSatisfy(why -> assertThat(why.getMessage()).contains("is checked in"));
             assertThat(getTopic(known, PublicMethod.TOPIC).code()).isEqualTo(ErrorCode.INTERNAL);
             assertThat(getTopic("anybody else", PublicMethod.TOPIC).code())
                     .isEqualTo(ErrorCode.TOPIC_NOT_FOUND);

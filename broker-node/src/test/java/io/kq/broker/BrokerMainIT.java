@@ -174,7 +174,7 @@ class BrokerMainIT {
             node.start();
             node.awaitReady();
             assertThat(node.errors())
-                    .startsWith("warning: security.insecure=true: whoever reaches")
+                    .startsWith("warning: security.insecure=true: anyone who can reach")
                     .contains(" [INSECURE_LISTENER]\n  next: ");
         }
     }

@@ -238,7 +238,7 @@ class ClusterIT {
         unlucky.start();
         unlucky.awaitReady();
         assertThat(unlucky.errors())
-                .contains("its vote on the metadata is lost")
+                .contains("has lost its metadata quorum vote")
                 .contains("kq cluster replace-voter " + unlucky.id());
 
         assertThat(replace(unlucky, unlucky.id()).getChanged()).isTrue();

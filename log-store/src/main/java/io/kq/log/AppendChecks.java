@@ -58,8 +58,9 @@ final class AppendChecks {
         }
         if (header.recordCount() != header.lastOffsetDelta() + 1) {
             throw corrupt(
-                    header.recordCount()
-                            + " records do not take "
+                    "record count "
+                            + header.recordCount()
+                            + " does not match the batch's "
                             + (header.lastOffsetDelta() + 1L)
                             + " offsets");
         }
@@ -128,7 +129,7 @@ final class AppendChecks {
                     ErrorCode.OFFSET_OUT_OF_RANGE,
                     "a batch at offset "
                             + header.baseOffset()
-                            + " does not follow the log's end "
+                            + " does not follow the log end offset "
                             + tail.endOffset());
         }
         return StampedBatch.asSent(next);
@@ -163,7 +164,7 @@ final class AppendChecks {
         RecordBatchHeader header = batch.header();
         checkShape(batch);
         if (header.leaderEpoch() < 0 || header.baseOffset() < 0) {
-            throw corrupt("it carries no offset or leader epoch");
+            throw corrupt("it has no offset or leader epoch");
         }
         // Fewer there may be: what was compacted keeps its offsets.
         if (header.recordCount() - 1L > header.lastOffsetDelta()) {
@@ -184,11 +185,11 @@ final class AppendChecks {
         if ((long) header.lengthBytes() + RecordBatchHeader.LENGTH_OVERHEAD_BYTES
                 != batch.sizeBytes()) {
             throw corrupt(
-                    "its length field says "
+                    "its length field is "
                             + header.lengthBytes()
-                            + ", it has "
+                            + ", but "
                             + (batch.sizeBytes() - RecordBatchHeader.LENGTH_OVERHEAD_BYTES)
-                            + " bytes after it");
+                            + " bytes follow it");
         }
         if (header.lastOffsetDelta() < 0 || header.recordCount() < 0) {
             throw corrupt("negative record count or offset delta");
@@ -199,7 +200,7 @@ final class AppendChecks {
         if (header.isControl() || header.isTransactional()) {
             throw new RejectedException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "control and transactional batches are not taken from clients");
+                    "control and transactional batches are not accepted from clients");
         }
         if ((header.attributes() & ~KNOWN_CLIENT_ATTRIBUTES) != 0) {
             throw new RejectedException(
@@ -228,9 +229,9 @@ final class AppendChecks {
                             + header.baseTimestamp()
                             + " to "
                             + header.maxTimestamp()
-                            + " ms: expected not negative, ascending, and at most "
+                            + " ms: they must be non-negative, ascending, and at most "
                             + latest
-                            + " (the broker's clock and an hour)");
+                            + " (the broker's clock plus one hour)");
         }
     }
 
@@ -251,13 +252,13 @@ final class AppendChecks {
                             + header.producerEpoch()
                             + " and sequence "
                             + header.baseSequence()
-                            + " go together or are all -1");
+                            + " must all be set or all be -1");
         }
     }
 
     private static void checkCrc(BatchBytes batch) {
         if (!batch.crcMatches()) {
-            throw corrupt("its CRC is not that of its bytes");
+            throw corrupt("its CRC does not match its contents");
         }
     }
 

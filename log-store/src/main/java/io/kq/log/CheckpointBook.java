@@ -54,7 +54,7 @@ final class CheckpointBook {
             throws IOException {
         Optional<Checkpoint> found = Checkpoint.read(layout.checkpoint());
         if (found.isEmpty() && hasPartitions) {
-            LOG.warn("No whole checkpoint, all segments are read file={}", layout.checkpoint());
+            LOG.warn("No valid checkpoint, scanning all segments file={}", layout.checkpoint());
         }
         boolean clean =
                 found.isPresent()

@@ -269,7 +269,7 @@ final class DirectoryLogStore implements LogStore {
             TopicIdPartition partition, String topicName, RecoveryReport report) {
         if (report.cut().isPresent()) {
             LOG.warn(
-                    "Cut torn tail partition={} topic={} bytes={} at=\"{}\" logEndOffset={}",
+                    "Truncated torn tail partition={} topic={} bytes={} at=\"{}\" logEndOffset={}",
                     partition,
                     topicName,
                     report.cutBytes(),
@@ -323,7 +323,7 @@ final class DirectoryLogStore implements LogStore {
         try {
             return indexIdOf(partition);
         } catch (IOException e) {
-            LOG.warn("The index keeps rows of a deleted partition partition={}", partition, e);
+            LOG.warn("Could not unindex a deleted partition partition={}", partition, e);
             return -1;
         }
     }
@@ -348,7 +348,7 @@ final class DirectoryLogStore implements LogStore {
         try {
             checkpointToFree();
         } catch (IOException e) {
-            LOG.warn("Checkpoint still names deleted partitions count={}", partitions.size(), e);
+            LOG.warn("Checkpoint still lists deleted partitions count={}", partitions.size(), e);
         }
     }
 
@@ -433,7 +433,7 @@ final class DirectoryLogStore implements LogStore {
             if (!DiskFull.caused(e) || !spare.giveUp()) {
                 throw e;
             }
-            LOG.info("Gave up the spare space to free more directory={}", layout.root());
+            LOG.info("Released spare space for a deletion directory={}", layout.root());
             checkpoint();
         }
     }

@@ -104,7 +104,7 @@ final class GuardedReads {
         if (contents.cutCount() != cutsBefore || contents.isBeingCut()) {
             return new RejectedException(
                     ErrorCode.STORAGE_FAULT,
-                    "the log of " + partition + " was cut while it was read");
+                    "the log of " + partition + " was truncated while it was read");
         }
         RejectedException refusal = quarantine.enter(partition, directory, damage);
         onQuarantine.accept(refusal);

@@ -92,7 +92,7 @@ final class LogDirectories implements LogStore {
         copies.forEach(
                 (partition, count) -> {
                     if (count > 1) {
-                        LOG.error("Refusing a partition reason={}", inSeveral(partition));
+                        LOG.error("Cannot serve partition reason={}", inSeveral(partition));
                     }
                 });
     }
@@ -173,7 +173,7 @@ final class LogDirectories implements LogStore {
                 reports.stream().map(DirectoryReport::problem).collect(Collectors.joining("; "));
         return new RejectedException(
                 full ? ErrorCode.DISK_FULL : ErrorCode.STORAGE_FAULT,
-                "no data directory takes a new partition: " + problems);
+                "no data directory can accept a new partition: " + problems);
     }
 
     private DirectoryLogStore storeAt(Path directory) {
@@ -207,7 +207,7 @@ final class LogDirectories implements LogStore {
                 + having(partition).stream()
                         .map(store -> store.root().toString())
                         .collect(Collectors.joining(", "))
-                + "; nothing was changed, move all but one of them away and start the node anew";
+                + "; nothing was changed, move all but one of them away and restart the node";
     }
 
     /** In all directories that have it: the topic is gone, so no copy is of use. */

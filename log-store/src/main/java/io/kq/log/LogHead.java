@@ -86,7 +86,7 @@ final class LogHead {
                 moveTo(tail.endOffset());
             }
         } catch (IOException | RejectedException e) {
-            LOG.warn("Deleted records are still on the disk directory={}", directory, e);
+            LOG.warn("Could not remove deleted records from disk directory={}", directory, e);
         }
     }
 
@@ -125,7 +125,7 @@ final class LogHead {
             }
             return roll.isPresent();
         } catch (RejectedException e) {
-            LOG.debug("The active segment stays directory={}", directory, e);
+            LOG.debug("Could not roll the active segment for deletion directory={}", directory, e);
             return false;
         }
     }
@@ -155,7 +155,7 @@ final class LogHead {
             free(before.all().subList(0, count), before.all().get(count).baseOffset());
         }
         LOG.info(
-                "Log starts later directory={} logStartOffset={} segmentsDeleted={}",
+                "Advanced log start offset directory={} logStartOffset={} segmentsDeleted={}",
                 directory,
                 logStartOffset,
                 count);
@@ -175,7 +175,7 @@ final class LogHead {
             }
             syncer.forgetBelow(firstKept);
         } catch (IOException e) {
-            LOG.warn("Deleted segments are still on the disk directory={}", directory, e);
+            LOG.warn("Could not remove deleted segments from disk directory={}", directory, e);
         }
     }
 }

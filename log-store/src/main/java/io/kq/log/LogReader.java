@@ -126,7 +126,7 @@ final class LogReader implements IndexedLog {
     static RejectedException outOfRange(long offset, long start, long end) {
         return new RejectedException(
                         ErrorCode.OFFSET_OUT_OF_RANGE,
-                        "offset " + offset + " is not in " + start + " to " + end)
+                        "offset " + offset + " is outside the range " + start + " to " + end)
                 .with("log_start", Long.toString(start))
                 .with("log_end", Long.toString(end));
     }

@@ -293,7 +293,9 @@ final class LogWriter {
             return services.disk()
                     .failed(
                             StorageFaultException.of(
-                                    "cut back", active.path(), new IOException("not cut", e)));
+                                    "truncate",
+                                    active.path(),
+                                    new IOException("truncation failed", e)));
         }
         // Until that is synced, a power cut may bring the part back, before a later segment.
         markUnsynced(active);

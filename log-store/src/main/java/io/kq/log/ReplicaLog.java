@@ -296,7 +296,7 @@ final class ReplicaLog implements PartitionLog {
             abandon(answer);
             throw answer;
         }
-        LOG.info("Cut log partition={} logEndOffset={}", partition(), logEndOffset());
+        LOG.info("Truncated log partition={} logEndOffset={}", partition(), logEndOffset());
     }
 
     /** Under both locks. The recovery point goes down first, so that a crash finds a torn tail. */
@@ -327,7 +327,7 @@ final class ReplicaLog implements PartitionLog {
                 begin,
                 new RejectedException(
                         ErrorCode.STORAGE_FAULT,
-                        "the log was cut at " + end + " before that was on the disk"));
+                        "the log was truncated at " + end + " before the data was flushed"));
         contents.compactedTo(Math.min(contents.compactedTo(), end));
         checkpointing.write();
         contents.cutBegins();

@@ -263,7 +263,7 @@ class LogDirectoriesTest {
                 disks.values().forEach(disk -> disk.bytesLeft = 0);
                 refused(ErrorCode.DISK_FULL, "is full", () -> log.append(Batches.of("x"), 0, NOW));
             }
-            refused(ErrorCode.DISK_FULL, "takes a new partition", () -> openLog(store, 9));
+            refused(ErrorCode.DISK_FULL, "can accept a new partition", () -> openLog(store, 9));
             assertThat(store.partitions()).hasSize(3);
         }
     }

@@ -103,7 +103,7 @@ class LogInspectionTest {
                     .matches(defect -> defect.file().equals(unreadable) && !defect.inTail())
                     .extracting(Defect::problem)
                     .asString()
-                    .contains("the disk says");
+                    .contains("found an I/O error");
             assertThat(report.logEndOffset()).isEqualTo(whole.logEndOffset());
             assertThat(report.segmentCount()).isEqualTo(whole.segmentCount());
             assertThat(report.recordCount()).isBetween(1L, whole.recordCount() - 1);
@@ -221,14 +221,14 @@ class LogInspectionTest {
         }
         assertThat(warnings())
                 .satisfiesExactly(
-                        one -> assertThat(one).startsWith("checkpoint: expected a whole"),
+                        one -> assertThat(one).startsWith("checkpoint: expected a valid"),
                         two -> assertThat(two).startsWith("index: cannot be opened, its rows"),
                         three -> assertThat(three).startsWith("partition.properties: expected"),
                         four ->
                                 assertThat(four)
                                         .startsWith(
-                                                "00000000000000000002.producers: expected a"
-                                                        + " whole producer snapshot, found none"));
+                                                "00000000000000000002.producers: expected a valid"
+                                                        + " producer snapshot, found none"));
         try (Stream<Path> files = Files.list(directory.resolve("index"))) {
             for (Path file : files.toList()) {
                 Files.delete(file);

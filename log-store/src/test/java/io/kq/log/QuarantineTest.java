@@ -161,7 +161,10 @@ class QuarantineTest {
             PartitionLog healthy = openOther(test);
             try (LogSlice slice = log.read(first.baseOffset(), BATCHES, 10_000)) {
                 assertThat(log.damage()).isEmpty();
-                refused(slice::verify, file.toString(), "at position 0: expected another CRC");
+                refused(
+                        slice::verify,
+                        file.toString(),
+                        "at position 0: expected a CRC that matches");
                 refused(slice::verify, file.toString());
             }
             assertThat(log.damage()).isPresent();
@@ -176,7 +179,7 @@ class QuarantineTest {
         try (TestStore test = new TestStore(directory)) {
             assertThat(test.store.wasCleanShutdown()).isTrue();
         }
-        assertQuarantined(file, 0, "expected another CRC of the batch's bytes");
+        assertQuarantined(file, 0, "expected a CRC that matches the batch's contents");
     }
 
     @Test
@@ -205,9 +208,9 @@ class QuarantineTest {
             PartitionLog log = test.open();
             refused(
                     () -> log.findByTimestamp(first.baseTimestamp(), BATCHES),
-                    "at position 0: expected another CRC");
+                    "at position 0: expected a CRC that matches");
         }
-        assertQuarantined(file, 0, "expected another CRC of the batch's bytes");
+        assertQuarantined(file, 0, "expected a CRC that matches the batch's contents");
     }
 
     @Test
@@ -319,7 +322,7 @@ class QuarantineTest {
             PartitionLog log = test.open();
             try (LogSlice slice = log.read(BATCHES - 2, BATCHES, 10_000)) {
                 log.truncateTo(BATCHES - 2);
-                refused(slice::verify, "was cut while it was read");
+                refused(slice::verify, "was truncated while it was read");
             }
             assertThat(log.damage()).isEmpty();
             log.append(Batches.of("goes on"), 0, NOW);
@@ -339,7 +342,7 @@ class QuarantineTest {
                             try {
                                 log.read(segment.baseOffset(), BATCHES, 10_000).close();
                             } catch (RejectedException refusal) {
-                                assertThat(refusal).hasMessageContaining("was cut while");
+                                assertThat(refusal).hasMessageContaining("was truncated while");
                                 refusals[0]++;
                             }
                         }

@@ -17,24 +17,24 @@ public final class TopicName {
     /** Says what is wrong with {@code name}, or empty if nothing is. */
     public static Optional<String> problem(String name) {
         if (name.isEmpty()) {
-            return Optional.of("a topic's name must not be empty");
+            return Optional.of("a topic name must not be empty");
         }
         if (name.equals(".") || name.equals("..")) {
-            return Optional.of("a topic's name must not be '" + name + "'");
+            return Optional.of("a topic name must not be '" + name + "'");
         }
         if (name.length() > LENGTH_MAX) {
             return Optional.of(
-                    "a topic's name has at most "
+                    "a topic name must be at most "
                             + LENGTH_MAX
-                            + " characters, this one has "
+                            + " characters long, but this one has "
                             + name.length());
         }
         for (int i = 0; i < name.length(); i++) {
             if (!isLegal(name.charAt(i))) {
                 return Optional.of(
-                        "a topic's name is made of a-z, A-Z, 0-9, '.', '_' and '-'; character "
+                        "a topic name may contain only a-z, A-Z, 0-9, '.', '_' and '-'; character "
                                 + (i + 1)
-                                + " is another one");
+                                + " is not allowed");
             }
         }
         return Optional.empty();

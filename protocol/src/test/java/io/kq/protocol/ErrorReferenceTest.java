@@ -11,21 +11,21 @@ class ErrorReferenceTest {
 
     private static final String HEAD =
             """
-            # Reasons for which a request is refused
+            # Error codes
 
-            Generated from the code (`ErrorCode`); a test holds it equal. A failed call carries the reason three times:
-            as `ErrorInfo` of the domain `kq.io` in `grpc-status-details-bin` (with `RetryInfo` where a retry can help), as
-            the trailer `kq-reason` for clients that read no details, and as the canonical gRPC status. Within a stream an
-            item's refusal is a `kq.v1.Error` and the stream stays open.
+            Generated from `ErrorCode`; a test keeps this page current. A failed call reports its error in three ways: as
+            `ErrorInfo` with the domain `kq.io` in `grpc-status-details-bin` (with `RetryInfo` if a retry can help), as the
+            trailer `kq-reason` for clients that do not read status details, and as the canonical gRPC status. Within a
+            stream, an error for one item is a `kq.v1.Error` and the stream stays open.
 
-            `definite` (ErrorInfo metadata, trailer `kq-definite`, field of `kq.v1.Error`) is `true` if nothing happened. If
-            it is `false` the outcome is unknown: ask again with the same sequence or request id. The trailer `kq-leader`
-            is `<leader id>@<host:port>` where the leader is known. Other facts are metadata: `leader_id`, `leader_address`,
-            `suggestion` (a name that is near), `name`, `field`, `limit`, `log_start`, `log_end`, `diverged_at`,
+            `definite` (ErrorInfo metadata, trailer `kq-definite`, field of `kq.v1.Error`) is `true` if the request had no
+            effect. If it is `false` the outcome is unknown: retry with the same sequence number or request id. The trailer
+            `kq-leader` is `<leader id>@<host:port>` if the leader is known. Other details are metadata: `leader_id`,
+            `leader_address`, `suggestion` (a similar name), `name`, `field`, `limit`, `log_start`, `log_end`, `diverged_at`,
             `retry_after_ms`.
 
-            Retry: *no*, the same request cannot succeed; *back off*, send it again after a pause; *refresh*, ask who leads
-            now, then send it again.
+            Retry: *no*, the same request cannot succeed; *back off*, retry after a delay; *refresh*, refresh the metadata to
+            find the current leader, then retry.
 
             | reason | gRPC status | retry | meaning |
             |---|---|---|---|

@@ -70,8 +70,8 @@ class BadRequestsIT {
                 4,
                 "kq topics --create --topic first.topic --partitions 3",
                 """
-                error: Topic 'first.topic' collides with topic 'first_topic': '.' and '_' are one \
-                in names of metrics. [TOPIC_NAME_COLLISION]
+                error: Topic 'first.topic' collides with topic 'first_topic': '.' and '_' are \
+                equivalent in metric names. [TOPIC_NAME_COLLISION]
                   next: choose another name, or use the topic that is there: kq topics --list
                 """);
     }
@@ -95,8 +95,8 @@ class BadRequestsIT {
                 1,
                 "kq topics --create --topic 'a b'",
                 """
-                error: Bad --topic: a topic's name is made of a-z, A-Z, 0-9, '.', '_' and '-'; \
-                character 2 is another one. [INVALID_TOPIC_NAME]
+                error: Bad --topic: a topic name may contain only a-z, A-Z, 0-9, '.', '_' and '-'; \
+                character 2 is not allowed. [INVALID_TOPIC_NAME]
                   next: choose a name such as a-b
                 """);
     }

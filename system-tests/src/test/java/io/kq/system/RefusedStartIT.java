@@ -120,7 +120,7 @@ class RefusedStartIT {
                 1,
                 """
                 error: the disk %s belongs to node 1, but node.id is 5. [NODE_MISMATCH]
-                  next: correct node.id or data.dirs; to make it a disk of node 5, empty it
+                  next: correct node.id or data.dirs; to reuse the disk for node 5, empty it
                 """
                         .formatted(ofNode1));
     }
@@ -192,7 +192,7 @@ class RefusedStartIT {
                                 + next
                                 + error
                                 + "no space left for the metadata log: 0 bytes are free, 9437184"
-                                + " must be"
+                                + " are required"
                                 + next);
         assertThat(ran.out())
                 .matches("exit 1\nkq node 1 ready cluster=\\S+ client=\\S+\nexit 143\nexit 1\n");
@@ -277,7 +277,7 @@ class RefusedStartIT {
                 """
                 error: log.segment.bytes=big is not a size such as 1048576, 64KiB or 1GiB. \
                 [INVALID_CONFIG]
-                  next: give it a size (14 .. 2147483647); it was set by --override
+                  next: set a value of type size (14 .. 2147483647); it was set by --override
                 """);
     }
 

@@ -48,22 +48,23 @@ public final class AdminServer implements AutoCloseable {
 
     private static final Answer OK = new Answer(200, TEXT, "ok\n");
     private static final Answer STARTING = new Answer(503, TEXT, "not ready: still starting\n");
-    private static final Answer BUSY = new Answer(503, TEXT, "too many ask at once\n");
-    private static final Answer READ_ONLY = new Answer(405, TEXT, "only GET and HEAD\n");
+    private static final Answer BUSY = new Answer(503, TEXT, "too many concurrent requests\n");
+    private static final Answer READ_ONLY =
+            new Answer(405, TEXT, "only GET and HEAD are allowed\n");
     private static final Answer ELSEWHERE =
-            new Answer(404, TEXT, "there are /metrics, /livez and /readyz\n");
+            new Answer(404, TEXT, "not found; available paths are /metrics, /livez and /readyz\n");
     private static final Answer NO_TOKEN =
             new Answer(
                     401,
                     TEXT,
-                    "metrics are for those who send the token of this node's metrics.token.file:"
-                            + " Authorization: Bearer TOKEN\n");
+                    "/metrics requires the token in this node's metrics.token.file: Authorization:"
+                            + " Bearer TOKEN\n");
     private static final Answer OTHER_NAME =
             new Answer(
                     421,
                     TEXT,
-                    "this port answers to 127.0.0.1 and localhost. To reach it from elsewhere set"
-                            + " admin.listener\n");
+                    "this port accepts only the host names 127.0.0.1 and localhost. For remote"
+                            + " access set admin.listener\n");
 
     private final HttpPort port;
     private final boolean onLoopback;
@@ -118,8 +119,8 @@ public final class AdminServer implements AutoCloseable {
                 throw listener.refusal(e);
             }
             LOG.warn(
-                    "Serves no metrics and no probes: {} cannot be opened ({}); admin.listener"
-                            + " names another port",
+                    "Metrics and probes are disabled: cannot listen on {} ({}); set admin.listener"
+                            + " to another port",
                     address,
                     e.getMessage());
             return Optional.empty();

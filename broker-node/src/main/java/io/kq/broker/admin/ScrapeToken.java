@@ -42,7 +42,7 @@ record ScrapeToken(Path file) {
             throw StartRefusedException.config(
                     "TOKEN_UNUSABLE",
                     "metrics.token.file=" + file + " has no token: " + problem,
-                    "write one there, such as that of: openssl rand -hex 32");
+                    "write a token to the file, for example the output of: openssl rand -hex 32");
         }
     }
 

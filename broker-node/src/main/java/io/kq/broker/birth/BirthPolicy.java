@@ -118,9 +118,9 @@ final class BirthPolicy {
         return Optional.of(
                 StartRefusedException.failed(
                         "PEERS_MISMATCH",
-                        "metadata.peers names "
+                        "metadata.peers lists "
                                 + configured
-                                + ", but this disk is that of a voter beside "
+                                + ", but this disk belongs to a quorum with the voters "
                                 + known,
                         "set metadata.peers to the voters of this cluster, or correct data.dirs"));
     }
@@ -163,11 +163,10 @@ final class BirthPolicy {
                 return Optional.of(
                         refuse(
                                 "PEERS_MISMATCH",
-                                "metadata.peers has node "
+                                "metadata.peers lists node "
                                         + answer.getKey()
-                                        + " where node "
-                                        + answer.getValue().nodeId()
-                                        + " answers",
+                                        + " at the address of node "
+                                        + answer.getValue().nodeId(),
                                 "correct the addresses in metadata.peers"));
             }
             if (!answer.getValue().clusterId().isEmpty()) {
@@ -180,7 +179,8 @@ final class BirthPolicy {
                             "CLUSTER_MISMATCH",
                             "the voters belong to different clusters: "
                                     + String.join(", ", clusters),
-                            "correct metadata.peers, or empty the disks that came from elsewhere"));
+                            "correct metadata.peers, or empty the disks that belong to another"
+                                    + " cluster"));
         }
         return Optional.empty();
     }

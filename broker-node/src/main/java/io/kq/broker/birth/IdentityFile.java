@@ -89,7 +89,7 @@ public final class IdentityFile {
                             + identity.nodeId()
                             + ", but node.id is "
                             + nodeId,
-                    "correct node.id or data.dirs; to make it a disk of node "
+                    "correct node.id or data.dirs; to reuse the disk for node "
                             + nodeId
                             + ", empty it");
         }
@@ -98,9 +98,9 @@ public final class IdentityFile {
                     "METADATA_LOST",
                     "the metadata log "
                             + raftDirectory()
-                            + " is gone; without it this voter could vote twice",
-                    "put it back, or empty the whole data directory; if all voters lost theirs,"
-                            + " kq server restore brings the records back");
+                            + " is missing; without it this voter could vote twice",
+                    "restore it, or empty the whole data directory; if all voters lost their"
+                            + " metadata, kq server restore recovers the records");
         }
         return Optional.of(identity);
     }
@@ -152,7 +152,7 @@ public final class IdentityFile {
                 throw StartRefusedException.failed(
                         "IDENTITY_LOST",
                         "the disk " + directory + " has data but no " + NAME,
-                        "put " + NAME + " back, or empty the directory if its data is not needed");
+                        "restore " + NAME + ", or empty the directory if its data is not needed");
             }
         }
     }
@@ -165,7 +165,11 @@ public final class IdentityFile {
             if (!version.equals(VERSION)) {
                 throw StartRefusedException.failed(
                         "NEWER_FORMAT",
-                        file + " has format " + version + ", this version knows " + VERSION,
+                        file
+                                + " has format "
+                                + version
+                                + ", but this version supports format "
+                                + VERSION,
                         "start the version of kq that wrote it, or a newer one");
             }
             return new DirectoryIdentity(
@@ -181,7 +185,7 @@ public final class IdentityFile {
             throw StartRefusedException.failed(
                     "IDENTITY_DAMAGED",
                     file + " cannot be read: " + e.getMessage(),
-                    "put the file back as it was; nothing was changed");
+                    "restore the original file; nothing was changed");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -193,7 +197,7 @@ public final class IdentityFile {
             if (key.startsWith(VOTER)) {
                 String[] parts = properties.getProperty(key).split(" ", -1);
                 if (parts.length != 3) {
-                    throw new IllegalArgumentException(key + " has not three parts");
+                    throw new IllegalArgumentException(key + " does not have three parts");
                 }
                 voters.add(
                         new Voter(

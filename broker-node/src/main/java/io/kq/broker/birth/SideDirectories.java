@@ -135,7 +135,8 @@ public final class SideDirectories {
                             .in(identity.clusterId(), List.of(), 0);
             if (write(path, null, fresh, offline)) {
                 begun.put(path, fresh);
-                log.info("Began data directory directory={} id={}", path, fresh.directoryId());
+                log.info(
+                        "Initialized data directory directory={} id={}", path, fresh.directoryId());
             }
         }
         return begun;
@@ -161,8 +162,8 @@ public final class SideDirectories {
     private void tell(Map<Path, String> offline) {
         for (UUID id : new TreeSet<>(plan.lost().keySet())) {
             log.warn(
-                    "A data directory of this node is not in data.dirs any more, what was in it"
-                            + " counts as lost directory={} id={}",
+                    "A data directory was removed from data.dirs, its replicas are considered lost"
+                            + " directory={} id={}",
                     plan.lost().get(id),
                     id);
         }

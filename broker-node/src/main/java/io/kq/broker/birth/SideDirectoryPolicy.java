@@ -108,7 +108,7 @@ final class SideDirectoryPolicy {
                         throw StartRefusedException.failed(
                                 "DISK_COPIED",
                                 path + " is a copy of " + other + ": they have the same id",
-                                "take one of them out of data.dirs");
+                                "remove one of them from data.dirs");
                     }
                 });
         return present;
@@ -132,11 +132,11 @@ final class SideDirectoryPolicy {
                             + first.path()
                             + " is empty, but "
                             + side.path()
-                            + " is of cluster "
+                            + " belongs to cluster "
                             + identity.clusterId()
-                            + ": this voter's metadata is gone",
-                    "put the first directory back: is its disk mounted? If all voters lost theirs:"
-                            + " kq server restore --help");
+                            + ": this voter's metadata is missing",
+                    "restore the first directory: is its disk mounted? If all voters lost their"
+                            + " metadata: kq server restore --help");
         }
         if (first.identity().hasCluster()) {
             clusterConflict(first.identity().clusterId(), side.path(), identity)
@@ -157,18 +157,19 @@ final class SideDirectoryPolicy {
                                 "CLUSTER_MISMATCH",
                                 "the disk "
                                         + path
-                                        + " is of cluster "
+                                        + " belongs to cluster "
                                         + side.clusterId()
-                                        + ", this node is of cluster "
+                                        + ", but this node belongs to cluster "
                                         + clusterId,
-                                "take it out of data.dirs, or empty it if its data is not needed"));
+                                "remove it from data.dirs, or empty it if its data is not needed"));
     }
 
     private static StartRefusedException emptied(UUID id, Path path) {
         return StartRefusedException.failed(
                 "DATA_DIRECTORY_LOST",
                 "the data directory " + path + " had data (id " + id + ") and is empty now",
-                "mount its disk; if the data is gone for good, start once without it in data.dirs");
+                "mount its disk; if the data is permanently lost, start once without it in"
+                        + " data.dirs");
     }
 
     /** Ids and paths of all directories, once {@code fresh} ones have an id. */

@@ -116,7 +116,7 @@ public final class LogCleaner implements AutoCloseable {
                     .log()
                     .dirtyRange(partition.policy(), partition.committedEnd(), clock.epochMillis());
         } catch (RejectedException refused) {
-            LOG.debug("Not compacted partition={}", partition.name(), refused);
+            LOG.debug("Could not compact partition={}", partition.name(), refused);
             return Optional.empty();
         }
     }

@@ -10,16 +10,17 @@ public final class BoundKeys {
             ConfigKey.absent(
                     "max.connections",
                     ConfigType.integer(1, 1_000_000),
-                    "10000, or half of the files that the process may open if that is less",
-                    "Connections that clients have to this node at a time. Further ones are closed,"
-                            + " and told why.");
+                    "10000, or half of the open file limit if that is less",
+                    "The maximum number of client connections to this node. Further connections are"
+                            + " closed with an error that names the limit.");
 
     public static final ConfigKey<Integer> MAX_CONNECTIONS_PER_IP =
             ConfigKey.absent(
                     "max.connections.per.ip",
                     ConfigType.integer(1, 1_000_000),
                     "half of `max.connections`",
-                    "The same from one address. Clients behind one gateway or proxy count as one.");
+                    "The maximum number of client connections from one IP address. Clients behind"
+                            + " one gateway or proxy share this limit.");
 
     public static final ConfigKey<Integer> MAX_BROKER_PARTITIONS =
             ConfigKey.absent(

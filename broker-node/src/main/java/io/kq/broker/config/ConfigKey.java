@@ -19,7 +19,7 @@ public record ConfigKey<T>(
 
     public ConfigKey {
         if (!name.matches("[a-z]+(\\.[a-z]+)*")) {
-            throw new IllegalArgumentException("not a setting's name: " + name);
+            throw new IllegalArgumentException("invalid setting name: " + name);
         }
     }
 

@@ -17,21 +17,21 @@ public final class ConfigReference {
         StringBuilder page = new StringBuilder();
         page.append(
                 """
-                # Settings of a node
+                # Node settings
 
-                Generated from the code (`NodeKeys`); a test holds it equal. One file of `key=value` lines,
-                `kq.properties`. Where a setting is given more than once, the order is: `--override key=value`,
-                then the environment variable, then the file, then the default. The variable's name is
-                `KQ_CONF_` and the key in capitals with `_` for `.`, for example `KQ_CONF_NODE_ID`. An unknown
-                key or `KQ_CONF_` variable keeps the node from starting.
+                Generated from `NodeKeys`; a test keeps this page current. Settings are `key=value` lines in one
+                file, `kq.properties`. The order of precedence is `--override key=value`, then the environment
+                variable, then the file, then the default. The variable's name is `KQ_CONF_` followed by the key in
+                upper case with `_` for `.`, for example `KQ_CONF_NODE_ID`. A node does not start with an unknown key
+                or `KQ_CONF_` variable.
 
-                What is marked *live* can be changed while nodes run, for one node or for all, and is kept over
+                Settings marked *live* can be changed at runtime, for one node or for all, and persist across
                 restarts: `kq configs --alter --entity-type brokers --entity-default --add-config log.retention=3d`.
-                It goes before all of the above; `kq configs --describe --broker 0` tells where each value comes
-                from.
+                A live value overrides all of the above; `kq configs --describe --broker 0` shows the source of each
+                value.
 
-                Sizes take `B`, `KiB`, `MiB`, `GiB`, `TiB` (also `kB`, `MB`, `GB`); a plain number is bytes.
-                Durations take `ms`, `s`, `m`, `h`, `d`; a plain number is milliseconds.
+                Sizes accept `B`, `KiB`, `MiB`, `GiB`, `TiB` (also `kB`, `MB`, `GB`); a plain number is bytes.
+                Durations accept `ms`, `s`, `m`, `h`, `d`; a plain number is milliseconds.
 
                 | key | type | default | range | meaning |
                 |---|---|---|---|---|

@@ -82,7 +82,7 @@ public final class ConfigSources {
             throw StartRefusedException.config(
                     "CONFIG_UNREADABLE",
                     "the settings file " + file + " is not a properties file: " + e.getMessage(),
-                    "write key=value lines; a backslash starts an escape");
+                    "use key=value lines; a backslash starts an escape sequence");
         }
         for (String name : new TreeSet<>(properties.stringPropertyNames())) {
             String text = properties.getProperty(name).strip();
@@ -116,7 +116,7 @@ public final class ConfigSources {
             throw StartRefusedException.config(
                     "INVALID_ARGUMENT",
                     "--override " + override + " is not key=value",
-                    "write --override node.id=0");
+                    "for example: --override node.id=0");
         }
         ConfigKey<?> key = byName(override.substring(0, equals).strip(), "in --override");
         found.put(key, new Setting(override.substring(equals + 1).strip(), Origin.OVERRIDE));
@@ -157,7 +157,7 @@ public final class ConfigSources {
         return StartRefusedException.config(
                 "INVALID_CONFIG",
                 key.name() + " has an empty value",
-                "give it a "
+                "set a value of type "
                         + key.type().name()
                         + " or remove it (default "
                         + key.defaultText()
@@ -173,7 +173,7 @@ public final class ConfigSources {
             throw StartRefusedException.config(
                     "INVALID_CONFIG",
                     key.name() + "=" + setting.text() + " " + e.getMessage(),
-                    "give it a "
+                    "set a value of type "
                             + key.type().name()
                             + (range.isEmpty() ? "" : " (" + range + ")")
                             + "; it was set "
@@ -187,7 +187,7 @@ public final class ConfigSources {
             case FILE -> "in the settings file";
             case ENVIRONMENT -> "by " + key.variable();
             case OVERRIDE -> "by --override";
-            case ALL_NODES, NODE -> "while the node ran";
+            case ALL_NODES, NODE -> "at runtime";
         };
     }
 }

@@ -59,7 +59,7 @@ public record ConfigType<T>(String name, String range, Function<String, T> parse
                 text -> {
                     String word = text.toLowerCase(Locale.ROOT);
                     if (!known.contains(word)) {
-                        throw wrong("is none of " + String.join(", ", known));
+                        throw wrong("is not one of " + String.join(", ", known));
                     }
                     return word;
                 });
@@ -121,7 +121,7 @@ public record ConfigType<T>(String name, String range, Function<String, T> parse
                     OptionalLong unit =
                             Quantity.millisPerUnit(parts.group(2).toLowerCase(Locale.ROOT));
                     if (unit.isEmpty()) {
-                        throw wrong("has an unknown unit; known are ms, s, m, h, d, w");
+                        throw wrong("has an unknown unit; valid units are ms, s, m, h, d, w");
                     }
                     Duration value;
                     try {
@@ -145,13 +145,13 @@ public record ConfigType<T>(String name, String range, Function<String, T> parse
     public static ConfigType<List<Peer>> peers() {
         return new ConfigType<>(
                 "id@host:port, ...",
-                "1, 3 or 5 of them",
+                "1, 3 or 5 entries",
                 text -> {
                     List<Peer> peers = new ArrayList<>();
                     for (String part : text.split(",", -1)) {
                         Peer peer = Peer.parse(part.strip());
                         if (peers.stream().anyMatch(p -> p.nodeId() == peer.nodeId())) {
-                            throw wrong("names node " + peer.nodeId() + " twice");
+                            throw wrong("lists node " + peer.nodeId() + " twice");
                         }
                         peers.add(peer);
                     }
@@ -171,7 +171,7 @@ public record ConfigType<T>(String name, String range, Function<String, T> parse
                     Set<Principal> principals = new TreeSet<>();
                     for (String part : BETWEEN_USERS.split(text, -1)) {
                         if (!ONE_USER.matcher(part).matches()) {
-                            throw wrong("does not name users, as User:admin;User:ops does");
+                            throw wrong("is not a list of principals such as User:admin;User:ops");
                         }
                         principals.add(Principal.parse(part));
                     }
@@ -213,7 +213,7 @@ public record ConfigType<T>(String name, String range, Function<String, T> parse
         Matcher parts = parts(text, "is not a size such as 1048576, 64KiB or 1GiB");
         OptionalLong unit = Quantity.bytesPerUnit(parts.group(2));
         if (unit.isEmpty()) {
-            throw wrong("has an unknown unit; known are B, KiB, MiB, GiB, TiB, kB, MB, GB");
+            throw wrong("has an unknown unit; valid units are B, KiB, MiB, GiB, TiB, kB, MB, GB");
         }
         try {
             return Math.multiplyExact(Long.parseLong(parts.group(1)), unit.getAsLong());

@@ -45,7 +45,7 @@ public record HostPort(String host, int port) {
         } catch (NumberFormatException e) {
             // Same answer as out of range.
         }
-        throw new IllegalArgumentException("has no port of 0 .. " + PORT_MAX + " after the ':'");
+        throw new IllegalArgumentException("needs a port in 0 .. " + PORT_MAX + " after the ':'");
     }
 
     /** The same host with another port. */

@@ -36,21 +36,22 @@ final class KafkaSettings {
             Map.of(
                     "min.insync.replicas",
                     new Elsewhere(
-                            "each topic has its own, by default 2 from three replicas on",
+                            "it is a topic config in kq, with a default of 2 for three or more"
+                                    + " replicas",
                             "remove the line; kq configs --alter --topic T --add-config"
                                     + " min.insync.replicas=2"),
                     "unclean.leader.election.enable",
                     new Elsewhere(
-                            "a replica that may lack records leads by an operator's word only",
+                            "unclean leader election is only ever started by an operator",
                             "remove the line; when it is needed: kq leaders --elect"
                                     + " --election-type unclean"),
                     "auto.create.topics.enable",
                     new Elsewhere(
-                            "topics are never made by a first write",
+                            "topics are never created automatically",
                             "remove the line; kq topics --create --topic T"),
                     "cluster.id",
                     new Elsewhere(
-                            "the first start of a cluster makes it",
+                            "the cluster id is generated at cluster bootstrap",
                             "remove the line; kq cluster id shows it"));
 
     private KafkaSettings() {}
@@ -65,13 +66,13 @@ final class KafkaSettings {
             return Optional.of(
                     new Elsewhere(
                             "kq has no ZooKeeper",
-                            "remove the line; nodes find each other by metadata.peers"));
+                            "remove the line; nodes discover each other through metadata.peers"));
         }
         if (kafkasName.startsWith("group.")) {
             return Optional.of(
                     new Elsewhere(
-                            "each member of a group brings its own times",
-                            "remove the line; session.timeout.ms is a setting of consumers"));
+                            "each group member sets its own timeouts",
+                            "remove the line; session.timeout.ms is a consumer setting"));
         }
         return Optional.ofNullable(ELSEWHERE.get(kafkasName));
     }

@@ -78,14 +78,14 @@ public record Listener(String key, HostPort address) {
         if (!canBindAnyPort()) {
             return refusal(
                     "ADDRESS_UNKNOWN",
-                    address.host() + " is no address of this machine",
-                    "set " + key + " to one that it has, or to 0.0.0.0");
+                    address.host() + " is not an address of this machine",
+                    "set " + key + " to a local address, or to 0.0.0.0");
         }
         return address.port() > PRIVILEGED_PORT_MAX
                 ? Optional.empty()
                 : refusal(
                         "PERMISSION_DENIED",
-                        "port " + address.port() + " may not be opened by this user",
+                        "this user is not permitted to listen on port " + address.port(),
                         "set " + key + " to a port above " + PRIVILEGED_PORT_MAX);
     }
 

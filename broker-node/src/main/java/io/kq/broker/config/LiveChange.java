@@ -51,7 +51,7 @@ public final class LiveChange {
                                     + text
                                     + " "
                                     + wrong
-                                    + "; it takes a "
+                                    + "; expected type: "
                                     + key.type().name()
                                     + (range.isEmpty() || wrong.contains(range) ? "" : ", " + range)
                                     + ".")

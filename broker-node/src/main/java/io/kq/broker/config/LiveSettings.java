@@ -103,7 +103,7 @@ public final class LiveSettings {
                 return;
             }
         }
-        LOG.warn("Ignoring {}: this version cannot change it while it runs", name);
+        LOG.warn("Ignoring {}: this version cannot change it at runtime", name);
     }
 
     private Settings merged(Map<ConfigKey<?>, List<Setting>> over) {

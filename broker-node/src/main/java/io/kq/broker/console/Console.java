@@ -60,8 +60,10 @@ public final class Console implements Consumer<HttpCall>, AutoCloseable {
                     503,
                     ErrorCode.OVERLOADED,
                     watch
-                            ? "this node's console is watched by " + WATCHERS_MAX + " already"
-                            : "too many ask this node's console at once");
+                            ? "this node's console has reached its limit of "
+                                    + WATCHERS_MAX
+                                    + " live streams"
+                            : "too many concurrent requests to this node's console");
         }
     }
 
@@ -87,7 +89,7 @@ public final class Console implements Consumer<HttpCall>, AutoCloseable {
             } else if (!watch && call.path().startsWith(ApiCall.PREFIX)) {
                 visitor.send(api.answer(visitor.asked()));
             } else if (!visitor.reads()) {
-                visitor.refuse(405, ErrorCode.UNSUPPORTED, "this takes GET only");
+                visitor.refuse(405, ErrorCode.UNSUPPORTED, "only GET is allowed");
             } else if (watch) {
                 List<ApiCall> watched = visitor.watched();
                 visitor.stream();

@@ -66,7 +66,7 @@ final class Pages {
             return Optional.of(
                     new Page(type, '"' + Long.toHexString(sum.getValue()) + '"', content));
         } catch (IOException e) {
-            throw new UncheckedIOException("a part of this program cannot be read: " + name, e);
+            throw new UncheckedIOException("cannot read the bundled resource " + name, e);
         }
     }
 }

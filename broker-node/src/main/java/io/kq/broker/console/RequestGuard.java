@@ -30,25 +30,26 @@ record RequestGuard(boolean onLoopback, boolean certificatesRequired) {
             return Optional.of(
                     new Objection(
                             421,
-                            "this port answers to 127.0.0.1 and localhost, not to '"
+                            "this port accepts only the host names 127.0.0.1 and localhost, not '"
                                     + host
-                                    + "'. To reach it from elsewhere set admin.listener"));
+                                    + "'. For remote access set admin.listener"));
         }
         if (certificatesRequired) {
             return Optional.of(
                     new Objection(
                             403,
-                            "clients have to show certificates (tls.client.auth=required), and the"
-                                    + " console cannot do that for you: use kq"));
+                            "client certificates are required (tls.client.auth=required), and the"
+                                    + " console cannot present one for you: use the kq command"));
         }
         if (!isOwnPage(headers, host)) {
-            return Optional.of(new Objection(403, "another site's page asks for this"));
+            return Optional.of(new Objection(403, "cross-site requests are not allowed"));
         }
         if (method.equals("POST")
                 && !headers.getOrDefault("content-type", "")
                         .toLowerCase(Locale.ROOT)
                         .startsWith("application/json")) {
-            return Optional.of(new Objection(415, "send it as Content-Type: application/json"));
+            return Optional.of(
+                    new Objection(415, "the request needs Content-Type: application/json"));
         }
         return Optional.empty();
     }

@@ -92,7 +92,8 @@ final class PlainCursor implements AutoCloseable {
                         ErrorCode.MESSAGE_TOO_LARGE,
                         "the record at offset "
                                 + next.offset()
-                                + " is larger than a message can be; packed it can be read");
+                                + " exceeds the maximum message size; fetch it in the packed"
+                                + " format");
             }
             takenBytes += bytes;
             taken.add(next);

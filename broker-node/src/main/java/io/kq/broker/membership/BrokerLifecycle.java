@@ -300,7 +300,7 @@ public final class BrokerLifecycle {
         if (!unreachableLogged && !expected) {
             unreachableLogged = true;
             log.warn(
-                    "Lost session, trying again controller={} reason={} message={}",
+                    "Lost controller session, retrying controller={} reason={} message={}",
                     controller.nodeId(),
                     why.code(),
                     why.getMessage());
@@ -325,7 +325,9 @@ public final class BrokerLifecycle {
         if (session != null && silent) {
             int number = sessionNumber;
             Session left = session;
-            ended(number, new RejectedException(ErrorCode.UNREACHABLE, "no answer to heartbeats"));
+            ended(
+                    number,
+                    new RejectedException(ErrorCode.UNREACHABLE, "no response to heartbeats"));
             left.close();
         } else {
             beatNow();

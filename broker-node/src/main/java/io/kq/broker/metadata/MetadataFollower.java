@@ -177,7 +177,7 @@ public final class MetadataFollower {
         }
         int controller = metadata.controller().nodeId();
         if (isBetter(controller)) {
-            log.info("Follows the active controller from now on voter={}", controller);
+            log.info("Switched metadata feed to the active controller voter={}", controller);
             follow();
         }
     }
@@ -188,7 +188,7 @@ public final class MetadataFollower {
         }
         if (feed != null && why.code() != ErrorCode.UNREACHABLE) {
             log.warn(
-                    "Lost metadata feed, following another voter voter={} reason={} message={}",
+                    "Lost metadata feed, switching to another voter voter={} reason={} message={}",
                     voterId,
                     why.code(),
                     why.getMessage());
@@ -211,7 +211,7 @@ public final class MetadataFollower {
         }
         boolean silent = clock.nanoTime() - heardNanos > SILENCE_MAX.toNanos();
         if (feed != null && silent) {
-            log.warn("Metadata feed is silent, following another voter voter={}", voterId);
+            log.warn("Metadata feed timed out, switching to another voter voter={}", voterId);
             avoid();
             follow();
         }

@@ -261,13 +261,13 @@ public final class QuorumMember {
         if (!clusterId.equals(identity.now().clusterId())) {
             throw new RejectedException(
                     ErrorCode.CLUSTER_MISMATCH,
-                    "this node is of cluster " + identity.now().clusterId());
+                    "this node belongs to cluster " + identity.now().clusterId());
         }
         long known = Math.max(metadata.controller().term(), ownTerm());
         if (term < known) {
             throw new RejectedException(
                     ErrorCode.NOT_CONTROLLER,
-                    "there is a controller of term " + known,
+                    "a controller exists in term " + known,
                     false,
                     Map.of());
         }
@@ -317,7 +317,7 @@ public final class QuorumMember {
                     ErrorCode.VOTER_NOT_ELIGIBLE,
                     "node "
                             + identity.now().nodeId()
-                            + " has port 0 in metadata.listener: a voter needs a fixed one");
+                            + " has port 0 in metadata.listener: a voter needs a fixed port");
         }
         UUID name = random.nextUuid();
         try {
@@ -326,7 +326,7 @@ public final class QuorumMember {
         } catch (IOException | UncheckedIOException e) {
             throw unusable(e);
         }
-        log.info("Began a metadata log, to be made a voter name={}", name);
+        log.info("Created a metadata log, waiting to be added as a voter name={}", name);
     }
 
     private void startJoining(DirectoryIdentity as) throws IOException {
@@ -340,18 +340,18 @@ public final class QuorumMember {
             try {
                 startJoining(identity.now());
             } catch (IOException | UncheckedIOException e) {
-                log.warn("Cannot go on joining the metadata quorum cause={}", e.toString());
+                log.warn("Cannot continue joining the metadata quorum cause={}", e.toString());
             }
         }
     }
 
     private RejectedException unusable(Exception cause) {
-        log.warn("Cannot change this node's vote", cause);
+        log.warn("Cannot change this node's voter state", cause);
         return new RejectedException(
                 ErrorCode.VOTER_NOT_ELIGIBLE,
                 "node "
                         + identity.now().nodeId()
-                        + " cannot begin or end a metadata log: "
+                        + " cannot create or remove its metadata log: "
                         + cause.getMessage());
     }
 
@@ -373,7 +373,7 @@ public final class QuorumMember {
             }
         } catch (UncheckedIOException notDurable) {
             log.warn(
-                    "Cannot write down who votes, trying again cause={}",
+                    "Cannot persist the voter set, retrying cause={}",
                     String.valueOf(notDurable.getCause()));
         }
         boolean changes = joining != null || leavesSinceNanos != null;
@@ -402,7 +402,7 @@ public final class QuorumMember {
 
     private void lookAtJoining(MetadataQuorum raft) {
         if (!raft.isAlive() && !identity.now().isVoter()) {
-            log.warn("The metadata quorum does not take this node in");
+            log.warn("This node was not added to the metadata quorum");
             leaveQuorum();
         } else if (identity.now().isVoter()
                 && raft.image().voters().version() >= identity.now().votersVersion()) {
@@ -443,7 +443,7 @@ public final class QuorumMember {
                 leaveQuorum();
             }
         } catch (UncheckedIOException notDurable) {
-            log.warn("Cannot write down who votes", notDurable);
+            log.warn("Cannot persist the voter set", notDurable);
         }
     }
 
@@ -466,7 +466,7 @@ public final class QuorumMember {
         if (following == null) {
             var unused = follow();
         }
-        log.info("Is no voter of the metadata quorum any more, goes on as a broker only");
+        log.info("Removed from the metadata quorum, continuing as a broker only");
     }
 
     /**

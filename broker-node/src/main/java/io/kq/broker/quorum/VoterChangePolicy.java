@@ -73,13 +73,13 @@ record VoterChangePolicy(
     private Step add(int nodeId) {
         if (voter(nodeId).isPresent()) {
             if (upIds.contains(nodeId)) {
-                return new Step.Nothing("node " + nodeId + " is a voter already");
+                return new Step.Nothing("node " + nodeId + " is already a voter");
             }
             throw notEligible(
                     "node "
                             + nodeId
-                            + " is a voter already, and does not vote; if its disk was lost it has"
-                            + " to be replaced");
+                            + " is already a voter, but is not voting; if its disk was lost,"
+                            + " replace the voter");
         }
         requireUp(nodeId);
         requireMajority(upIds.size(), agreed.size());
@@ -90,12 +90,12 @@ record VoterChangePolicy(
     private Step remove(int nodeId) {
         Optional<Voter> voter = voter(nodeId);
         if (voter.isEmpty()) {
-            return new Step.Nothing("node " + nodeId + " is no voter");
+            return new Step.Nothing("node " + nodeId + " is not a voter");
         }
         if (agreed.size() == 1) {
             throw new RejectedException(
                     ErrorCode.QUORUM_TOO_SMALL,
-                    "node " + nodeId + " is the last voter: without it there is no metadata");
+                    "node " + nodeId + " is the last voter: removing it would lose the metadata");
         }
         requireMajority(upIds.size(), agreed.size());
         requireMajority(upWithout(nodeId), agreed.size() - 1);
@@ -113,8 +113,8 @@ record VoterChangePolicy(
                                         notEligible(
                                                 "node "
                                                         + nodeId
-                                                        + " is no voter: there is none to be"
-                                                        + " replaced; to make it one, add it"));
+                                                        + " is not a voter, so it cannot be"
+                                                        + " replaced; add it instead"));
         requireUp(nodeId);
         if (nodeId != selfId) {
             requireMajority(upWithout(nodeId), agreed.size());
@@ -136,8 +136,8 @@ record VoterChangePolicy(
                 throw notEligible(
                         "node "
                                 + (isLoopback(prepared) ? prepared : other).nodeId()
-                                + " has its metadata listener on an address that only its own"
-                                + " machine can reach; the others have not");
+                                + " has its metadata listener on a loopback address, but the other"
+                                + " voters do not");
             }
         }
         next.add(prepared);
@@ -153,7 +153,7 @@ record VoterChangePolicy(
                                         "node "
                                                 + selfId
                                                 + " has port 0 in metadata.listener: with several"
-                                                + " voters each needs a fixed one"));
+                                                + " voters each needs a fixed port"));
         return new Voter(selfId, agreed.get(0).directoryId(), address.host(), address.port());
     }
 

@@ -76,7 +76,7 @@ public final class ClusterRestore {
             throw StartRefusedException.failed(
                     "BACKUP_UNUSABLE",
                     file + " cannot be used: " + problem(e),
-                    "use another backup; kq cluster backup FILE makes one");
+                    "use another backup; kq cluster backup FILE creates one");
         }
         RestoredCluster.problem(backup)
                 .ifPresent(
@@ -84,7 +84,7 @@ public final class ClusterRestore {
                             throw StartRefusedException.failed(
                                     "BACKUP_TOO_NEW",
                                     file + " cannot be used: " + why,
-                                    "restore with the version of kq that the cluster had");
+                                    "restore with the version of kq that the cluster ran");
                         });
         for (Path directory : node.directories()) {
             new IdentityFile(directory)
@@ -162,9 +162,9 @@ public final class ClusterRestore {
                     "CLUSTER_MISMATCH",
                     "the disk "
                             + directory
-                            + " is of cluster "
+                            + " belongs to cluster "
                             + identity.clusterId()
-                            + ", the backup of "
+                            + ", but the backup is of cluster "
                             + backup.clusterId(),
                     "use a backup of that cluster");
         }
@@ -179,14 +179,14 @@ public final class ClusterRestore {
                     "NEWER_METADATA",
                     "node "
                             + node.id()
-                            + " has metadata of "
+                            + " has metadata from "
                             + time(changed.get())
-                            + ", "
+                            + ", but "
                             + file
-                            + " is of "
+                            + " is from "
                             + time(backup.takenAtMillis()),
-                    "make a backup of what it has, and use that on all nodes:"
-                            + " kq server backup FILE --config ...");
+                    "back up this node's metadata, and use that backup on all nodes: kq server"
+                            + " backup FILE --config ...");
         }
     }
 
@@ -201,24 +201,28 @@ public final class ClusterRestore {
                         + backup.contents());
         out.println(
                 node.isFounder()
-                        ? "Node " + node.id() + " begins cluster " + clusterId + " with them, alone"
+                        ? "Node "
+                                + node.id()
+                                + " bootstraps cluster "
+                                + clusterId
+                                + " from the backup as its only voter"
                         : "Node "
                                 + node.id()
                                 + " joins cluster "
                                 + clusterId
                                 + ", which node "
                                 + node.founder().nodeId()
-                                + " begins");
+                                + " bootstraps");
         if (lostCount > 0) {
             out.println(
                     "  records of "
                             + lostCount
-                            + " partition(s) that it had are not on its disks: are all of them"
+                            + " partition(s) that it hosted are not on its disks: are all disks"
                             + " mounted?");
         }
-        leftAside.forEach(left -> out.println("  put aside: " + left));
+        leftAside.forEach(left -> out.println("  set aside: " + left));
         if (Files.exists(node.raftDirectory())) {
-            out.println("  put aside: " + node.raftDirectory() + ", its old metadata");
+            out.println("  set aside: " + node.raftDirectory() + ", its old metadata");
         }
     }
 
@@ -292,6 +296,6 @@ public final class ClusterRestore {
         return StartRefusedException.failed(
                 "DATA_DIRECTORY_UNUSABLE",
                 "a data directory cannot be used: " + e,
-                "mend that, and run this again");
+                "fix the problem, and run this command again");
     }
 }

@@ -36,7 +36,7 @@ public final class DiskBackupFile {
                                                         + node.id()
                                                         + " has no metadata in "
                                                         + node.firstDirectory(),
-                                                "ask a node that was a voter"));
+                                                "run this on a node that was a voter"));
         ClusterBackup backup;
         try {
             backup = DiskBackup.take(raft, identity.clusterId(), nowMillis);
@@ -44,7 +44,7 @@ public final class DiskBackupFile {
             throw StartRefusedException.failed(
                     "METADATA_UNREADABLE",
                     "the metadata in " + raft + " cannot be read: " + e.getMessage(),
-                    "ask another node that was a voter");
+                    "run this on another node that was a voter");
         }
         try {
             BackupFile.write(file, backup);

@@ -89,6 +89,6 @@ record LeftAside(String name, Path directory) {
 
     @Override
     public String toString() {
-        return name + ", which the backup does not have on this node (" + directory + ")";
+        return name + ", which the backup does not assign to this node (" + directory + ")";
     }
 }

@@ -119,7 +119,8 @@ public final class ControllerCalls {
                                         ErrorCode.NOT_CONTROLLER,
                                         "node "
                                                 + controller
-                                                + " did not answer and controls no more",
+                                                + " did not respond and is no longer the active"
+                                                + " controller",
                                         false,
                                         Map.of()));
                     }

@@ -60,7 +60,7 @@ public final class PageToken {
     /** The refusal of a token that the list did not make. */
     public static RejectedException unknown() {
         return new RejectedException(
-                        ErrorCode.INVALID_ARGUMENT, "page_token is none that a list answered")
+                        ErrorCode.INVALID_ARGUMENT, "page_token was not returned by a list call")
                 .with("field", "page_token");
     }
 }

@@ -39,9 +39,9 @@ public final class ReaderSlots {
             taken.decrementAndGet();
             throw new RejectedException(
                             ErrorCode.OVERLOADED,
-                            "the node has "
+                            "the node has reached its memory-based limit of "
                                     + max
-                                    + " streams of readers, as many as its memory can bear")
+                                    + " consumer streams")
                     .with("limit", Integer.toString(max));
         }
         long share = (long) max * WAITING_LEAST / 4 / count;

@@ -57,8 +57,8 @@ class ConfigSourcesTest {
         assertThat(refused.forPeople())
                 .isEqualTo(
                         "error: num.partitions has an empty value. [INVALID_CONFIG]\n"
-                                + "  next: give it a number or remove it (default 1); it was set"
-                                + " by KQ_CONF_NUM_PARTITIONS");
+                            + "  next: set a value of type number or remove it (default 1); it was"
+                            + " set by KQ_CONF_NUM_PARTITIONS");
         for (ConfigKey<?> key : NodeKeys.ALL) {
             if (key.defaultText().isEmpty()) {
                 assertThat(read(key.name() + "=\n", Map.of()).find(key)).isEmpty();

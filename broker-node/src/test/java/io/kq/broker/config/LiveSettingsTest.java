@@ -62,7 +62,7 @@ class LiveSettingsTest {
         LiveChange.check(KEY, Optional.empty());
         assertRefused("listeners", "127.0.0.1:1", ErrorCode.INVALID_CONFIG, "needs a restart");
         assertRefused(KEY, "soon", ErrorCode.INVALID_CONFIG, "is not a duration");
-        assertRefused("flush", "never", ErrorCode.INVALID_CONFIG, "is none of os, fsync");
+        assertRefused("flush", "never", ErrorCode.INVALID_CONFIG, "is not one of os, fsync");
         assertRefused("log.retentoin", "1", ErrorCode.UNKNOWN_CONFIG, "Unknown");
         assertThatThrownBy(() -> LiveChange.check("log.retention.ms", Optional.of("1")))
                 .isInstanceOfSatisfying(

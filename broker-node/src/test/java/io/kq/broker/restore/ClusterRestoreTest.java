@@ -127,7 +127,7 @@ class ClusterRestoreTest {
     void tellsWhichRecordsAreNotThere() throws IOException {
         assertThat(described(former(1, TRUCKS + "-0", TRUCKS + "-1"))).doesNotContain("records");
         assertThat(described(former(0)))
-                .contains("\n  records of 1 partition(s) that it had are not on its disks: ");
+                .contains("\n  records of 1 partition(s) that it hosted are not on its disks: ");
     }
 
     private String described(StoppedNode node) {

@@ -19,7 +19,7 @@ class ReaderSlotsTest {
             waiting += slots.take();
         }
         assertThat(waiting).isLessThan(MEMORY);
-        assertThatThrownBy(slots::take).hasMessageContaining("2048 streams of readers");
+        assertThatThrownBy(slots::take).hasMessageContaining("2048 consumer streams");
         slots.give();
         assertThat(slots.take()).isEqualTo(64 << 10);
     }

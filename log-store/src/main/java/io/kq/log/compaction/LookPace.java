@@ -31,8 +31,8 @@ public final class LookPace {
         if (owedBytes > 0) {
             throw new RejectedException(
                     ErrorCode.OVERLOADED,
-                    "too many batches with more than 1 MiB of records, once they are unpacked, come"
-                            + " for compacted topics");
+                    "too many concurrent batches for compacted topics with more than 1 MiB of"
+                            + " uncompressed records");
         }
     }
 

@@ -90,13 +90,13 @@ public final class DiskState {
         }
         if (fault.getCause() == null) {
             LOG.error(
-                    "Data directory takes no more writes directory={} health={} reason={}",
+                    "Data directory is rejecting writes directory={} health={} reason={}",
                     directory,
                     to,
                     fault.getMessage());
         } else {
             LOG.error(
-                    "Data directory takes no more writes directory={} health={}",
+                    "Data directory is rejecting writes directory={} health={}",
                     directory,
                     to,
                     fault);
@@ -117,7 +117,7 @@ public final class DiskState {
             health = DiskHealth.WRITABLE;
             problem = "";
         }
-        LOG.info("Data directory takes writes again directory={}", directory);
+        LOG.info("Data directory accepts writes again directory={}", directory);
     }
 
     private RejectedException refusal(DiskHealth why) {
@@ -127,6 +127,6 @@ public final class DiskState {
                         "the disk of data directory " + directory + " is full: " + problem)
                 : new RejectedException(
                         ErrorCode.STORAGE_FAULT,
-                        "data directory " + directory + " failed and takes no writes");
+                        "data directory " + directory + " failed and rejects writes");
     }
 }

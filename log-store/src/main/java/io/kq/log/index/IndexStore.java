@@ -71,13 +71,13 @@ public final class IndexStore implements AutoCloseable {
         try {
             return RocksIndex.open(directory, memoryBytes);
         } catch (RocksDBException | IOException e) {
-            LOG.warn("Index is unusable, beginning it anew directory={}", directory, e);
+            LOG.warn("Index is unusable, recreating it directory={}", directory, e);
         }
         try {
             RocksIndex.erase(directory);
             return RocksIndex.open(directory, memoryBytes);
         } catch (RocksDBException | IOException e) {
-            LOG.error("Index cannot be made, reads will scan directory={}", directory, e);
+            LOG.error("Index cannot be created, reads will scan directory={}", directory, e);
             return null;
         }
     }
@@ -351,7 +351,8 @@ public final class IndexStore implements AutoCloseable {
             }
             return use.of(used);
         } catch (RocksDBException | IllegalArgumentException | BufferUnderflowException e) {
-            LOG.warn("Index broke, reads scan until it is made anew directory={}", directory, e);
+            LOG.warn(
+                    "Index failed, reads will scan until it is rebuilt directory={}", directory, e);
         } finally {
             exchange.readLock().unlock();
         }

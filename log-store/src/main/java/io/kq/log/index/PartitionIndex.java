@@ -452,7 +452,7 @@ public final class PartitionIndex {
         }
         if (writing.tryLock()) {
             try {
-                LOG.warn("Index does not fit its log, making it anew partition={}", partition);
+                LOG.warn("Index does not match its log, rebuilding it partition={}", partition);
                 startAnew(store.generation());
             } finally {
                 writing.unlock();

@@ -132,13 +132,13 @@ final class RocksIndex implements AutoCloseable {
             try (RocksIterator rows = iterator()) {
                 rows.seekToFirst();
                 if (rows.isValid()) {
-                    throw new RocksDBException("the index does not tell its format");
+                    throw new RocksDBException("the index has no format marker");
                 }
                 rows.status();
             }
             database.put(writeOptions, FORMAT_KEY, FORMAT);
         } else if (!Arrays.equals(found, FORMAT)) {
-            throw new RocksDBException("the index has another format");
+            throw new RocksDBException("the index has an unsupported format");
         }
     }
 

@@ -155,7 +155,7 @@ public final class DirectoryReader {
         try (LogFile file = FILES.openReadOnly(batch.file())) {
             ByteBuffer bytes = ByteBuffer.allocate(batch.header().sizeBytes());
             if (file.read(bytes, batch.position()) < bytes.capacity()) {
-                throw new EOFException(batch.file() + " was cut while it was read");
+                throw new EOFException(batch.file() + " was truncated while it was read");
             }
             return bytes.flip();
         }

@@ -45,9 +45,9 @@ public final class DirectoryVerification implements AutoCloseable {
         if (Files.exists(file) && DirectoryReader.checkpoint(file).isEmpty()) {
             warn(
                     file,
-                    "expected a whole checkpoint, found none; the node reads all segments again."
-                            + " Without it, damage in the last segment of a partition looks like"
-                            + " an unfinished tail, and deleted records may be back");
+                    "expected a valid checkpoint, found none; the node will scan all segments."
+                        + " Without a checkpoint, corruption in a partition's last segment looks"
+                        + " like a torn tail, and deleted records may reappear");
         }
     }
 
@@ -64,7 +64,7 @@ public final class DirectoryVerification implements AutoCloseable {
                     directory,
                     "cannot be opened, its rows were not checked ("
                             + e.getMessage()
-                            + "); a node that cannot open it either makes it anew");
+                            + "); a node that cannot open it either rebuilds it");
             return null;
         }
     }

@@ -33,7 +33,8 @@ public final class LogInspection {
         if (!Files.isDirectory(layout.partitions())) {
             throw new RejectedException(
                     ErrorCode.INVALID_ARGUMENT,
-                    dataDirectory + " is no data directory: it has no 'partitions' in it");
+                    dataDirectory
+                            + " is not a data directory: it contains no 'partitions' directory");
         }
         return looking(layout.partitions(), () -> DirectoryReader.partitions(layout));
     }
@@ -110,7 +111,7 @@ public final class LogInspection {
             return look.look();
         } catch (NoSuchFileException gone) {
             throw new RejectedException(
-                    ErrorCode.PARTITION_NOT_FOUND, "it is gone: " + gone.getMessage());
+                    ErrorCode.PARTITION_NOT_FOUND, "it no longer exists: " + gone.getMessage());
         } catch (IOException e) {
             throw new RejectedException(
                     ErrorCode.STORAGE_FAULT, StorageFaultException.of("read", at, e).getMessage());

@@ -78,7 +78,7 @@ public final class Verification {
                             0,
                             "expected records up to "
                                     + partition.recoveryPoint()
-                                    + ", which were on the disk, found records up to "
+                                    + ", which had been flushed, found records up to "
                                     + end,
                             false));
         }
@@ -100,7 +100,7 @@ public final class Verification {
                 new Defect(
                         segment.file(),
                         0,
-                        "expected to read all of it, the disk says: " + FileProblem.of(why),
+                        "expected a readable file, found an I/O error: " + FileProblem.of(why),
                         false));
     }
 
@@ -128,8 +128,8 @@ public final class Verification {
                     new Defect(
                             PartitionProperties.file(directory),
                             0,
-                            "expected the partition's name and index id, found none; the node"
-                                    + " writes it anew",
+                            "expected the partition's name and index id, found none; the node will"
+                                    + " rewrite it",
                             false));
         }
         for (Path file : DirectoryReader.brokenSnapshots(directory)) {
@@ -137,7 +137,7 @@ public final class Verification {
                     new Defect(
                             file,
                             0,
-                            "expected a whole producer snapshot, found none; the node reads the"
+                            "expected a valid producer snapshot, found none; the node will read the"
                                     + " batches instead",
                             false));
         }

@@ -57,7 +57,7 @@ final class Fallocate implements BlockAllocator {
                 Files.setLastModifiedTime(file, before.lastModifiedTime());
             }
         } catch (IOException e) {
-            LOG.debug("Not trimmed file={} cause={}", file, e.toString());
+            LOG.debug("Could not release preallocated space file={} cause={}", file, e.toString());
         }
     }
 

@@ -72,6 +72,6 @@ public final class OpenFiles {
     }
 
     void closeFailed(Path path, IOException cause) {
-        LOG.warn("Closing a file failed; nothing is lost by it file={}", path, cause);
+        LOG.warn("Could not close a file; no data is lost file={}", path, cause);
     }
 }

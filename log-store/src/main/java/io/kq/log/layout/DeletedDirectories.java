@@ -21,7 +21,8 @@ public final class DeletedDirectories {
             }
             Files.deleteIfExists(directory);
         } catch (IOException e) {
-            LOG.warn("Freeing a deleted partition failed directory={}", directory, e);
+            LOG.warn(
+                    "Could not remove the files of a deleted partition directory={}", directory, e);
         }
     }
 }

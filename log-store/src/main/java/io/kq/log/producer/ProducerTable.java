@@ -52,7 +52,10 @@ public final class ProducerTable {
         }
         ProducerState known = producers.get(header.producerId());
         if (known == null) {
-            requireFirst(header, header.baseSequence() == 0 || forgetful, "a first batch with 0");
+            requireFirst(
+                    header,
+                    header.baseSequence() == 0 || forgetful,
+                    "sequence 0 for the first batch");
             return Optional.empty();
         }
         if (header.producerEpoch() < known.epoch()) {
@@ -66,7 +69,7 @@ public final class ProducerTable {
                             + known.epoch());
         }
         if (header.producerEpoch() > known.epoch()) {
-            requireFirst(header, header.baseSequence() == 0, "a new epoch to begin with 0");
+            requireFirst(header, header.baseSequence() == 0, "sequence 0 for a new epoch");
             return Optional.empty();
         }
         return judgeNext(header, known);

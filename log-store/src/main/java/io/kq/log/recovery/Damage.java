@@ -29,6 +29,6 @@ public record Damage(Path file, long position, String problem) {
     public RejectedException refusal() {
         return new RejectedException(
                 ErrorCode.STORAGE_FAULT,
-                text() + "; nothing was changed, the replica has to be fetched anew");
+                text() + "; nothing was changed, the replica must be fetched again");
     }
 }

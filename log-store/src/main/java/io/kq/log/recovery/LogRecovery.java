@@ -85,7 +85,9 @@ public final class LogRecovery {
         boolean changed =
                 cleanStop && checkpoint.isPresent() && !hasAllSealed(segments, checkpoint.get());
         if (changed) {
-            LOG.warn("Segments are not as the last stop left them, reads all log={}", directory);
+            LOG.warn(
+                    "Segments changed since the last shutdown, scanning all of them log={}",
+                    directory);
             return scanAll(segments, checkpoint.get());
         }
         if (cleanStop && checkpoint.isPresent() && endsAt(segments, checkpoint.get())) {

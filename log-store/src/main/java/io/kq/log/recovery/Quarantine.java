@@ -57,8 +57,8 @@ public final class Quarantine {
             new QuarantineFile(directory).write(files, damage);
         } catch (IOException e) {
             LOG.error(
-                    "Cannot write down the quarantine, a restart forgets it until the damage is"
-                            + " met again partition={}",
+                    "Cannot persist the quarantine; after a restart it is lifted until the"
+                            + " corruption is detected again partition={}",
                     partition,
                     e);
         }

@@ -22,7 +22,7 @@ public record QuarantineFile(Path directory) {
 
     private static final String NAME = "quarantined";
     private static final String NO_DIRECTORY = "expected the directory of a partition";
-    private static final String UNREADABLE = "the report of the damage cannot be read";
+    private static final String UNREADABLE = "the corruption report cannot be read";
 
     /**
      * The damage that was written down; empty if the partition is not in quarantine. What cannot be

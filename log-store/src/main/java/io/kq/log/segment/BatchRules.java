@@ -13,7 +13,7 @@ public final class BatchRules {
     public static final long ANY_OFFSET = -1;
 
     /** Said of a batch whose bytes are not those that its CRC was made of. */
-    public static final String CRC_PROBLEM = "expected another CRC of the batch's bytes";
+    public static final String CRC_PROBLEM = "expected a CRC that matches the batch's contents";
 
     private BatchRules() {}
 

@@ -91,7 +91,7 @@ public final class FileSlice implements LogSlice {
     }
 
     private EOFException wasCut() {
-        return new EOFException(file.path() + " was cut while it was read");
+        return new EOFException(file.path() + " was truncated while it was read");
     }
 
     @Override

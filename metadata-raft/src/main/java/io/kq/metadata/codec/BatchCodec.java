@@ -77,7 +77,7 @@ public final class BatchCodec {
         io.kq.internal.v1.MetadataRecord record =
                 io.kq.internal.v1.MetadataRecord.parseDelimitedFrom(in);
         if (record == null) {
-            throw new EOFException("metadata records end without their mark");
+            throw new EOFException("metadata records end without an end marker");
         }
         return record.getSerializedSize() == 0
                 ? Optional.empty()
@@ -121,9 +121,9 @@ public final class BatchCodec {
         FromProto.known(batch);
         if (batch.getFormat() != FORMAT) {
             throw new UnknownRecordException(
-                    "metadata batch of format "
+                    "metadata batch has format "
                             + batch.getFormat()
-                            + ", this version knows "
+                            + ", but this version supports format "
                             + FORMAT);
         }
         List<MetadataRecord> records = new ArrayList<>(batch.getRecordsCount());

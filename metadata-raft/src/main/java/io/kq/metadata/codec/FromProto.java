@@ -120,7 +120,7 @@ final class FromProto {
 
     static UUID uuid(ByteString bytes) {
         if (bytes.size() != 16) {
-            throw new UnknownRecordException("an id has 16 bytes, not " + bytes.size());
+            throw new UnknownRecordException("an id must be 16 bytes, not " + bytes.size());
         }
         ByteBuffer buffer = bytes.asReadOnlyByteBuffer();
         return new UUID(buffer.getLong(), buffer.getLong());

@@ -44,9 +44,9 @@ public final class ShardCodec {
         proto.getRecordsList().forEach(ShardCodec::requireKnown);
         if (proto.getFormat() != FORMAT) {
             throw new UnknownRecordException(
-                    "shard batch of format "
+                    "shard batch has format "
                             + proto.getFormat()
-                            + ", this version knows "
+                            + ", but this version supports format "
                             + FORMAT);
         }
         List<ShardRecord> records = new ArrayList<>(proto.getRecordsCount());

@@ -305,7 +305,7 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
         Reign ended = reign;
         reign = null;
         if (ended != null) {
-            LOG.info("Is no longer active controller term={}", ended.tenure().term());
+            LOG.info("Resigned as active controller term={}", ended.tenure().term());
             ended.tenure().end();
         }
     }

@@ -103,7 +103,7 @@ final class ControllerTenure {
             operation.refuse(
                     new RejectedException(
                             ErrorCode.OVERLOADED,
-                            "the controller has " + queue.size() + " operations to do"));
+                            "the controller has " + queue.size() + " queued operations"));
         } else {
             queue.add(operation);
             scheduleTurn();
@@ -257,7 +257,7 @@ final class ControllerTenure {
         }
         if (entry == null || entry.ignored()) {
             LOG.info(
-                    "Lost the outcome of a batch term={} ignored={} cause={}",
+                    "Outcome of a metadata batch is unknown term={} ignored={} cause={}",
                     term,
                     entry != null,
                     String.valueOf(failure));

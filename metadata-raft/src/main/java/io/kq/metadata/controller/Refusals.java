@@ -16,7 +16,7 @@ final class Refusals {
     static RejectedException stalled() {
         return new RejectedException(
                 ErrorCode.QUORUM_LOST,
-                "the controller waits for a majority of the metadata voters to answer");
+                "the controller is waiting for a majority of the metadata voters to respond");
     }
 
     static RejectedException tooLarge() {

@@ -51,7 +51,7 @@ final class RequestReplies {
             if (buffer.get() != number) {
                 throw new RejectedException(
                         ErrorCode.INVALID_ARGUMENT,
-                        "this request id was used for another operation; make a new one for each"
+                        "this request id was used for another operation; use a new one for each"
                                 + " request");
             }
             return reader.read(buffer, image);

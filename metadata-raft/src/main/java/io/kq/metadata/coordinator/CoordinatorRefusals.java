@@ -12,8 +12,7 @@ final class CoordinatorRefusals {
 
     static RejectedException notCoordinator(int shard) {
         return new RejectedException(
-                ErrorCode.NOT_COORDINATOR,
-                "this node does not coordinate the groups of shard " + shard);
+                ErrorCode.NOT_COORDINATOR, "this node is not the coordinator of shard " + shard);
     }
 
     static RejectedException unknownMember(String groupId, String memberId) {
@@ -25,20 +24,20 @@ final class CoordinatorRefusals {
     static RejectedException tooManyGroups(int max) {
         return new RejectedException(
                 ErrorCode.FAILED_PRECONDITION,
-                "There are "
+                "The limit of "
                         + max
-                        + " consumer groups beside this one, and no room for more. Delete those"
-                        + " that nobody needs, or lower offsets.retention.");
+                        + " consumer groups is reached. Delete unused groups, or lower"
+                        + " offsets.retention.");
     }
 
     static RejectedException tooManyOffsets(long bytesMax) {
         return new RejectedException(
                 ErrorCode.OVERLOADED,
-                "The committed offsets of this and other groups take "
+                "The committed offsets of this and other groups have reached their limit of "
                         + (bytesMax >> 20)
-                        + " MiB of the metadata voters' memory, and there is no room for more."
-                        + " Delete groups that nobody needs, lower offsets.retention, commit less"
-                        + " metadata, or give the voters more heap.");
+                        + " MiB of the metadata voters' memory. Delete unused groups, lower"
+                        + " offsets.retention, commit less metadata, or give the voters more"
+                        + " heap.");
     }
 
     static RejectedException groupsTooLarge(long bytesMax) {
@@ -66,9 +65,9 @@ final class CoordinatorRefusals {
             if (!instanceId.isEmpty() && other.info().instanceId().equals(instanceId)) {
                 return new RejectedException(
                         ErrorCode.FENCED_MEMBER_EPOCH,
-                        "another process has joined as '"
+                        "another process joined as '"
                                 + instanceId
-                                + "' and took the place of member '"
+                                + "' and replaced member '"
                                 + memberId
                                 + "'");
             }
@@ -80,6 +79,6 @@ final class CoordinatorRefusals {
     static RejectedException replaced(String memberId) {
         return new RejectedException(
                 ErrorCode.FENCED_MEMBER_EPOCH,
-                "member '" + memberId + "' goes on by another stream");
+                "member '" + memberId + "' has reconnected on another stream");
     }
 }

@@ -290,11 +290,13 @@ public final class GroupDecisions {
                     Optional.of(
                             new RejectedException(
                                     ErrorCode.FENCED_MEMBER_EPOCH,
-                                    "it was not the member's in its epoch " + epoch));
+                                    "the member did not own the partition in member epoch "
+                                            + epoch));
             case NOT_OWNED ->
                     Optional.of(
                             new RejectedException(
-                                    ErrorCode.FENCED_MEMBER_EPOCH, "it is not the member's"));
+                                    ErrorCode.FENCED_MEMBER_EPOCH,
+                                    "the member does not own the partition"));
         };
     }
 

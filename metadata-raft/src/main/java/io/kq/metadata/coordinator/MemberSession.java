@@ -136,10 +136,10 @@ final class MemberSession {
     private Optional<String> cause(long nowNanos) {
         long silent = nowNanos - heardNanos;
         if (stream == null && joining == 0 && silent >= absenceNanos) {
-            return Optional.of("was gone for " + absenceNanos / NANOS_PER_MILLI + " ms");
+            return Optional.of("was disconnected for " + absenceNanos / NANOS_PER_MILLI + " ms");
         }
         if (silent >= sessionNanos()) {
-            return Optional.of("sent nothing for " + info.timeouts().sessionMillis() + " ms");
+            return Optional.of("sent no heartbeat for " + info.timeouts().sessionMillis() + " ms");
         }
         Long since = revokingSinceNanos;
         long patience = info.timeouts().rebalanceMillis() * NANOS_PER_MILLI;

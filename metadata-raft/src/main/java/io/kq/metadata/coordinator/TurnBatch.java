@@ -152,11 +152,10 @@ final class TurnBatch {
             }
             throw new RejectedException(
                     ErrorCode.MESSAGE_TOO_LARGE,
-                    "it would take "
+                    "the change needs "
                             + size
-                            + " bytes of the log of groups, at most "
-                            + BYTES_MAX
-                            + " do");
+                            + " bytes in the coordination log; the maximum is "
+                            + BYTES_MAX);
         }
         more.forEach(records::add);
         return true;

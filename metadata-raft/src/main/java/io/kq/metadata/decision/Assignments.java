@@ -194,7 +194,7 @@ final class Assignments {
         if (replicationFactor < 1 || replicationFactor > REPLICATION_FACTOR_MAX) {
             throw new RejectedException(
                     ErrorCode.INVALID_REPLICATION_FACTOR,
-                    "A partition has 1 to "
+                    "A partition must have 1 to "
                             + REPLICATION_FACTOR_MAX
                             + " replicas, not "
                             + replicationFactor

@@ -95,8 +95,8 @@ public final class ClusterDecisions {
                         ErrorCode.UPGRADE_BLOCKED,
                         "node "
                                 + broker.id()
-                                + " does not say what it can read: it is down, or was just"
-                                + " started");
+                                + " has not reported its supported metadata versions: it is down,"
+                                + " or has just started");
             }
             readable = Math.min(readable, reader.versionMax());
         }

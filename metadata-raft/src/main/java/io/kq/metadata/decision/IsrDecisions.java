@@ -45,7 +45,10 @@ public final class IsrDecisions {
         for (IsrProposal proposal : operation.proposals()) {
             Optional<TopicImage> topic = image.topic(proposal.topicId());
             if (topic.isEmpty()) {
-                answers.add(refused(ErrorCode.TOPIC_NOT_FOUND, "no topic has this id any more"));
+                answers.add(
+                        refused(
+                                ErrorCode.TOPIC_NOT_FOUND,
+                                "the topic with this id no longer exists"));
             } else {
                 answers.add(judge(operation.brokerId(), proposal, topic.get(), edits, image));
             }
@@ -79,7 +82,7 @@ public final class IsrDecisions {
         if (proposal.leaderEpoch() > partition.leaderEpoch()) {
             return refused(
                     ErrorCode.UNKNOWN_LEADER_EPOCH,
-                    "leader epoch is " + partition.leaderEpoch() + " here");
+                    "the current leader epoch is " + partition.leaderEpoch());
         }
         if (partition.leader() != senderId || proposal.leaderEpoch() < partition.leaderEpoch()) {
             return refused(
@@ -89,9 +92,9 @@ public final class IsrDecisions {
         if (proposal.partitionEpoch() != partition.partitionEpoch()) {
             return refused(
                     ErrorCode.STALE_PARTITION_EPOCH,
-                    "partition epoch is "
+                    "the partition epoch is "
                             + partition.partitionEpoch()
-                            + ", the proposal rests on "
+                            + ", but the proposal is based on "
                             + proposal.partitionEpoch());
         }
         return Optional.empty();
@@ -100,7 +103,7 @@ public final class IsrDecisions {
     private Optional<RejectedException> membersProblem(
             IsrProposal proposal, PartitionImage partition, MetadataImage image) {
         if (proposal.members().isEmpty()) {
-            return refused(ErrorCode.INVALID_ARGUMENT, "an ISR is never empty");
+            return refused(ErrorCode.INVALID_ARGUMENT, "the ISR must not be empty");
         }
         Set<Integer> seen = new HashSet<>();
         for (IsrProposal.Member member : proposal.members()) {
@@ -120,7 +123,7 @@ public final class IsrDecisions {
             IsrProposal.Member member, PartitionImage partition, MetadataImage image) {
         int id = member.brokerId();
         if (!partition.replicas().contains(id)) {
-            return refused(ErrorCode.INELIGIBLE_REPLICA, "broker " + id + " is no replica");
+            return refused(ErrorCode.INELIGIBLE_REPLICA, "broker " + id + " is not a replica");
         }
         BrokerImage broker = image.brokers().get(id);
         if (broker == null
@@ -132,7 +135,7 @@ public final class IsrDecisions {
         }
         // Who is about to stop may stay until somebody else is in sync, but does not join.
         if (broker.shuttingDown() && !partition.isr().contains(id)) {
-            return refused(ErrorCode.INELIGIBLE_REPLICA, "broker " + id + " is about to stop");
+            return refused(ErrorCode.INELIGIBLE_REPLICA, "broker " + id + " is shutting down");
         }
         return Optional.empty();
     }

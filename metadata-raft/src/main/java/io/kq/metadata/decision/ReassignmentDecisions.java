@@ -85,7 +85,7 @@ public final class ReassignmentDecisions {
             if (!partition.isReassigning()) {
                 throw new RejectedException(
                         ErrorCode.NO_REASSIGNMENT_IN_PROGRESS,
-                        "The replicas of " + id + " are not being changed.");
+                        "No reassignment of " + id + " is in progress.");
             }
             return change.cancelReassignment(topic.minIsr(partition));
         }

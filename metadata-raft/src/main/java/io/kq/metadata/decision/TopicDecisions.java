@@ -145,8 +145,8 @@ public final class TopicDecisions {
                             + present
                             + " partition(s); "
                             + (wanted == present
-                                    ? "that is what it has."
-                                    : "it cannot have less."));
+                                    ? "the requested count is the same."
+                                    : "the count cannot be reduced."));
         }
     }
 
@@ -197,7 +197,7 @@ public final class TopicDecisions {
                                     + name
                                     + "' collides with topic '"
                                     + other
-                                    + "': '.' and '_' are one in names of metrics.")
+                                    + "': '.' and '_' are equivalent in metric names.")
                     .with("topic", other);
         }
     }
@@ -231,7 +231,7 @@ public final class TopicDecisions {
         if (count < 1 || count > PARTITION_COUNT_MAX) {
             throw new RejectedException(
                             ErrorCode.INVALID_PARTITIONS,
-                            "A topic has 1 to "
+                            "A topic must have 1 to "
                                     + PARTITION_COUNT_MAX
                                     + " partitions, not "
                                     + count
@@ -245,8 +245,8 @@ public final class TopicDecisions {
         if (operation.partitionCount() != 0 || operation.replicationFactor() != 0) {
             throw new RejectedException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "With an assignment the number of partitions and replicas follows from it:"
-                            + " leave both out.");
+                    "A replica assignment determines the partition count and replication factor:"
+                            + " omit both.");
         }
         List<List<Integer>> assignments = operation.assignments();
         checkPartitionCount(assignments.size());

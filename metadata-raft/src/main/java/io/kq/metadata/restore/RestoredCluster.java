@@ -89,11 +89,11 @@ public final class RestoredCluster {
                 .filter(feature -> !FeatureLevel.isKnown(feature.getKey(), feature.getValue()))
                 .map(
                         feature ->
-                                "its metadata have "
+                                "its metadata has "
                                         + feature.getKey()
                                         + " "
                                         + feature.getValue()
-                                        + ", this version of kq reads up to "
+                                        + ", but this version of kq supports up to "
                                         + FeatureLevel.METADATA_LATEST)
                 .findFirst();
     }

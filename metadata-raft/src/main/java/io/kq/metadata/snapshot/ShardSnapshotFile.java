@@ -52,8 +52,7 @@ public final class ShardSnapshotFile {
 
     private static ShardImage read(Path file, DataInputStream in) throws IOException {
         if (in.readLong() != MAGIC || in.readInt() != FORMAT) {
-            throw new IOException(
-                    file + " is no snapshot of a coordination shard of a known format");
+            throw new IOException(file + " is not a coordination shard snapshot of a known format");
         }
         long index = in.readLong();
         long term = in.readLong();

@@ -57,7 +57,7 @@ public final class SnapshotFile {
     private static MetadataImage read(Path file, DataInputStream in) throws IOException {
         try {
             if (in.readLong() != MAGIC || in.readInt() != FORMAT) {
-                throw new IOException(file + " is no metadata snapshot of a known format");
+                throw new IOException(file + " is not a metadata snapshot of a known format");
             }
             long index = in.readLong();
             long term = in.readLong();

@@ -265,7 +265,7 @@ class TopicDecisionsTest {
                 new CreateTopic("t", 1, 0, List.of(List.of(0)), Map.of(), false, false),
                 three,
                 ErrorCode.INVALID_ARGUMENT,
-                "leave both out");
+                "omit both");
     }
 
     @Test

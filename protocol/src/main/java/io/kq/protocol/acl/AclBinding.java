@@ -67,7 +67,7 @@ public record AclBinding(
         if (name.equals(ANY_NAME)) {
             return pattern == PatternType.LITERAL
                     ? Optional.empty()
-                    : Optional.of("'*' stands for all names when it is literal, not as a prefix");
+                    : Optional.of("'*' is a wildcard only as a literal name, not as a prefix");
         }
         boolean dots = name.equals(".") || name.equals("..");
         return type == ResourceType.TOPIC && !(dots && pattern == PatternType.PREFIXED)
@@ -79,13 +79,13 @@ public record AclBinding(
         if (text.length() > lengthMax) {
             return Optional.of(
                     what
-                            + " has at most "
+                            + " must be at most "
                             + lengthMax
-                            + " characters, this one has "
+                            + " characters long, but this one has "
                             + text.length());
         }
         return text.chars().anyMatch(Character::isISOControl)
-                ? Optional.of(what + " has no control characters")
+                ? Optional.of(what + " must not contain control characters")
                 : Optional.empty();
     }
 
@@ -112,7 +112,7 @@ public record AclBinding(
     public static AclBinding parse(String line) {
         String[] parts = line.split(SEPARATOR, -1);
         if (parts.length != 6) {
-            throw new IllegalArgumentException("not the line of a binding");
+            throw new IllegalArgumentException("malformed ACL line");
         }
         return new AclBinding(
                 ResourceType.valueOf(parts[0]),

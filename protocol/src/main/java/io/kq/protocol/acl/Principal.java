@@ -33,7 +33,7 @@ public record Principal(String name) implements Comparable<Principal> {
     public static Principal parse(String text) {
         if (!text.startsWith(TYPE) || text.length() == TYPE.length()) {
             throw new IllegalArgumentException(
-                    "a principal is written User:name; this is '" + text + "'");
+                    "a principal must have the form User:name, not '" + text + "'");
         }
         return new Principal(text.substring(TYPE.length()));
     }

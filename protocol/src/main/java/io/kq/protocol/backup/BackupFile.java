@@ -30,11 +30,11 @@ public final class BackupFile {
     public static ClusterBackup read(Path file) throws IOException {
         try {
             if (Files.size(file) > BYTES_MAX) {
-                throw new IllegalArgumentException("it is no backup of a cluster");
+                throw new IllegalArgumentException("it is not a cluster backup");
             }
             return BackupText.parse(Files.readString(file, UTF_8));
         } catch (CharacterCodingException e) {
-            throw new IOException("it is no backup of a cluster", e);
+            throw new IOException("it is not a cluster backup", e);
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }

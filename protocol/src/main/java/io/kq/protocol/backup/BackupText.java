@@ -56,16 +56,16 @@ public final class BackupText {
      */
     public static ClusterBackup parse(String text) {
         if (!text.startsWith(NAME)) {
-            throw new IllegalArgumentException("it is no backup of a cluster");
+            throw new IllegalArgumentException("it is not a cluster backup");
         }
         int last = text.lastIndexOf("\ncrc ") + 1;
         if (last == 0 || !text.endsWith("\n")) {
             throw new IllegalArgumentException(
-                    "it is cut short: its last line, the checksum, is missing");
+                    "it is truncated: its last line, the checksum, is missing");
         }
         if (!text.substring(last).equals("crc " + crc(text.substring(0, last)) + "\n")) {
             throw new IllegalArgumentException(
-                    "it is damaged: its checksum does not fit what is in it");
+                    "it is damaged: its checksum does not match its contents");
         }
         if (!text.startsWith(HEADER)) {
             throw new IllegalArgumentException("a newer version of kq wrote it");

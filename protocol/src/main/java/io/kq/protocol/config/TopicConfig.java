@@ -24,30 +24,30 @@ public enum TopicConfig {
             ValueRule.someOf("delete", "compact"),
             "delete",
             Effect.APPLIED,
-            "What becomes of old records. `delete`: whole segments go by retention. `compact`: a"
-                    + " record goes once a later one has its key; every record needs a key."
-                    + " `compact,delete`: both."),
+            "The cleanup policy for old records. `delete`: retention deletes whole segments."
+                    + " `compact`: a record is removed once a later record has the same key; every"
+                    + " record needs a key. `compact,delete`: both."),
     RETENTION_MS(
             "retention.ms",
             ValueRule.duration(-1, Long.MAX_VALUE),
             "604800000",
             Effect.APPLIED,
-            "How long records are kept. A segment goes when its newest record is older. -1: for"
-                    + " ever."),
+            "How long records are retained. A segment is deleted when its newest record is older"
+                    + " than this. -1: forever."),
     RETENTION_BYTES(
             "retention.bytes",
             ValueRule.size(-1, Long.MAX_VALUE),
             "-1",
             Effect.APPLIED,
-            "How many bytes of a partition are kept: its oldest segments go as long as the others"
-                    + " have at least that. -1: all."),
+            "How many bytes of a partition are retained. The oldest segments are deleted as long as"
+                    + " at least this much remains. -1: unlimited."),
     MIN_CLEANABLE_DIRTY_RATIO(
             "min.cleanable.dirty.ratio",
             ValueRule.ratio(),
             "0.5",
             Effect.APPLIED,
-            "With `compact`: it is run once more than this share of a partition's bytes came since"
-                    + " the last time."),
+            "With `compact`: compaction runs when more than this fraction of a partition's bytes"
+                    + " was written since the last compaction."),
     MIN_COMPACTION_LAG_MS(
             "min.compaction.lag.ms",
             ValueRule.duration(0, Long.MAX_VALUE),
@@ -59,95 +59,99 @@ public enum TopicConfig {
             ValueRule.duration(1, Long.MAX_VALUE),
             "9223372036854775807",
             Effect.APPLIED,
-            "With `compact`: once the oldest record that compaction has not seen is older, it is"
-                + " run whatever min.cleanable.dirty.ratio says; segments are closed at this age"
-                + " too."),
+            "With `compact`: compaction runs regardless of min.cleanable.dirty.ratio when the"
+                + " oldest uncompacted record is older than this. Segments are also rolled at this"
+                + " age."),
     DELETE_RETENTION_MS(
             "delete.retention.ms",
             ValueRule.duration(0, Long.MAX_VALUE),
             "86400000",
             Effect.APPLIED,
-            "With `compact`: how long a record without value is kept once compaction has met it, so"
-                    + " that readers hear that its key is deleted."),
+            "With `compact`: how long a tombstone (a record with a null value) is retained after it"
+                    + " is first compacted, so that consumers see the deletion."),
     SEGMENT_BYTES(
             "segment.bytes",
             ValueRule.size(4096, Integer.MAX_VALUE),
             "1073741824",
             Effect.APPLIED,
-            "Size at which a segment file is closed and a new one begun. Retention removes whole"
-                    + " segments."),
+            "The size at which a segment file is rolled. Retention deletes whole segments."),
     SEGMENT_MS(
             "segment.ms",
             ValueRule.duration(1, Long.MAX_VALUE),
             "604800000",
             Effect.APPLIED,
-            "Age of its first record at which a segment file is closed, full or not."),
+            "A segment file is rolled when its first record reaches this age, even if it is not"
+                    + " full."),
     MAX_MESSAGE_BYTES(
             "max.message.bytes",
             ValueRule.size(1024, 4_128_768),
             "1048588",
             Effect.APPLIED,
-            "Largest record batch, as sent (compressed). Bounded by the 4 MiB that a gRPC message"
-                    + " may have."),
+            "The maximum size of a record batch, after compression. Limited by the 4 MiB maximum of"
+                    + " a gRPC message."),
     MIN_INSYNC_REPLICAS(
             "min.insync.replicas",
             ValueRule.number(1, Integer.MAX_VALUE),
             "1",
             Effect.APPLIED,
-            "In-sync replicas, the leader among them, without which writes are refused. Not set: 2"
-                    + " from three replicas on."),
+            "The minimum number of in-sync replicas, including the leader, below which writes are"
+                    + " rejected. If not set: 2 for three or more replicas."),
     FLUSH(
             "flush",
             ValueRule.choice("os", "fsync"),
             "os",
             Effect.APPLIED,
-            "kq's own. What an acknowledged write has survived on each in-sync replica: `os` the"
-                    + " process (page cache), `fsync` the machine (disk)."),
+            "Specific to kq. The durability of an acknowledged write on each in-sync replica. `os`:"
+                + " in the page cache, survives a process crash. `fsync`: on disk, survives a power"
+                + " failure."),
     COMPRESSION_TYPE(
             "compression.type",
             ValueRule.choice("producer"),
             "producer",
             Effect.APPLIED,
-            "`producer`: batches are kept as they came. Nodes do not recompress, so no other value"
-                    + " is taken."),
+            "`producer`: batches are stored as the producer compressed them. Brokers do not"
+                    + " recompress, so no other value is accepted."),
     MESSAGE_TIMESTAMP_TYPE(
             "message.timestamp.type",
             ValueRule.choice("CreateTime", "LogAppendTime"),
             "CreateTime",
             Effect.APPLIED,
-            "Whose time records carry: the producer's or the leader's at the append."),
+            "Whether a record's timestamp is the producer's create time or the leader's log append"
+                    + " time."),
     UNCLEAN_LEADER_ELECTION_ENABLE(
             "unclean.leader.election.enable",
             ValueRule.bool(),
             "false",
             Effect.FIXED,
-            "A replica that may lack acknowledged records leads by an operator's word only: `kq"
-                    + " leaders --elect --election-type unclean`."),
+            "Only an operator can elect a replica that may lack acknowledged records: `kq leaders"
+                    + " --elect --election-type unclean`."),
 
     FLUSH_MESSAGES(
             "flush.messages",
             ValueRule.number(1, Long.MAX_VALUE),
             "9223372036854775807",
             Effect.FIXED,
-            "Use `flush`: it says what an acknowledgement means, not when a file is synced."),
+            "Use `flush`, which sets the durability of an acknowledged write instead of a sync"
+                    + " interval."),
     FLUSH_MS(
             "flush.ms",
             ValueRule.duration(0, Long.MAX_VALUE),
             "9223372036854775807",
             Effect.FIXED,
-            "Use `flush`: it says what an acknowledgement means, not when a file is synced."),
+            "Use `flush`, which sets the durability of an acknowledged write instead of a sync"
+                    + " interval."),
     MESSAGE_TIMESTAMP_BEFORE_MAX_MS(
             "message.timestamp.before.max.ms",
             ValueRule.duration(0, Long.MAX_VALUE),
             "9223372036854775807",
             Effect.FIXED,
-            "Old timestamps are not refused."),
+            "Old timestamps are not rejected."),
     MESSAGE_TIMESTAMP_AFTER_MAX_MS(
             "message.timestamp.after.max.ms",
             ValueRule.duration(0, Long.MAX_VALUE),
             "3600000",
             Effect.FIXED,
-            "Batches with a time more than an hour ahead of the leader's clock are refused."),
+            "Batches with a timestamp more than an hour ahead of the leader's clock are rejected."),
     REMOTE_STORAGE_ENABLE(
             "remote.storage.enable",
             ValueRule.bool(),
@@ -159,20 +163,22 @@ public enum TopicConfig {
             ValueRule.list(),
             "",
             Effect.FIXED,
-            "A node has one throttle for all: its setting replication.catchup.rate."),
+            "Each node has one replication throttle for all topics: the setting"
+                    + " replication.catchup.rate."),
     FOLLOWER_REPLICATION_THROTTLED_REPLICAS(
             "follower.replication.throttled.replicas",
             ValueRule.list(),
             "",
             Effect.FIXED,
-            "A node has one throttle for all: its setting replication.catchup.rate."),
+            "Each node has one replication throttle for all topics: the setting"
+                    + " replication.catchup.rate."),
 
     SEGMENT_JITTER_MS(
             "segment.jitter.ms",
             ValueRule.duration(0, Long.MAX_VALUE),
             "0",
             Effect.INERT,
-            "Rolling a segment is cheap enough not to be spread over time."),
+            "Rolling a segment is cheap, so it needs no jitter."),
     SEGMENT_INDEX_BYTES(
             "segment.index.bytes",
             ValueRule.size(4, Integer.MAX_VALUE),
@@ -190,61 +196,62 @@ public enum TopicConfig {
             ValueRule.bool(),
             "false",
             Effect.INERT,
-            "The node decides by itself whether files are preallocated."),
+            "Preallocation is controlled by the node, not per topic."),
     FILE_DELETE_DELAY_MS(
             "file.delete.delay.ms",
             ValueRule.duration(0, Long.MAX_VALUE),
             "60000",
             Effect.INERT,
-            "Files go when their last reader is done, without a delay."),
+            "Files are deleted as soon as their last read finishes."),
     COMPRESSION_GZIP_LEVEL(
             "compression.gzip.level",
             ValueRule.number(-1, 9),
             "-1",
             Effect.INERT,
-            "Concerns recompression by nodes, which compression.type=producer rules out."),
+            "Applies only to recompression by brokers, which compression.type=producer rules out."),
     COMPRESSION_LZ4_LEVEL(
             "compression.lz4.level",
             ValueRule.number(1, 17),
             "9",
             Effect.INERT,
-            "Concerns recompression by nodes, which compression.type=producer rules out."),
+            "Applies only to recompression by brokers, which compression.type=producer rules out."),
     COMPRESSION_ZSTD_LEVEL(
             "compression.zstd.level",
             ValueRule.number(-131072, 22),
             "3",
             Effect.INERT,
-            "Concerns recompression by nodes, which compression.type=producer rules out."),
+            "Applies only to recompression by brokers, which compression.type=producer rules out."),
     LOCAL_RETENTION_MS(
             "local.retention.ms",
             ValueRule.duration(-2, Long.MAX_VALUE),
             "-2",
             Effect.INERT,
-            "Concerns tiered topics only."),
+            "Applies only to tiered topics."),
     LOCAL_RETENTION_BYTES(
             "local.retention.bytes",
             ValueRule.size(-2, Long.MAX_VALUE),
             "-2",
             Effect.INERT,
-            "Concerns tiered topics only."),
+            "Applies only to tiered topics."),
     REMOTE_LOG_COPY_DISABLE(
             "remote.log.copy.disable",
             ValueRule.bool(),
             "false",
             Effect.INERT,
-            "Concerns tiered topics only."),
+            "Applies only to tiered topics."),
     REMOTE_LOG_DELETE_ON_DISABLE(
             "remote.log.delete.on.disable",
             ValueRule.bool(),
             "false",
             Effect.INERT,
-            "Concerns tiered topics only."),
+            "Applies only to tiered topics."),
     MESSAGE_DOWNCONVERSION_ENABLE(
             "message.downconversion.enable",
             ValueRule.bool(),
             "true",
             Effect.INERT,
-            "There is one batch format and nothing to convert to; without effect in Kafka 4 too.");
+            "There is only one batch format, so nothing is converted. It has no effect in Kafka 4"
+                    + " either.");
 
     /** What a value does. */
     public enum Effect {

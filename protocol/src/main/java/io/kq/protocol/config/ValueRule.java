@@ -140,7 +140,7 @@ record ValueRule(Type type, long min, long max, List<String> choices) {
         Set<String> different = new HashSet<>();
         words.forEach(word -> different.add(oneOf(word)));
         if (different.size() < words.size()) {
-            throw new IllegalArgumentException("'" + text + "' names one of them twice");
+            throw new IllegalArgumentException("'" + text + "' contains a duplicate value");
         }
         return String.join(",", words);
     }
@@ -152,8 +152,8 @@ record ValueRule(Type type, long min, long max, List<String> choices) {
                     max >= Integer.MAX_VALUE ? "at least " + min : min + " to " + max;
             case RATIO -> "0 to 1";
             case BOOLEAN, CHOICE -> String.join(", ", choices);
-            case SET -> String.join(", ", choices) + ", or several with commas between them";
-            case LIST -> "words with commas between them";
+            case SET -> String.join(", ", choices) + ", or a comma-separated list of them";
+            case LIST -> "a comma-separated list";
         };
     }
 }

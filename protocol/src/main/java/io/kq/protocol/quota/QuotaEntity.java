@@ -31,7 +31,7 @@ public record QuotaEntity(Optional<String> user, Optional<String> clientId)
     /** What is wrong with it, for a person; empty: nothing. */
     public Optional<String> problem() {
         if (user.isEmpty() && clientId.isEmpty()) {
-            return Optional.of("a quota is a user's, a client id's, or both");
+            return Optional.of("a quota must apply to a user, a client id, or both");
         }
         return user.flatMap(name -> problem("user", name))
                 .or(() -> clientId.flatMap(name -> problem("client id", name)));
@@ -39,10 +39,10 @@ public record QuotaEntity(Optional<String> user, Optional<String> clientId)
 
     private static Optional<String> problem(String what, String name) {
         if (name.length() > NAME_MAX) {
-            return Optional.of("a " + what + " has at most " + NAME_MAX + " characters");
+            return Optional.of("a " + what + " must be at most " + NAME_MAX + " characters long");
         }
         return name.chars().anyMatch(Character::isISOControl)
-                ? Optional.of("a " + what + " has no control characters")
+                ? Optional.of("a " + what + " must not contain control characters")
                 : Optional.empty();
     }
 

@@ -37,9 +37,9 @@ public enum QuotaKind {
         RejectedException unknown =
                 new RejectedException(
                                 ErrorCode.UNKNOWN_CONFIG,
-                                "There is no quota '"
+                                "Unknown quota '"
                                         + key
-                                        + "'; there are "
+                                        + "'; the available quotas are "
                                         + String.join(" and ", keys)
                                         + ".")
                         .with("name", key);

@@ -52,7 +52,7 @@ public final class BatchBytes {
         }
         if (size < RecordBatchHeader.SIZE_BYTES) {
             throw new IllegalArgumentException(
-                    "a record batch has at least 61 bytes, these are " + size);
+                    "a record batch must be at least 61 bytes, not " + size);
         }
         return new BatchBytes(parts, size, readHeader(parts));
     }

@@ -13,25 +13,32 @@ final class BatchCheck {
     /** The header at the buffer's position, its fields in their ranges. */
     static RecordBatchHeader header(ByteBuffer batch) {
         if (batch.remaining() < RecordBatchHeader.SIZE_BYTES) {
-            throw corrupt("a batch has at least 61 bytes, here are " + batch.remaining());
+            throw corrupt("a batch must be at least 61 bytes, not " + batch.remaining());
         }
         RecordBatchHeader header = RecordBatchHeader.read(batch, batch.position());
         int overhead = RecordBatchHeader.LENGTH_OVERHEAD_BYTES;
         if (header.lengthBytes() < RecordBatchHeader.SIZE_BYTES - overhead
                 || header.lengthBytes() > Integer.MAX_VALUE - overhead) {
-            throw corrupt("a batch with the length " + header.lengthBytes());
+            throw corrupt("invalid batch length " + header.lengthBytes());
         }
         if (header.magic() != RecordBatchHeader.MAGIC) {
-            throw corrupt("magic " + header.magic() + ", this is not format 2");
+            throw corrupt("magic is " + header.magic() + ", not 2");
         }
         if (header.lastOffsetDelta() < 0
                 || header.baseOffset() < 0
                 || header.baseOffset() > Long.MAX_VALUE - 1 - header.lastOffsetDelta()) {
             throw corrupt(
-                    "base offset " + header.baseOffset() + " and " + header.lastOffsetDelta());
+                    "invalid base offset "
+                            + header.baseOffset()
+                            + " or last offset delta "
+                            + header.lastOffsetDelta());
         }
         if (header.recordCount() < 0 || header.recordCount() > header.lastOffsetDelta() + 1L) {
-            throw corrupt(header.recordCount() + " records with delta " + header.lastOffsetDelta());
+            throw corrupt(
+                    "record count "
+                            + header.recordCount()
+                            + " does not match last offset delta "
+                            + header.lastOffsetDelta());
         }
         return header;
     }
@@ -43,7 +50,7 @@ final class BatchCheck {
         CRC32C crc = new CRC32C();
         crc.update(covered);
         if ((int) crc.getValue() != header.crc()) {
-            throw corrupt("the batch's CRC differs from that of its bytes");
+            throw corrupt("the batch's CRC does not match its contents");
         }
     }
 

@@ -33,7 +33,7 @@ final class BatchSplit {
             long size = sizeAhead();
             if (size < RecordBatchHeader.SIZE_BYTES || size > remaining) {
                 throw new IllegalArgumentException(
-                        "a batch claims " + size + " bytes, there are " + remaining);
+                        "a batch declares " + size + " bytes, but only " + remaining + " remain");
             }
             batches.add(BatchBytes.owning(take((int) size)));
         }

@@ -50,7 +50,7 @@ public enum CompressionCodec {
             }
         }
         throw new RejectedException(
-                ErrorCode.UNSUPPORTED_COMPRESSION, "no compression codec has the number " + id);
+                ErrorCode.UNSUPPORTED_COMPRESSION, "unknown compression codec id " + id);
     }
 
     /** The codec of a configuration's value. */
@@ -88,7 +88,7 @@ public enum CompressionCodec {
         }
         if (!compressed.hasRemaining()) {
             throw new RejectedException(
-                    ErrorCode.CORRUPT_BATCH, "nothing is no " + configName + " stream");
+                    ErrorCode.CORRUPT_BATCH, "empty input is not a " + configName + " stream");
         }
         NativeCodec.require(this);
         HeapBytes bytes = HeapBytes.of(compressed);

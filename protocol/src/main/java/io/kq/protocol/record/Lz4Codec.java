@@ -82,7 +82,7 @@ final class Lz4Codec {
                 checkHash(in, out.array(), 0, out.size());
             }
         } catch (BufferUnderflowException cut) {
-            throw new IOException("cut short", cut);
+            throw new IOException("truncated", cut);
         }
         if (in.hasRemaining()) {
             throw new IOException(in.remaining() + " bytes after the frame");
@@ -113,7 +113,7 @@ final class Lz4Codec {
         }
         int length = in.position() - descriptorAt;
         if (in.get() != headerChecksum(in.array(), in.arrayOffset() + descriptorAt, length)) {
-            throw new IOException("the frame header's checksum differs");
+            throw new IOException("frame header checksum mismatch");
         }
         return new Frame(
                 1 << (8 + 2 * blockSizeCode),
@@ -131,7 +131,7 @@ final class Lz4Codec {
         boolean stored = (word & STORED_BLOCK) != 0;
         int size = word & ~STORED_BLOCK;
         if (size > in.remaining() || size > frame.blockBytesMax()) {
-            throw new IOException("a block of " + size + " bytes");
+            throw new IOException("invalid block size " + size);
         }
         byte[] source = in.array();
         int from = in.arrayOffset() + in.position();
@@ -168,7 +168,7 @@ final class Lz4Codec {
     private static void checkHash(ByteBuffer in, byte[] bytes, int from, int length)
             throws IOException {
         if (in.getInt() != hasher().hash(bytes, from, length, 0)) {
-            throw new IOException("a checksum differs");
+            throw new IOException("checksum mismatch");
         }
     }
 

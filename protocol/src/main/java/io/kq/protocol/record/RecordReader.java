@@ -81,7 +81,10 @@ public final class RecordReader {
         RecordBatchHeader header = BatchCheck.header(batches);
         if (header.sizeBytes() > batches.remaining()) {
             throw BatchCheck.corrupt(
-                    "a batch of " + header.sizeBytes() + " bytes, cut to " + batches.remaining());
+                    "a batch of "
+                            + header.sizeBytes()
+                            + " bytes is truncated to "
+                            + batches.remaining());
         }
         ByteBuffer first = batches.slice(batches.position(), header.sizeBytes());
         RecordReader reader = open(first, plainBytesMax);
@@ -142,7 +145,7 @@ public final class RecordReader {
         recordAt = position;
         int length = readVarint(end);
         if (length < RECORD_BYTES_MIN - 1 || length > end - position) {
-            throw BatchCheck.corrupt("a record of " + length + " bytes");
+            throw BatchCheck.corrupt("invalid record length " + length);
         }
         readRecord(position + length);
         recordsRead++;
@@ -181,7 +184,7 @@ public final class RecordReader {
     private int readLength(int limit, int least) {
         int length = readVarint(limit);
         if (length < least || length > limit - position) {
-            throw BatchCheck.corrupt("a length of " + length);
+            throw BatchCheck.corrupt("invalid length " + length);
         }
         return length;
     }
@@ -190,7 +193,7 @@ public final class RecordReader {
         int bits = 0;
         for (int shift = 0; shift < 32; shift += 7) {
             if (position >= limit) {
-                throw BatchCheck.corrupt("cut within a number");
+                throw BatchCheck.corrupt("truncated varint");
             }
             byte b = bytes[position++];
             bits |= (b & 0x7f) << shift;
@@ -198,14 +201,14 @@ public final class RecordReader {
                 return Varint.unzigzag(bits);
             }
         }
-        throw BatchCheck.corrupt("a number of more than five bytes");
+        throw BatchCheck.corrupt("a varint of more than five bytes");
     }
 
     private long readVarlong(int limit) {
         long bits = 0;
         for (int shift = 0; shift < 64; shift += 7) {
             if (position >= limit) {
-                throw BatchCheck.corrupt("cut within a number");
+                throw BatchCheck.corrupt("truncated varint");
             }
             byte b = bytes[position++];
             bits |= (b & 0x7fL) << shift;
@@ -213,7 +216,7 @@ public final class RecordReader {
                 return Varint.unzigzag(bits);
             }
         }
-        throw BatchCheck.corrupt("a number of more than ten bytes");
+        throw BatchCheck.corrupt("a varint of more than ten bytes");
     }
 
     /** The current record's offset. */

@@ -66,12 +66,13 @@ final class SnappyCodec {
                 continue;
             }
             if (end - at < Integer.BYTES) {
-                throw new IOException("cut within a chunk's length");
+                throw new IOException("truncated chunk length");
             }
             int size = numbers.getInt(at);
             at += Integer.BYTES;
             if (size <= 0 || size > end - at) {
-                throw new IOException("a chunk of " + size + " bytes where " + (end - at) + " are");
+                throw new IOException(
+                        "a chunk declares " + size + " bytes, but only " + (end - at) + " remain");
             }
             decompressBlock(compressed.array(), at, size, out, plainBytesMax);
             at += size;
@@ -84,7 +85,8 @@ final class SnappyCodec {
             throws IOException {
         int promised = Snappy.uncompressedLength(source, from, length);
         if (promised < 0 || promised > (long) EXPANSION_MAX * length) {
-            throw new IOException(length + " bytes promise to become " + promised);
+            throw new IOException(
+                    length + " compressed bytes declare an uncompressed size of " + promised);
         }
         if (promised > plainBytesMax - out.size()) {
             throw CompressionCodec.overBound(plainBytesMax);

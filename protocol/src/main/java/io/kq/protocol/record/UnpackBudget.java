@@ -68,7 +68,7 @@ public final class UnpackBudget {
         if (!mebibytes.tryAcquire(needed)) {
             throw new RejectedException(
                     ErrorCode.OVERLOADED,
-                    "too many batches are unpacked that are large when they are");
+                    "too many large batches are being decompressed concurrently");
         }
         try {
             return new Unpacked(RecordReader.openNext(batches, sizesMib[size] * MIB), needed);

@@ -33,7 +33,7 @@ public record OutgoingProduce(List<Entry> entries) {
         public Entry {
             packed = List.copyOf(packed);
             if (head.hasPacked() || (head.hasPlain() && !packed.isEmpty())) {
-                throw new IllegalArgumentException("a batch has one payload");
+                throw new IllegalArgumentException("a batch must have exactly one payload");
             }
         }
 

@@ -145,13 +145,14 @@ public final class ProduceFrame implements AutoCloseable {
             int idSize = head.getTopicId().size();
             if (idSize != 0 && idSize != TopicIds.SIZE_BYTES) {
                 return new RejectedException(
-                        ErrorCode.INVALID_ARGUMENT, "topic_id has 16 bytes, this one " + idSize);
+                        ErrorCode.INVALID_ARGUMENT, "topic_id must be 16 bytes, not " + idSize);
             }
             if (packed == null) {
                 return head.hasPlain()
                         ? null
                         : new RejectedException(
-                                ErrorCode.INVALID_ARGUMENT, "a batch has plain or packed records");
+                                ErrorCode.INVALID_ARGUMENT,
+                                "a batch must have either plain or packed records");
             }
             long size = 0;
             for (ByteBuffer part : packed) {
@@ -161,7 +162,7 @@ public final class ProduceFrame implements AutoCloseable {
                     ? null
                     : new RejectedException(
                             ErrorCode.CORRUPT_BATCH,
-                            "a record batch has at least 61 bytes, these are " + size);
+                            "a record batch must be at least 61 bytes, not " + size);
         }
 
         private static @Nullable UUID topicId(ByteString bytes) {

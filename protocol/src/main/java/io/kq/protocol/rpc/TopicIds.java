@@ -25,7 +25,7 @@ public final class TopicIds {
      */
     public static UUID fromBytes(ByteString bytes) {
         if (bytes.size() != SIZE_BYTES) {
-            throw new IllegalArgumentException("a topic id has 16 bytes, this one " + bytes.size());
+            throw new IllegalArgumentException("a topic id must be 16 bytes, not " + bytes.size());
         }
         return new UUID(longAt(bytes, 0), longAt(bytes, Long.BYTES));
     }

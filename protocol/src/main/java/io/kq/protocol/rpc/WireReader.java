@@ -81,7 +81,7 @@ final class WireReader {
                 return bits;
             }
         }
-        throw malformed("a number of more than ten bytes");
+        throw malformed("a varint of more than ten bytes");
     }
 
     /** The length of a field, all of which is there. */

@@ -118,7 +118,7 @@ class BackupFileTest {
             assertThatThrownBy(() -> BackupFile.read(file))
                     .as("%d bytes", length)
                     .isInstanceOf(IOException.class)
-                    .hasMessageMatching("it is (cut short|damaged|no backup).*");
+                    .hasMessageMatching("it is (truncated|damaged|not a cluster backup).*");
         }
     }
 

@@ -9,13 +9,13 @@ class TopicConfigReferenceTest {
 
     private static final String HEAD =
             """
-            # Configs of a topic
+            # Topic configs
 
-            Generated from the code (`TopicConfig`); a test holds it equal. Names and defaults are Kafka's unless the meaning
-            says otherwise. Sizes take `B`, `KiB`, `MiB`, `GiB`, `TiB` (also `kB`, `MB`, `GB`), durations `ms`, `s`, `m`, `h`, `d`, `w`;
-            plain numbers are bytes and milliseconds, and that is the form in which values are stored and shown.
+            Generated from `TopicConfig`; a test keeps this page current. Names and defaults are Kafka's unless noted. Sizes
+            accept `B`, `KiB`, `MiB`, `GiB`, `TiB` (also `kB`, `MB`, `GB`) and durations accept `ms`, `s`, `m`, `h`, `d`, `w`.
+            Plain numbers are bytes and milliseconds, which is also how values are stored and shown.
 
-            An unknown name is refused with UNKNOWN_CONFIG, a wrong value with INVALID_CONFIG.
+            An unknown name is rejected with UNKNOWN_CONFIG, and an invalid value with INVALID_CONFIG.
             """;
 
     @Test
@@ -40,9 +40,9 @@ class TopicConfigReferenceTest {
 
     private static String title(TopicConfig.Effect effect) {
         return switch (effect) {
-            case APPLIED -> "## Obeyed";
-            case INERT -> "## Stored and shown, without effect in kq";
-            case FIXED -> "## Known, but only with the default";
+            case APPLIED -> "## Supported";
+            case INERT -> "## Accepted, but without effect";
+            case FIXED -> "## Accepted only with the default value";
         };
     }
 

@@ -45,7 +45,7 @@ public final class FileProblem {
             return "permission denied";
         }
         if (file instanceof FileAlreadyExistsException) {
-            return "there is already something else of this name";
+            return "a file with this name already exists";
         }
         if (file instanceof NotDirectoryException) {
             return "not a directory";

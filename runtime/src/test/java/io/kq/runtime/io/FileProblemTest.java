@@ -29,7 +29,7 @@ class FileProblemTest {
                 .isEqualTo("no such file or directory: " + file);
         Files.write(file, new byte[] {(byte) 0xff});
         assertThat(problem(() -> Files.createDirectories(file)))
-                .isEqualTo("there is already something else of this name: " + file);
+                .isEqualTo("a file with this name already exists: " + file);
         assertThat(problem(() -> Files.readString(file, StandardCharsets.UTF_8)))
                 .isEqualTo("it is not UTF-8 text");
         assertThat(FileProblem.of(new AccessDeniedException("/x")))

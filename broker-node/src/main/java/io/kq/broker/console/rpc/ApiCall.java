@@ -75,7 +75,8 @@ public record ApiCall(
             }
         }
         if (calls.isEmpty() || calls.size() > WATCHED_MAX) {
-            throw invalid("name what to watch: call=health, up to " + WATCHED_MAX + " times");
+            throw invalid(
+                    "specify what to watch, such as call=health, up to " + WATCHED_MAX + " times");
         }
         return calls;
     }
@@ -134,6 +135,6 @@ public record ApiCall(
         } catch (NumberFormatException e) {
             // Refused below.
         }
-        throw invalid(name + "='" + text + "' is not a number from 0 on");
+        throw invalid(name + "='" + text + "' is not a non-negative integer");
     }
 }

@@ -55,9 +55,10 @@ public final class JsonApi {
         } catch (RejectedException refusal) {
             return refused(refusal);
         } catch (RuntimeException bug) {
-            LOG.error("Could not answer path={}", call.path(), bug);
+            LOG.error("Console request failed path={}", call.path(), bug);
             return refused(
-                    500, new RejectedException(ErrorCode.INTERNAL, "a bug; the node's log has it"));
+                    500,
+                    new RejectedException(ErrorCode.INTERNAL, "a bug in kq; see the node's log"));
         }
     }
 
@@ -65,7 +66,7 @@ public final class JsonApi {
         List<Route> there = routes.stream().filter(route -> route.isAt(call.path())).toList();
         if (there.isEmpty()) {
             throw new RejectedException(
-                    ErrorCode.NOT_FOUND, "there is no /api/v1/" + String.join("/", call.path()));
+                    ErrorCode.NOT_FOUND, "not found: /api/v1/" + String.join("/", call.path()));
         }
         Optional<Route> found =
                 there.stream().filter(route -> route.method().equals(call.method())).findFirst();
@@ -73,14 +74,14 @@ public final class JsonApi {
             String method = there.get(0).method();
             return refused(
                     405,
-                    new RejectedException(ErrorCode.UNSUPPORTED, "this takes " + method + " only"));
+                    new RejectedException(ErrorCode.UNSUPPORTED, "only " + method + " is allowed"));
         }
         if (readOnly && !call.method().equals("GET")) {
             return refused(
                     403,
                     new RejectedException(
                             ErrorCode.FAILED_PRECONDITION,
-                            "this console only shows: the node was started with"
+                            "this console is read-only: the node was started with"
                                     + " console.readonly=true"));
         }
         Reply reply = found.get().handler().answer(call, new OwnNode(services, call.asker()));

@@ -41,6 +41,6 @@ public record TrafficSurvey(int nodeId, Supplier<NodeTraffic> own, NodeChannels 
                                 CompletableFuture.failedFuture(
                                         new RejectedException(
                                                 ErrorCode.UNREACHABLE,
-                                                "nobody knows where node " + node + " is")));
+                                                "the address of node " + node + " is unknown")));
     }
 }

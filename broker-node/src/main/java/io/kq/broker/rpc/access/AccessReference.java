@@ -51,14 +51,14 @@ public final class AccessReference {
         StringBuilder page =
                 new StringBuilder(
                         """
-                        # What each call needs
+                        # Required permissions
 
-                        Generated from the code (`AccessTable`); a test holds it equal. With `authorization.enabled` a client
-                        may call a method if ACLs allow its principal the operation on the resource that the request names; how
-                        to give such rights: [security](../security.md). *The call* is refused as a whole, of *each item* only
-                        those without the right; *what is shown* leaves out what the client may not describe.
+                        Generated from `AccessTable`; a test keeps this page current. With `authorization.enabled`, a client may
+                        call a method if ACLs allow its principal the listed operations on the resources in the request. To grant
+                        permissions, see [security](../security.md). Without the permission, either the whole call is rejected,
+                        or only the unauthorized items are, or the result omits what the client may not describe.
 
-                        | method | rights | without |
+                        | method | permissions | if not authorized |
                         |---|---|---|
                         """);
         AccessTable.rows()
@@ -90,9 +90,9 @@ public final class AccessReference {
 
     private static String extent(AccessNeed<?> need) {
         return switch (need.extent()) {
-            case CALL, SOME, EVERY -> "the call";
-            case ITEM -> "each item";
-            case ANSWER -> "what is shown";
+            case CALL, SOME, EVERY -> "call rejected";
+            case ITEM -> "item rejected";
+            case ANSWER -> "result filtered";
         };
     }
 }

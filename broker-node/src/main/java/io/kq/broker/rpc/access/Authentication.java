@@ -117,7 +117,7 @@ final class Authentication {
                 certificate(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
         // TLS looks at it when a session begins, and not when the session is taken up again.
         if (certificate.shown() && certificate.endsAtMillis() < clock.epochMillis()) {
-            throw failed(Means.CERTIFICATE, "The client's certificate has ended.");
+            throw failed(Means.CERTIFICATE, "The client's certificate has expired.");
         }
         if (certificate.principal().isPresent()) {
             return new Identity(
@@ -126,15 +126,14 @@ final class Authentication {
         if (certificate.shown()) {
             throw failed(
                     Means.CERTIFICATE,
-                    "The client's certificate names nobody: it has no "
+                    "The client's certificate has no "
                             + named.words()
-                            + " that a user can be called.");
+                            + " that is a valid principal name.");
         }
         if (tokens.isPresent()) {
             throw failed(
                     Means.NONE,
-                    "This node wants to know who asks: send a token, as 'authorization: Bearer"
-                            + " <token>'.");
+                    "Authentication is required: send a token as 'authorization: Bearer <token>'.");
         }
         return new Identity(Principal.ANONYMOUS, Optional.empty(), false);
     }
@@ -147,7 +146,8 @@ final class Authentication {
             throws FailedException {
         String scheme = CallHeaders.BEARER;
         if (!authorization.regionMatches(true, 0, scheme, 0, scheme.length())) {
-            throw failed(Means.TOKEN, "The header 'authorization' does not say 'Bearer <token>'.");
+            throw failed(
+                    Means.TOKEN, "The 'authorization' header is not of the form 'Bearer <token>'.");
         }
         String text = authorization.substring(scheme.length()).strip();
         VerifiedToken token;
@@ -170,8 +170,8 @@ final class Authentication {
         if (millis > 0) {
             throw new RejectedException(
                             ErrorCode.QUOTA_EXCEEDED,
-                            "Too many tokens on this connection that do not hold: the next one is"
-                                    + " looked at in "
+                            "Too many invalid tokens on this connection: the next one is checked in"
+                                    + " "
                                     + millis
                                     + " ms.")
                     .with(RejectionCodec.RETRY_AFTER_MS, Long.toString(millis));

@@ -53,7 +53,7 @@ final class EndingCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
                 RejectionCodec.toStatus(
                         new RejectedException(
                                         ErrorCode.TOKEN_EXPIRED,
-                                        "The token that this stream was begun with " + what + ".")
+                                        "The token that opened this stream " + what + ".")
                                 .indefinite());
         Metadata trailers = said.getTrailers();
         super.close(said.getStatus(), trailers == null ? new Metadata() : trailers);

@@ -37,7 +37,7 @@ final class OpenStreams {
         long nowMillis = clock.epochMillis();
         for (EndingCall<?, ?> call : open) {
             if (call.token().endsAtMillis() <= nowMillis) {
-                call.end("has ended");
+                call.end("has expired");
             }
         }
     }
@@ -51,7 +51,7 @@ final class OpenStreams {
     void endUnless(Predicate<String> holds) {
         for (EndingCall<?, ?> call : open) {
             if (!holds.test(call.token().text())) {
-                call.end("does not hold any more");
+                call.end("is no longer valid");
             }
         }
     }

@@ -159,9 +159,9 @@ final class ConfigEntries {
                 .map(
                         name ->
                                 name
-                                        + " counts for topics that do not say otherwise: set for"
-                                        + " one broker only, its replicas differ from those of"
-                                        + " others.")
+                                        + " is the default for topics that do not override it: if"
+                                        + " it is set for one broker only, that broker's replicas"
+                                        + " differ from the others.")
                 .toList();
     }
 
@@ -182,8 +182,8 @@ final class ConfigEntries {
                 warnings.add(
                         "min.insync.replicas="
                                 + needed
-                                + " is all of the topic's replicas: writes are refused while any"
-                                + " of their brokers is down.");
+                                + " equals the topic's replication factor: writes are rejected"
+                                + " while any replica is down.");
             }
         }
         return warnings;

@@ -110,7 +110,7 @@ public final class ConfigService extends ConfigServiceImplBase {
             if (changes.put(change.getName(), value) != null) {
                 throw new RejectedException(
                                 ErrorCode.INVALID_ARGUMENT,
-                                "config " + change.getName() + " is named twice")
+                                "config " + change.getName() + " is specified twice")
                         .with("field", "changes");
             }
         }
@@ -196,7 +196,7 @@ public final class ConfigService extends ConfigServiceImplBase {
                                 CompletableFuture.failedFuture(
                                         new RejectedException(
                                                 ErrorCode.UNREACHABLE,
-                                                "broker " + broker + " cannot be asked")));
+                                                "broker " + broker + " is unreachable")));
     }
 
     private static RejectedException unanswered(int broker, Throwable failure) {
@@ -227,7 +227,9 @@ public final class ConfigService extends ConfigServiceImplBase {
         } catch (NumberFormatException e) {
             throw new RejectedException(
                             ErrorCode.INVALID_ARGUMENT,
-                            "a broker is named by its id, not '" + resource.getName() + "'")
+                            "a broker resource name must be a broker id, not '"
+                                    + resource.getName()
+                                    + "'")
                     .with("field", "resource.name");
         }
         throw new RejectedException(

@@ -168,7 +168,7 @@ public final class MetadataWatch implements AutoCloseable {
         } catch (Exception e) {
             throw new IllegalStateException("a subscription does not end", e);
         }
-        loop.submit(() -> endAll("the node stops"));
+        loop.submit(() -> endAll("the node is stopping"));
     }
 
     private void endAll(String why) {
@@ -192,7 +192,7 @@ public final class MetadataWatch implements AutoCloseable {
     private void tick() {
         boolean isOutOfTouch = outOfTouch.getAsBoolean();
         if (isOutOfTouch && !wasOutOfTouch) {
-            endAll("the node hears from no controller");
+            endAll("the node has no contact with a controller");
         }
         wasOutOfTouch = isOutOfTouch;
         tellAll();

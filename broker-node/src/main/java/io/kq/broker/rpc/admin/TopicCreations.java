@@ -72,9 +72,8 @@ final class TopicCreations {
             throw new RejectedException(
                             ErrorCode.INVALID_ARGUMENT,
                             request.getTopicsCount()
-                                    + " topics in one request, at most "
-                                    + TOPICS_MAX
-                                    + " may be")
+                                    + " topics in one request; the maximum is "
+                                    + TOPICS_MAX)
                     .with("field", "topics");
         }
         SortedMap<Integer, CreateTopicResult> denied = new TreeMap<>();
@@ -138,7 +137,7 @@ final class TopicCreations {
     private static RejectedException idOfAnother(String whose) {
         return new RejectedException(
                         ErrorCode.INVALID_ARGUMENT,
-                        "a request_id stands for one change, and " + whose + " have the same")
+                        "each change needs its own request_id, but " + whose + " have the same one")
                 .with("field", "request_id");
     }
 

@@ -40,7 +40,7 @@ final class GroupChecks {
     /** A group's id: anything that can be printed on one line. */
     static String group(String id) {
         if (id.isEmpty()) {
-            throw invalid("group", "a group needs a name");
+            throw invalid("group", "the group id must not be empty");
         }
         return shortText("group", id);
     }
@@ -49,10 +49,14 @@ final class GroupChecks {
         if (text.length() > NAME_MAX) {
             throw invalid(
                     field,
-                    field + " has " + text.length() + " characters, at most " + NAME_MAX + " do");
+                    field
+                            + " is "
+                            + text.length()
+                            + " characters long; the maximum is "
+                            + NAME_MAX);
         }
         if (text.chars().anyMatch(Character::isISOControl)) {
-            throw invalid(field, field + " has a control character in it");
+            throw invalid(field, field + " contains a control character");
         }
         return text;
     }
@@ -69,9 +73,9 @@ final class GroupChecks {
         if (Assignors.of(assignor).isEmpty()) {
             throw invalid(
                     "assignor",
-                    "there is no assignor '"
+                    "unknown assignor '"
                             + shortText("assignor", assignor)
-                            + "'; there are "
+                            + "'; the available assignors are "
                             + String.join(", ", Assignors.names()));
         }
         return new MemberInfo(
@@ -87,10 +91,10 @@ final class GroupChecks {
         List<String> names = join.getTopicsList();
         String pattern = join.getTopicPattern();
         if (names.isEmpty() && pattern.isEmpty()) {
-            throw invalid("topics", "a member needs topics, or a pattern of topics");
+            throw invalid("topics", "a member must subscribe to topics or to a topic pattern");
         }
         if (names.size() > TOPICS_MAX) {
-            throw invalid("topics", names.size() + " topics, at most " + TOPICS_MAX + " do");
+            throw invalid("topics", names.size() + " topics; the maximum is " + TOPICS_MAX);
         }
         for (String name : names) {
             TopicName.problem(name)
@@ -103,11 +107,10 @@ final class GroupChecks {
         if (pattern.length() > PATTERN_MAX) {
             throw invalid(
                     "topic_pattern",
-                    "topic_pattern has "
+                    "topic_pattern is "
                             + pattern.length()
-                            + " characters, at most "
-                            + PATTERN_MAX
-                            + " do");
+                            + " characters long; the maximum is "
+                            + PATTERN_MAX);
         }
         requireFewRepetitions(pattern);
         try {
@@ -115,7 +118,7 @@ final class GroupChecks {
         } catch (PatternSyntaxException e) {
             throw invalid(
                     "topic_pattern",
-                    "topic_pattern is no regular expression (RE2): " + e.getMessage());
+                    "topic_pattern is not a valid regular expression (RE2): " + e.getMessage());
         }
         return new Subscription(Set.copyOf(names), pattern);
     }
@@ -132,7 +135,8 @@ final class GroupChecks {
             if (product > REPETITIONS_MAX) {
                 throw invalid(
                         "topic_pattern",
-                        "the repetitions in topic_pattern come to more than " + REPETITIONS_MAX);
+                        "the repetitions in topic_pattern exceed the maximum of "
+                                + REPETITIONS_MAX);
             }
         }
     }
@@ -153,7 +157,7 @@ final class GroupChecks {
                     field
                             + " is "
                             + Integer.toUnsignedString(millis)
-                            + ", it may be from "
+                            + "; it must be from "
                             + min
                             + " to "
                             + TIMEOUT_MILLIS_MAX);

@@ -82,7 +82,7 @@ final class GroupCodec {
         if (another) {
             throw new RejectedException(
                     ErrorCode.TOPIC_NOT_FOUND,
-                    "Topic '" + offset.getTopic() + "' was deleted and made anew.");
+                    "Topic '" + offset.getTopic() + "' was deleted and recreated.");
         }
         return partition;
     }
@@ -95,12 +95,13 @@ final class GroupCodec {
      */
     Commit commit(TopicIdPartition partition, GroupOffset offset) {
         if (offset.getOffset() < 0) {
-            throw GroupChecks.invalid("offset", "an offset is not negative: " + offset.getOffset());
+            throw GroupChecks.invalid(
+                    "offset", "an offset must not be negative: " + offset.getOffset());
         }
         if (offset.getMetadata().getBytes(UTF_8).length > GroupChecks.COMMIT_METADATA_MAX) {
             throw GroupChecks.invalid(
                     "metadata",
-                    "metadata of a commit has at most "
+                    "commit metadata must be at most "
                             + GroupChecks.COMMIT_METADATA_MAX
                             + " bytes");
         }
@@ -113,9 +114,9 @@ final class GroupCodec {
                                     + offset.getTopic()
                                     + "-"
                                     + offset.getPartition()
-                                    + " has had no leader of epoch "
+                                    + " has no leader epoch "
                                     + epoch
-                                    + " that this node knows of; the newest is "
+                                    + " known to this node; the latest is "
                                     + newestEpoch(partition)
                                     + ".")
                     .with("epoch", Integer.toString(newestEpoch(partition)));

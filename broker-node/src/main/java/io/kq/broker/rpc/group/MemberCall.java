@@ -103,7 +103,7 @@ final class MemberCall implements SessionPeer, MemberStream {
             case JOIN -> throw new IllegalStateException("taken already");
             case MESSAGE_NOT_SET ->
                     throw new RejectedException(
-                            ErrorCode.INVALID_ARGUMENT, "a message of a session says something");
+                            ErrorCode.INVALID_ARGUMENT, "a session message must not be empty");
         }
     }
 
@@ -118,7 +118,7 @@ final class MemberCall implements SessionPeer, MemberStream {
                             : memberIds.of(join.getClientId(), GroupChecks.uuid(join));
             present = new Membership(join.getGroup(), id, known, info);
         } else if (!present.groupId().equals(join.getGroup())) {
-            throw GroupChecks.invalid("group", "a session is for one group");
+            throw GroupChecks.invalid("group", "a session can serve only one group");
         } else {
             present = new Membership(present.groupId(), present.memberId(), true, info);
         }

@@ -75,7 +75,7 @@ final class SessionCall implements StreamObserver<SessionRequest> {
     private SessionPeer open(SessionRequest first) {
         if (!first.hasJoin()) {
             throw new RejectedException(
-                    ErrorCode.INVALID_ARGUMENT, "the first message of a session is a join");
+                    ErrorCode.INVALID_ARGUMENT, "the first message of a session must be a join");
         }
         int shard = routes.shardOf(GroupChecks.group(first.getJoin().getGroup()));
         Optional<CoordinatorLoop> local = routes.local(shard);

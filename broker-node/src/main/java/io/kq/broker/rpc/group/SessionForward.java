@@ -99,7 +99,7 @@ final class SessionForward
     public void onGone() {
         if (!over) {
             over = true;
-            coordinator().cancel("the member is gone", null);
+            coordinator().cancel("the member disconnected", null);
         }
     }
 

@@ -209,10 +209,10 @@ public final class HttpCall implements AutoCloseable {
     private void await(ChannelFuture written) throws IOException {
         try {
             if (!written.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException("nobody reads the answer");
+                throw new IOException("the client is not reading the response");
             }
             if (!written.isSuccess()) {
-                throw new IOException("whoever asked is gone", written.cause());
+                throw new IOException("the client disconnected", written.cause());
             }
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();

@@ -115,7 +115,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private void begin(ChannelHandlerContext ctx, HttpRequest head) {
         if (head.decoderResult().isFailure()) {
-            refuse(ctx, HttpResponseStatus.BAD_REQUEST, "this is no request of HTTP/1.1\n");
+            refuse(ctx, HttpResponseStatus.BAD_REQUEST, "malformed HTTP/1.1 request\n");
             return;
         }
         request = head;
@@ -134,11 +134,14 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             refuse(
                     ctx,
                     HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
-                    "a body has at most " + BODY_BYTES_MAX + " bytes\n");
+                    "the request body must be at most " + BODY_BYTES_MAX + " bytes\n");
             return;
         }
         if (!port.tryHold(size)) {
-            refuse(ctx, HttpResponseStatus.SERVICE_UNAVAILABLE, "too many send much at once\n");
+            refuse(
+                    ctx,
+                    HttpResponseStatus.SERVICE_UNAVAILABLE,
+                    "too many concurrent large requests\n");
             return;
         }
         held += size;

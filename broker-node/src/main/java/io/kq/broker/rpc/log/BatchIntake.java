@@ -216,7 +216,7 @@ final class BatchIntake {
         if (packed != null) {
             RecordBatchHeader header = packed.header();
             if (header.isControl()) {
-                throw invalid("control batches are written by nodes only");
+                throw invalid("clients cannot write control batches");
             }
             if (header.isTransactional()) {
                 throw new RejectedException(
@@ -232,7 +232,7 @@ final class BatchIntake {
     private static Records plain(ProduceFrame.Entry entry) {
         Records plain = entry.plain();
         if (plain == null) {
-            throw invalid("a batch has plain or packed records");
+            throw invalid("a batch must have either plain or packed records");
         }
         return plain;
     }

@@ -74,7 +74,7 @@ record CallOrigin(
         return forwarded && refusal.code().isUnknownPartition()
                 ? new RejectedException(
                         ErrorCode.NOT_READY,
-                        "the leader has not heard of it yet: " + refusal.getMessage())
+                        "the leader's metadata is not up to date yet: " + refusal.getMessage())
                 : access.discreet(refusal);
     }
 

@@ -70,9 +70,9 @@ final class DeleteRecordsCall {
         if (response.getResultsCount() != 1) {
             throw new RejectedException(
                             ErrorCode.UNREACHABLE,
-                            "the leader gave "
+                            "the leader returned "
                                     + response.getResultsCount()
-                                    + " answers to one deletion")
+                                    + " results for one deletion")
                     .indefinite();
         }
         return response.getResults(0);

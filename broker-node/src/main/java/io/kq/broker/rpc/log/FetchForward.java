@@ -118,7 +118,7 @@ final class FetchForward {
     void cancel() {
         if (!cancelled) {
             cancelled = true;
-            call.cancel("the stream that these subscriptions came with has ended", null);
+            call.cancel("the stream that carried these subscriptions has ended", null);
         }
     }
 

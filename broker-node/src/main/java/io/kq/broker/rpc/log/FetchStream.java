@@ -291,8 +291,8 @@ final class FetchStream extends ServerCall.Listener<FetchRequest> implements Fet
 
     @Override
     public void failed(RuntimeException cause) {
-        LOGGER.error("Ending a fetch stream: a bug", cause);
+        LOGGER.error("Closing fetch stream because of a bug", cause);
         call.close(
-                Status.INTERNAL.withDescription("a bug of kq; its log says more"), new Metadata());
+                Status.INTERNAL.withDescription("a bug in kq; see the node's log"), new Metadata());
     }
 }

@@ -34,7 +34,7 @@ final class FetchTargets {
         }
         int idSize = subscription.getTopicId().size();
         if (idSize != 0 && idSize != TopicIds.SIZE_BYTES) {
-            throw invalid("topic_id has 16 bytes, this one " + idSize);
+            throw invalid("topic_id must be 16 bytes, not " + idSize);
         }
         int lastEpoch = epoch(subscription.hasLastEpoch(), subscription.getLastEpoch());
         return new FetchTarget(

@@ -45,7 +45,7 @@ final class LeaderCalls {
                 answer.whenComplete(
                         (done, failure) -> {
                             if (answer.isCancelled()) {
-                                call.cancel("nobody waits any more", null);
+                                call.cancel("the caller stopped waiting", null);
                             }
                         });
         ClientCalls.asyncUnaryCall(call, request, new Answer<>(leader, answer));
@@ -79,7 +79,7 @@ final class LeaderCalls {
         @Override
         public void onCompleted() {
             if (value == null) {
-                onError(new RejectedException(ErrorCode.UNREACHABLE, "no answer"));
+                onError(new RejectedException(ErrorCode.UNREACHABLE, "no response"));
             } else {
                 answer.complete(value);
             }

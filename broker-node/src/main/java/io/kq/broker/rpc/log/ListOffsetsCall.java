@@ -99,7 +99,7 @@ final class ListOffsetsCall {
             case POSITION_NOT_SET ->
                     throw new RejectedException(
                             ErrorCode.INVALID_ARGUMENT,
-                            "ask for the earliest or latest offset or one by timestamp");
+                            "specify the earliest offset, the latest offset or a timestamp");
         };
     }
 
@@ -179,7 +179,7 @@ final class ListOffsetsCall {
                 waiting.complete(response.getAnswers(i));
             } else {
                 waiting.completeExceptionally(
-                        new RejectedException(ErrorCode.UNREACHABLE, "no answer"));
+                        new RejectedException(ErrorCode.UNREACHABLE, "no response"));
             }
         }
     }

@@ -124,7 +124,7 @@ final class PendingBatch implements AckListener {
     void fail(RejectedException reason) {
         if (silent) {
             LOGGER.debug(
-                    "Dropped a batch that was sent without acks partition={}-{} reason={} {}",
+                    "Dropped a batch sent with acks=0 partition={}-{} reason={} {}",
                     topic,
                     partition,
                     reason.code(),

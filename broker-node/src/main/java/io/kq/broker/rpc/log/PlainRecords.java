@@ -29,7 +29,7 @@ final class PlainRecords {
      */
     static BatchBytes pack(Records records, long nowMillis) {
         if (records.getRecordsCount() == 0) {
-            throw invalid("a batch has at least one record");
+            throw invalid("a batch must have at least one record");
         }
         RecordBatchBuilder batch =
                 new RecordBatchBuilder(RecordBatchHeader.SIZE_BYTES + records.getSerializedSize());
@@ -66,7 +66,7 @@ final class PlainRecords {
     private static void checkProducer(Records records) {
         int epoch = records.getProducerEpoch();
         if (records.getProducerId() < 0 || epoch < 0 || epoch > Short.MAX_VALUE) {
-            throw invalid("no such producer: id " + records.getProducerId() + ", epoch " + epoch);
+            throw invalid("invalid producer: id " + records.getProducerId() + ", epoch " + epoch);
         }
         if (records.getBaseSequence() < 0) {
             throw invalid("base_sequence is negative: " + records.getBaseSequence());

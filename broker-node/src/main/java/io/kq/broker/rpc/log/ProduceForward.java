@@ -146,7 +146,7 @@ final class ProduceForward {
 
     /** Nobody waits for answers any more. Any thread. */
     void cancel() {
-        call.cancel("the call that these batches came with has ended", null);
+        call.cancel("the call that carried these batches has ended", null);
     }
 
     /** The answers, on the channel's event loop. */

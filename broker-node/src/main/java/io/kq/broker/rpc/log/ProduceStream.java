@@ -84,8 +84,8 @@ final class ProduceStream extends ServerCall.Listener<ProduceFrame>
                 take(frame.entries());
             }
         } catch (RuntimeException bug) {
-            LOGGER.error("Ending a produce stream: a bug", bug);
-            failure = Status.INTERNAL.withDescription("a bug of kq; its log says more");
+            LOGGER.error("Closing produce stream because of a bug", bug);
+            failure = Status.INTERNAL.withDescription("a bug in kq; see the node's log");
         }
         send();
         if (share.hasRoom()) {
@@ -170,7 +170,7 @@ final class ProduceStream extends ServerCall.Listener<ProduceFrame>
                 turn();
             } catch (RuntimeException bug) {
                 // Whoever drains has other work: this ends the stream and nothing else.
-                LOGGER.error("Could not answer a produce stream", bug);
+                LOGGER.error("Could not respond on a produce stream", bug);
                 release();
             }
             seen = workInProgress.addAndGet(-seen);

@@ -78,7 +78,7 @@ final class UnaryMethods extends LogServiceGrpc.LogServiceImplBase {
             throw new RejectedException(
                             ErrorCode.INVALID_ARGUMENT,
                             partitions
-                                    + " partitions in one request; there may be "
+                                    + " partitions in one request; the maximum is "
                                     + PartitionReads.SUBSCRIPTIONS_MAX)
                     .with("limit", Integer.toString(PartitionReads.SUBSCRIPTIONS_MAX));
         }
@@ -131,7 +131,8 @@ final class UnaryMethods extends LogServiceGrpc.LogServiceImplBase {
 
     private static RejectedException overloaded() {
         return new RejectedException(
-                        ErrorCode.OVERLOADED, "the node has too many answers that nobody reads")
+                        ErrorCode.OVERLOADED,
+                        "the node has too many responses that clients have not read")
                 .indefinite();
     }
 

@@ -56,7 +56,7 @@ public final class ControllerProducerIds implements ProducerIds {
             if (waiting.size() >= WAITING_MAX) {
                 return CompletableFuture.failedFuture(
                         new RejectedException(
-                                ErrorCode.OVERLOADED, "too many producers ask for an id"));
+                                ErrorCode.OVERLOADED, "too many pending producer id requests"));
             }
             waiting.add(future);
             if (asking) {

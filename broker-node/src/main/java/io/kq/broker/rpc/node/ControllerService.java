@@ -68,6 +68,6 @@ public final class ControllerService extends ControllerServiceImplBase {
                 .orElseThrow(
                         () ->
                                 new RejectedException(
-                                        ErrorCode.NOT_CONTROLLER, "this node is no voter"));
+                                        ErrorCode.NOT_CONTROLLER, "this node is not a voter"));
     }
 }

@@ -38,7 +38,8 @@ public final class GrpcFeedConnector implements FeedConnector {
         Optional<Channel> channel = channels.toNode(voterId);
         if (channel.isEmpty()) {
             listener.onEnd(
-                    new RejectedException(ErrorCode.UNREACHABLE, "no address of node " + voterId));
+                    new RejectedException(
+                            ErrorCode.UNREACHABLE, "no address is known for node " + voterId));
             return stream;
         }
         FollowRequest request =
@@ -81,7 +82,7 @@ public final class GrpcFeedConnector implements FeedConnector {
             ended = true;
             ClientCallStreamObserver<FollowRequest> stream = call;
             if (stream != null) {
-                stream.cancel("the feed is left", null);
+                stream.cancel("the feed was closed", null);
             }
         }
 
@@ -108,7 +109,7 @@ public final class GrpcFeedConnector implements FeedConnector {
 
         @Override
         public void onCompleted() {
-            listener.onEnd(new RejectedException(ErrorCode.NOT_READY, "the voter stops"));
+            listener.onEnd(new RejectedException(ErrorCode.NOT_READY, "the voter is stopping"));
         }
     }
 }

@@ -42,7 +42,7 @@ public final class GrpcSessionConnector implements SessionConnector {
         if (channel.isEmpty()) {
             listener.onEnd(
                     new RejectedException(
-                            ErrorCode.UNREACHABLE, "no address of node " + controllerId));
+                            ErrorCode.UNREACHABLE, "no address is known for node " + controllerId));
             return new Stream(listener);
         }
         Stream stream = new Stream(listener);
@@ -97,7 +97,7 @@ public final class GrpcSessionConnector implements SessionConnector {
             ended = true;
             ClientCallStreamObserver<SessionRequest> stream = requests;
             if (stream != null) {
-                stream.cancel("the session is over", null);
+                stream.cancel("the session has ended", null);
             }
         }
 

@@ -43,7 +43,7 @@ public final class GrpcVoterWords implements VoterWords {
         if (channel.isEmpty()) {
             return CompletableFuture.failedFuture(
                     new RejectedException(
-                            ErrorCode.BROKER_NOT_FOUND, "no address of node " + nodeId));
+                            ErrorCode.BROKER_NOT_FOUND, "no address is known for node " + nodeId));
         }
         return UnaryCall.ask(
                         channel.get(),
@@ -77,8 +77,9 @@ public final class GrpcVoterWords implements VoterWords {
                                             .whenComplete(
                                                     (answer, failure) ->
                                                             log.info(
-                                                                    "Told a node that it is no"
-                                                                        + " voter node={} cause={}",
+                                                                    "Notified a node that it is not"
+                                                                            + " a voter node={}"
+                                                                            + " cause={}",
                                                                     nodeId,
                                                                     String.valueOf(failure)));
                         });

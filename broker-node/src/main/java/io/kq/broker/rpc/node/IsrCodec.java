@@ -85,7 +85,7 @@ final class IsrCodec {
             throw new RejectedException(
                             ErrorCode.INTERNAL,
                             response.getResultsCount()
-                                    + " answers to "
+                                    + " results for "
                                     + proposalCount
                                     + " proposals")
                     .indefinite();

@@ -32,7 +32,8 @@ public final class MetadataFeedService extends MetadataFeedServiceImplBase {
                         .orElseThrow(
                                 () ->
                                         new RejectedException(
-                                                ErrorCode.NOT_CONTROLLER, "this node is no voter"));
+                                                ErrorCode.NOT_CONTROLLER,
+                                                "this node is not a voter"));
         var stream = (ServerCallStreamObserver<FollowResponse>) observer;
         FeedSubscription subscription =
                 served.follow(request.getLastIndex(), request.getLastTerm(), new Follower(stream));

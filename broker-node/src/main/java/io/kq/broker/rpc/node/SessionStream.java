@@ -88,7 +88,7 @@ final class SessionStream implements StreamObserver<SessionRequest> {
         if (registration != null) {
             throw new RejectedException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "a session is registered once, with its first word");
+                    "only the first message of a session may be a registration");
         }
         registration = said;
         var unused =
@@ -121,7 +121,7 @@ final class SessionStream implements StreamObserver<SessionRequest> {
         Registration registered = registration;
         if (registered == null) {
             throw new RejectedException(
-                    ErrorCode.INVALID_ARGUMENT, "a session begins with a registration");
+                    ErrorCode.INVALID_ARGUMENT, "a session must begin with a registration");
         }
         answer(
                 registered.brokerId(),

@@ -64,7 +64,7 @@ public final class QuotaService extends QuotaServiceImplBase {
             if (byName.put(change.getName(), value) != null) {
                 throw new RejectedException(
                                 ErrorCode.INVALID_ARGUMENT,
-                                "quota " + change.getName() + " is named twice")
+                                "quota " + change.getName() + " is specified twice")
                         .with("field", "changes");
             }
         }

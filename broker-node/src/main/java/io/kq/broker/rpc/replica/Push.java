@@ -73,9 +73,9 @@ record Push(List<Part<ReplicaData>> parts) {
         long start = head.getLogStartOffset();
         if (start < 0 || start > head.getHighWatermark()) {
             throw new IllegalArgumentException(
-                    "a log that starts at "
+                    "invalid log start offset "
                             + start
-                            + " and is committed up to "
+                            + " or high watermark "
                             + head.getHighWatermark());
         }
     }

@@ -158,13 +158,13 @@ final class CallGuard implements ServerInterceptor {
                 return new StatusRuntimeException(status.getStatus(), status.getTrailers());
             }
             log.error(
-                    "Answered with INTERNAL method={} requestId={} traceparent={}",
+                    "Request failed with INTERNAL method={} requestId={} traceparent={}",
                     getMethodDescriptor().getFullMethodName(),
                     trace.requestId().orElse("-"),
                     trace.parent().orElse("-"),
                     cause);
             return RejectionCodec.toStatus(
-                    new RejectedException(ErrorCode.INTERNAL, "a bug of kq; see the node's own log")
+                    new RejectedException(ErrorCode.INTERNAL, "a bug in kq; see the node's log")
                             .indefinite());
         }
 

@@ -92,7 +92,7 @@ public final class ClientConnections implements ConnectionGate {
         long now = clock.nanoTime();
         long until = quietUntilNanos.get();
         if (now - until >= 0 && quietUntilNanos.compareAndSet(until, now + LOG_PAUSE_NANOS)) {
-            LOG.warn("Refusing clients: {} refused={}", reason, refused.sum());
+            LOG.warn("Rejecting client connections: {} refused={}", reason, refused.sum());
         }
     }
 

@@ -87,7 +87,7 @@ public final class UpgradeService extends UpgradeServiceImplBase {
         return voter.submit(Optional.empty(), new UpgradeMetadata(readers))
                 .thenApply(
                         version -> {
-                            LOG.info("The metadata is at version={}", version);
+                            LOG.info("Upgraded metadata version={}", version);
                             return version;
                         });
     }

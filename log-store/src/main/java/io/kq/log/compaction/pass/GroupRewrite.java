@@ -107,9 +107,9 @@ final class GroupRewrite {
                     ErrorCode.DISK_FULL,
                     "compaction needs "
                             + sizeBytes()
-                            + " bytes beside the segments of "
+                            + " free bytes to rewrite segments of "
                             + log.directory()
-                            + " that it writes anew, and the disk has less outside of its reserve");
+                            + ", but the disk has less outside its reserve");
         }
     }
 

@@ -6,6 +6,6 @@ final class PassAbandonedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     PassAbandonedException() {
-        super("the log was cut, shortened or closed", null, false, false);
+        super("the log was truncated, had records deleted, or was closed", null, false, false);
     }
 }

@@ -68,11 +68,11 @@ public final class AclDecisions {
         if (count > BINDINGS_MAX) {
             throw new RejectedException(
                             ErrorCode.INVALID_ARGUMENT,
-                            "These are "
+                            "The request changes "
                                     + count
-                                    + " ACLs, and at most "
+                                    + " ACLs; the maximum is "
                                     + BINDINGS_MAX
-                                    + " change at a time: do it in parts.")
+                                    + ". Split it into several requests.")
                     .with("limit", Integer.toString(BINDINGS_MAX));
         }
     }

@@ -55,7 +55,8 @@ public final class QuotaDecisions {
                             kind.key()
                                     + "="
                                     + rate.get()
-                                    + " is no quota: it takes bytes a second, 1 or more.")
+                                    + " is not a valid quota: it must be at least 1 byte per"
+                                    + " second.")
                     .with("name", kind.key());
         }
     }

@@ -64,14 +64,14 @@ class QuotaDecisionsTest {
 
     @Test
     void refusesWhatIsNoQuota() {
-        refuses(ALICE, "producer_byte_rate", 0, ErrorCode.INVALID_CONFIG, "1 or more");
+        refuses(ALICE, "producer_byte_rate", 0, ErrorCode.INVALID_CONFIG, "at least 1 byte");
         refuses(ALICE, "request_percentage", 5, ErrorCode.UNKNOWN_CONFIG, "producer_byte_rate and");
         refuses(
                 new QuotaEntity(Optional.empty(), Optional.empty()),
                 "producer_byte_rate",
                 5,
                 ErrorCode.INVALID_ARGUMENT,
-                "a user's, a client id's, or both");
+                "a user, a client id, or both");
         refuses(
                 new QuotaEntity(Optional.empty(), Optional.of("x".repeat(256))),
                 "producer_byte_rate",
