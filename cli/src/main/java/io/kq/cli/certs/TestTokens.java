@@ -1,24 +1,28 @@
 package io.kq.cli.certs;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.ECKey;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.KeyUse;
+import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
 import io.kq.runtime.Clock;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
-import java.security.Signature;
-import java.security.interfaces.ECPublicKey;
-import java.security.spec.ECGenParameterSpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Base64;
+import java.util.Date;
 import java.util.List;
 
 /**
@@ -32,8 +36,6 @@ final class TestTokens {
 
     /** Long enough to try things out, and to see a token end. */
     private static final Duration LIFETIME = Duration.ofDays(30);
-
-    private static final int COORDINATE_BYTES = 32;
 
     private final Path directory;
 
@@ -65,72 +67,39 @@ final class TestTokens {
             Path token = directory.resolve("token-" + name + ".jwt");
             TestAuthority.writePrivately(token, signed(name) + "\n");
             return first ? List.of(keys(), token) : List.of(token);
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException | JOSEException e) {
             throw new IOException(secret() + " cannot be used: " + e.getMessage(), e);
         }
     }
 
-    private void generate() throws IOException, GeneralSecurityException {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-        generator.initialize(new ECGenParameterSpec("secp256r1"));
-        KeyPair pair = generator.generateKeyPair();
-        ECPublicKey key = (ECPublicKey) pair.getPublic();
+    private void generate() throws IOException, JOSEException {
+        ECKey key =
+                new ECKeyGenerator(Curve.P_256)
+                        .algorithm(JWSAlgorithm.ES256)
+                        .keyUse(KeyUse.SIGNATURE)
+                        .generate();
         TestAuthority.writePrivately(
-                secret(), Base64.getEncoder().encodeToString(pair.getPrivate().getEncoded()));
-        Files.writeString(
-                keys(),
-                "{\"keys\":[{\"kty\":\"EC\",\"crv\":\"P-256\",\"alg\":\"ES256\",\"use\":\"sig\","
-                        + "\"x\":\""
-                        + text(coordinate(key.getW().getAffineX()))
-                        + "\",\"y\":\""
-                        + text(coordinate(key.getW().getAffineY()))
-                        + "\"}]}\n");
+                secret(), Base64.getEncoder().encodeToString(key.toPrivateKey().getEncoded()));
+        Files.writeString(keys(), new JWKSet(key.toPublicJWK()) + "\n");
     }
 
-    private String signed(String name) throws IOException, GeneralSecurityException {
-        long nowSeconds = Clock.system().epochMillis() / 1000;
-        String said =
-                text("{\"alg\":\"ES256\",\"typ\":\"JWT\"}".getBytes(US_ASCII))
-                        + "."
-                        + text(
-                                ("{\"iss\":\""
-                                                + ISSUER
-                                                + "\",\"aud\":\""
-                                                + AUDIENCE
-                                                + "\",\"sub\":\""
-                                                + name
-                                                + "\",\"iat\":"
-                                                + nowSeconds
-                                                + ",\"exp\":"
-                                                + (nowSeconds + LIFETIME.toSeconds())
-                                                + "}")
-                                        .getBytes(US_ASCII));
+    @SuppressWarnings("JavaUtilDate") // the library's
+    private String signed(String name) throws IOException, GeneralSecurityException, JOSEException {
+        long nowMillis = Clock.system().epochMillis();
+        SignedJWT token =
+                new SignedJWT(
+                        new JWSHeader.Builder(JWSAlgorithm.ES256).type(JOSEObjectType.JWT).build(),
+                        new JWTClaimsSet.Builder()
+                                .issuer(ISSUER)
+                                .audience(AUDIENCE)
+                                .subject(name)
+                                .issueTime(new Date(nowMillis))
+                                .expirationTime(new Date(nowMillis + LIFETIME.toMillis()))
+                                .build());
+        byte[] pkcs8 = Base64.getDecoder().decode(Files.readString(secret()).strip());
         PrivateKey key =
-                KeyFactory.getInstance("EC")
-                        .generatePrivate(
-                                new PKCS8EncodedKeySpec(
-                                        Base64.getDecoder()
-                                                .decode(Files.readString(secret()).strip())));
-        Signature signature = Signature.getInstance("SHA256withECDSAinP1363Format");
-        signature.initSign(key);
-        signature.update(said.getBytes(US_ASCII));
-        return said + "." + text(signature.sign());
-    }
-
-    private static byte[] coordinate(BigInteger value) {
-        byte[] bytes = value.toByteArray();
-        byte[] fixed = new byte[COORDINATE_BYTES];
-        int length = Math.min(bytes.length, COORDINATE_BYTES);
-        System.arraycopy(
-                Arrays.copyOfRange(bytes, bytes.length - length, bytes.length),
-                0,
-                fixed,
-                COORDINATE_BYTES - length,
-                length);
-        return fixed;
-    }
-
-    private static String text(byte[] bytes) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+                KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
+        token.sign(new ECDSASigner(key, Curve.P_256));
+        return token.serialize();
     }
 }
