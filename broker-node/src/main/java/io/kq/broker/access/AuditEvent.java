@@ -1,5 +1,7 @@
 package io.kq.broker.access;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,7 +98,7 @@ record AuditEvent(
      * @param repeated how many more there were like it; 0: it stands for itself
      */
     String json(long epochMillis, long repeated) {
-        StringBuilder json = new StringBuilder("{");
+        JsonObject json = new JsonObject();
         text(json, "time", Instant.ofEpochMilli(epochMillis).toString());
         text(json, "event", kind.name().toLowerCase(Locale.ROOT));
         text(json, "principal", caller.principal().toString());
@@ -107,50 +109,36 @@ record AuditEvent(
         text(json, "method", method);
         text(json, "operation", operation);
         if (about.count() > 0) {
-            name(json, "resources").append('[');
-            String comma = "";
-            for (String resource : about.first()) {
-                string(json.append(comma), resource);
-                comma = ",";
-            }
-            json.append(']');
+            JsonArray resources = new JsonArray();
+            about.first().forEach(resources::add);
+            json.add("resources", resources);
             if (about.count() > about.first().size()) {
-                name(json, "resourceCount").append(about.count());
+                json.addProperty("resourceCount", about.count());
             }
         }
         text(json, "detail", detail);
         text(json, "result", result);
         if (repeated > 0) {
-            name(json, "repeated").append(repeated);
+            json.addProperty("repeated", repeated);
         }
-        return json.append('}').toString();
+        return ascii(json.toString());
     }
 
-    private static void text(StringBuilder json, String name, String value) {
+    private static void text(JsonObject json, String name, String value) {
         if (!value.isEmpty()) {
-            string(name(json, name), value);
+            json.addProperty(name, value);
         }
     }
 
-    private static StringBuilder name(StringBuilder json, String name) {
-        if (json.length() > 1) {
-            json.append(',');
+    /**
+     * Gson leaves most of Unicode as it is, including characters that reorder a terminal's line.
+     */
+    private static String ascii(String json) {
+        StringBuilder ascii = new StringBuilder();
+        for (int i = 0; i < json.length(); i++) {
+            char c = json.charAt(i);
+            ascii.append(c > '~' ? String.format(Locale.ROOT, "\\u%04x", (int) c) : c);
         }
-        return json.append('"').append(name).append("\":");
-    }
-
-    private static void string(StringBuilder json, String value) {
-        json.append('"');
-        for (int i = 0; i < value.length(); i++) {
-            char c = value.charAt(i);
-            if (c == '"' || c == '\\') {
-                json.append('\\').append(c);
-            } else if (c < ' ' || c > '~') {
-                json.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
-            } else {
-                json.append(c);
-            }
-        }
-        json.append('"');
+        return ascii.toString();
     }
 }

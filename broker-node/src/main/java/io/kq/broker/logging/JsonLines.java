@@ -1,11 +1,11 @@
 package io.kq.broker.logging;
 
-import static ch.qos.logback.core.encoder.JsonEscapeUtil.jsonEscapeString;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.encoder.EncoderBase;
+import com.google.gson.JsonObject;
 
 /**
  * A JSON object on each line: what a line of text has, for machines. The backend's own encoder
@@ -31,30 +31,23 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
 
     @Override
     public byte[] encode(ILoggingEvent event) {
-        StringBuilder line = new StringBuilder("{");
-        member(line, "time", event.getInstant().toString());
-        member(line, "level", event.getLevel().toString());
+        JsonObject line = new JsonObject();
+        line.addProperty("time", event.getInstant().toString());
+        line.addProperty("level", event.getLevel().toString());
         if (!node.isEmpty()) {
-            member(line, "node", node);
+            line.addProperty("node", node);
         }
-        member(line, "logger", event.getLoggerName());
-        member(line, "thread", event.getThreadName());
-        member(line, "message", event.getFormattedMessage());
+        line.addProperty("logger", event.getLoggerName());
+        line.addProperty("thread", event.getThreadName());
+        line.addProperty("message", event.getFormattedMessage());
         if (event.getThrowableProxy() != null) {
-            member(line, "exception", ThrowableProxyUtil.asString(event.getThrowableProxy()));
+            line.addProperty("exception", ThrowableProxyUtil.asString(event.getThrowableProxy()));
         }
-        return line.append("}\n").toString().getBytes(UTF_8);
+        return (line + "\n").getBytes(UTF_8);
     }
 
     @Override
     public byte[] footerBytes() {
         return NOTHING;
-    }
-
-    private static void member(StringBuilder line, String name, String value) {
-        if (line.length() > 1) {
-            line.append(',');
-        }
-        line.append('"').append(name).append("\":\"").append(jsonEscapeString(value)).append('"');
     }
 }
