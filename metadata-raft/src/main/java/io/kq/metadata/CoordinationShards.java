@@ -9,6 +9,7 @@ import io.kq.metadata.image.CoordinationImage.Coordinator;
 import io.kq.metadata.image.MetadataDelta;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.raft.GroupMembership;
 import io.kq.metadata.raft.RatisGroup;
 import io.kq.metadata.raft.RatisQuorum;
 import io.kq.metadata.raft.RatisShard;
@@ -37,6 +38,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -125,11 +127,11 @@ final class CoordinationShards implements Coordination, AutoCloseable {
         private final CompletableFuture<RatisShard> opened = new CompletableFuture<>();
         private volatile ShardImage image = ShardImage.EMPTY;
 
-        /** Keeper's loop. */
-        private boolean changesVoters;
+        private final ShardVoters voters;
 
         Shard(int number) {
             this.number = number;
+            this.voters = new ShardVoters(number, keeper);
             this.coordinator =
                     new CoordinatorLoop(
                             number,
@@ -167,6 +169,10 @@ final class CoordinationShards implements Coordination, AutoCloseable {
         private OptionalLong readyTerm() {
             RatisShard open = opened.getNow(null);
             return open == null || !current ? OptionalLong.empty() : open.group().readyTerm();
+        }
+
+        private Optional<RatisGroup> group() {
+            return Optional.ofNullable(opened.getNow(null)).map(RatisShard::group);
         }
 
         private boolean isFollowed() {
@@ -258,25 +264,36 @@ final class CoordinationShards implements Coordination, AutoCloseable {
      * any more, to agree on going on without it.
      */
     boolean isNeeded() {
-        RatisQuorum server = raft.getNow(null);
-        return server != null
-                && shards.values().stream()
-                        .map(shard -> shard.opened.getNow(null))
-                        .anyMatch(shard -> shard != null && isVoter(shard.group().view()));
+        return openGroups()
+                .anyMatch(
+                        group ->
+                                group.view().alive()
+                                        && group.membership().includes(config.nodeId()));
+    }
+
+    /** By shard number; none before the first voters are in the metadata. */
+    List<GroupMembership> memberships() {
+        MetadataImage now = image.get();
+        int count =
+                now.coordination().founders().isEmpty()
+                        ? 0
+                        : now.cluster().coordinationShardCount();
+        return IntStream.range(0, count)
+                .mapToObj(
+                        number ->
+                                Optional.ofNullable(shards.get(number))
+                                        .flatMap(Shard::group)
+                                        .map(RatisGroup::membership)
+                                        .orElse(GroupMembership.UNKNOWN))
+                .toList();
     }
 
     void giveLeadershipAway() {
-        for (Shard shard : shards.values()) {
-            RatisShard opened = shard.opened.getNow(null);
-            if (opened != null) {
-                opened.group().giveLeadershipAway();
-            }
-        }
+        openGroups().forEach(RatisGroup::giveLeadershipAway);
     }
 
-    private boolean isVoter(RatisGroup.View view) {
-        return view.alive()
-                && view.voters().stream().anyMatch(v -> v.voter().nodeId() == config.nodeId());
+    private Stream<RatisGroup> openGroups() {
+        return shards.values().stream().flatMap(shard -> shard.group().stream());
     }
 
     private void onUpdate(MetadataDelta delta) {
@@ -351,7 +368,7 @@ final class CoordinationShards implements Coordination, AutoCloseable {
     private boolean isUnderWay() {
         return writes
                 || shards.values().stream()
-                        .anyMatch(shard -> shard.changesVoters || !shard.opened.isDone());
+                        .anyMatch(shard -> shard.voters.isChanging() || !shard.opened.isDone());
     }
 
     private void lookAt(RatisQuorum server, MetadataImage now) {
@@ -360,7 +377,7 @@ final class CoordinationShards implements Coordination, AutoCloseable {
         }
         if (current) {
             shards.values().forEach(shard -> shard.coordinator.check());
-            shards.values().forEach(shard -> keepVoters(shard, now));
+            keepVoters(server.metadata(), now.voters().voters());
         }
         writeCoordinators(now);
     }
@@ -403,35 +420,16 @@ final class CoordinationShards implements Coordination, AutoCloseable {
     }
 
     /** The metadata's voters are each shard's, a moment later. */
-    private void keepVoters(Shard shard, MetadataImage now) {
-        RatisShard opened = shard.opened.getNow(null);
-        if (opened == null || shard.changesVoters || opened.group().readyTerm().isEmpty()) {
-            return;
+    private void keepVoters(RatisGroup metadata, List<Voter> wanted) {
+        // With a stale image this node would undo a change that the shard has already made.
+        boolean upToDate =
+                metadata.view().leaderId() >= 0
+                        && GroupMembership.sameVoters(metadata.voters().orElse(List.of()), wanted);
+        if (upToDate) {
+            for (Shard shard : shards.values()) {
+                shard.group().ifPresent(group -> shard.voters.follow(group, wanted));
+            }
         }
-        List<Voter> wanted = now.voters().voters();
-        List<Voter> agreed = opened.group().voters().orElse(List.of());
-        if (agreed.isEmpty() || wanted.isEmpty() || agreed.equals(wanted)) {
-            return;
-        }
-        shard.changesVoters = true;
-        LOG.info(
-                "Changes the voters of a shard shard={} from={} to={}",
-                shard.number,
-                agreed,
-                wanted);
-        var unused =
-                opened.group()
-                        .changeVoters(agreed, wanted)
-                        .whenComplete(
-                                (done, failure) -> {
-                                    if (failure != null) {
-                                        LOG.info(
-                                                "Did not change them shard={} cause={}",
-                                                shard.number,
-                                                failure.toString());
-                                    }
-                                    keeper.submit(() -> shard.changesVoters = false);
-                                });
     }
 
     /** All nodes are told who leads which shard, by the metadata. */

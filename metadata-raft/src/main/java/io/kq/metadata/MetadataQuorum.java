@@ -3,6 +3,7 @@ package io.kq.metadata;
 import io.kq.metadata.controller.BrokerSessions;
 import io.kq.metadata.decision.MetadataOperation;
 import io.kq.metadata.publish.MetadataFeed;
+import io.kq.metadata.raft.GroupMembership;
 import io.kq.metadata.record.VoterSet.Voter;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -84,6 +85,9 @@ public interface MetadataQuorum extends MetadataSource, AutoCloseable {
      */
     Optional<List<Voter>> voters();
 
+    /** The metadata quorum's configuration and each coordination shard's, as this node has them. */
+    Memberships memberships();
+
     /**
      * Has the quorum made of other voters, if it is made of {@code expected} now. Only on the
      * active controller. The metadata shows it a moment later.
@@ -108,6 +112,17 @@ public interface MetadataQuorum extends MetadataSource, AutoCloseable {
     /** Gives leadership away if it has it, takes a snapshot, stops. */
     @Override
     void close();
+
+    /**
+     * The configurations of all Raft groups.
+     *
+     * @param shards by shard number
+     */
+    record Memberships(GroupMembership metadata, List<GroupMembership> shards) {
+        public Memberships {
+            shards = List.copyOf(shards);
+        }
+    }
 
     /**
      * The quorum as one node sees it.

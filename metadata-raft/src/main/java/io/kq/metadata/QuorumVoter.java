@@ -256,6 +256,11 @@ final class QuorumVoter implements MetadataQuorum {
     }
 
     @Override
+    public Memberships memberships() {
+        return new Memberships(raft.metadata().membership(), shards.memberships());
+    }
+
+    @Override
     public CompletableFuture<Void> changeVoters(List<Voter> expected, List<Voter> next) {
         return raft.metadata()
                 .changeVoters(expected, next)

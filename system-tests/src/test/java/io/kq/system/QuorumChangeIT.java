@@ -88,7 +88,7 @@ class QuorumChangeIT {
             eventually(
                     "the change is on its way",
                     BOUND,
-                    () -> logOf(leader).contains("Changes the voters") || !change.isAlive());
+                    () -> logOf(leader).contains("Changing the voters from") || !change.isAlive());
             leader.kill();
             change.awaitEnd();
         }

@@ -6,6 +6,7 @@ import io.kq.broker.quorum.VoterChangePolicy.Step;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.MetadataQuorum.VoterStatus;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.raft.GroupMembership;
 import io.kq.metadata.record.VoterSet;
 import io.kq.metadata.record.VoterSet.Voter;
 import io.kq.protocol.ErrorCode;
@@ -29,6 +30,9 @@ import org.slf4j.LoggerFactory;
  * controller. Nothing of a change is remembered here: whoever dies in the middle of it, the same
  * request to the next controller finds how far it came and ends it. Any thread; all state is the
  * loop's.
+ *
+ * <p>A change starts only when all Raft groups have followed the previous one, and finishes only
+ * when they have followed this one (see {@link LaggingGroups}).
  */
 public final class VoterChanges {
 
@@ -47,6 +51,9 @@ public final class VoterChanges {
      * Raft agrees first; the metadata tells of it a moment later, unless the controller changes.
      */
     private static final Duration TOLD_BOUND = Duration.ofSeconds(10);
+
+    /** For the coordination shards to follow; each of them copies its log to a new voter first. */
+    private static final Duration FOLLOW_TIMEOUT = Duration.ofSeconds(20);
 
     private final int nodeId;
     private final Optional<HostPort> ownAddress;
@@ -163,7 +170,21 @@ public final class VoterChanges {
         List<Voter> agreed = voter.voters().orElseThrow(VoterChanges::inProgress);
         VoterChangePolicy policy =
                 new VoterChangePolicy(nodeId, ownAddress, agreed, upIds(voter), voter.image());
-        return new Change(voter, policy, voterId).run(policy.decide(kind, voterId));
+        Step step = policy.decide(kind, voterId);
+        List<String> lagging = lagging(voter, agreed).before(voterId);
+        if (!(step instanceof Step.Nothing) && !lagging.isEmpty()) {
+            throw new RejectedException(
+                    ErrorCode.QUORUM_CHANGE_IN_PROGRESS,
+                    "not all voters have committed the current voter set in "
+                            + String.join(", ", lagging)
+                            + "; retry when they have, and see kq cluster health if this persists");
+        }
+        Change change = new Change(voter, policy, voterId);
+        return change.run(step).thenCompose(change::followed);
+    }
+
+    private static LaggingGroups lagging(MetadataQuorum voter, List<Voter> voters) {
+        return new LaggingGroups(voter.memberships(), voters, upIds(voter));
     }
 
     private static Set<Integer> upIds(MetadataQuorum voter) {
@@ -176,7 +197,7 @@ public final class VoterChanges {
     private static RejectedException inProgress() {
         return new RejectedException(
                 ErrorCode.QUORUM_CHANGE_IN_PROGRESS,
-                "the voters are being changed already; ask again when that is done");
+                "another voter change is in progress; retry when it has finished");
     }
 
     private static RejectedException notController() {
@@ -205,11 +226,13 @@ public final class VoterChanges {
                         .thenComposeAsync(made -> putIn(made, prepare.old()), loop::submit);
             }
             if (step instanceof Step.Keep keep) {
-                return to(keep.voters(), "node " + voterId + " is no voter any more")
+                return to(keep.voters(), "node " + voterId + " is no longer a voter")
                         .thenApply(this::dismissed);
             }
             if (step instanceof Step.HandOver) {
-                log.info("Gives metadata leadership away, to be removed by the next leader");
+                log.info(
+                        "Transferring metadata leadership, so that the next leader can remove this"
+                            + " voter");
                 voter.giveLeadershipAway();
                 return CompletableFuture.failedFuture(notController());
             }
@@ -217,12 +240,49 @@ public final class VoterChanges {
             return told(policy.agreed(), false, found).thenApply(this::dismissed);
         }
 
+        /** Completes when every Raft group has followed. */
+        CompletableFuture<ChangedVoters> followed(ChangedVoters changed) {
+            CompletableFuture<ChangedVoters> result = new CompletableFuture<>();
+            long deadline = clock.nanoTime() + FOLLOW_TIMEOUT.toNanos();
+            loop.submit(() -> awaitGroups(changed, deadline, result));
+            return result;
+        }
+
+        private void awaitGroups(
+                ChangedVoters changed, long deadline, CompletableFuture<ChangedVoters> result) {
+            List<String> lagging = lagging(voter, changed.voters().voters()).after(voterId);
+            if (!voter.isActiveController()) {
+                // Only the leader knows which voters are up.
+                result.completeExceptionally(notController());
+            } else if (lagging.isEmpty()) {
+                result.complete(changed);
+            } else if (clock.nanoTime() - deadline > 0) {
+                result.completeExceptionally(notFollowed(lagging));
+            } else {
+                loop.schedule(LOOK, () -> awaitGroups(changed, deadline, result));
+            }
+        }
+
+        private RejectedException notFollowed(List<String> lagging) {
+            return new RejectedException(
+                    ErrorCode.QUORUM_CHANGE_IN_PROGRESS,
+                    "the voter change of node "
+                            + voterId
+                            + " is not finished in "
+                            + String.join(", ", lagging)
+                            + "; keep all voters running and repeat the request",
+                    false,
+                    Map.of());
+        }
+
         private CompletableFuture<ChangedVoters> putIn(Voter made, Optional<Voter> old) {
             if (old.isPresent() && old.get().directoryId().equals(made.directoryId())) {
                 return told(
                         policy.agreed(),
                         false,
-                        "node " + voterId + " has its vote: there is nothing to replace");
+                        "node "
+                                + voterId
+                                + " still has its Raft log, so there is nothing to replace");
             }
             try {
                 return to(
@@ -236,7 +296,7 @@ public final class VoterChanges {
         }
 
         private CompletableFuture<ChangedVoters> to(List<Voter> next, String done) {
-            log.info("Changes the voters from={} to={}", policy.agreed(), next);
+            log.info("Changing the voters from={} to={}", policy.agreed(), next);
             return voter.changeVoters(policy.agreed(), next)
                     .thenCompose(committed -> told(next, true, done));
         }
@@ -268,7 +328,7 @@ public final class VoterChanges {
                 long deadline,
                 CompletableFuture<ChangedVoters> result) {
             MetadataImage image = voter.image();
-            if (image.voters().voters().equals(expected)) {
+            if (GroupMembership.sameVoters(image.voters().voters(), expected)) {
                 result.complete(new ChangedVoters(changed, found, image.voters(), image.index()));
             } else if (clock.nanoTime() - deadline > 0 || !voter.isActiveController()) {
                 result.completeExceptionally(notController());

@@ -9,6 +9,7 @@ import io.kq.metadata.controller.BrokerSessions;
 import io.kq.metadata.decision.MetadataOperation;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.publish.MetadataFeed;
+import io.kq.metadata.raft.GroupMembership;
 import io.kq.metadata.record.VoterSet;
 import io.kq.metadata.record.VoterSet.Voter;
 import io.kq.protocol.ErrorCode;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -160,6 +162,74 @@ class VoterChangesTest {
         assertThat(quorum.changesMade).isZero();
     }
 
+    private static GroupMembership settled(Voter... voters) {
+        return new GroupMembership(List.of(voters), List.of(), Set.of(0, 1, 2, 3));
+    }
+
+    @Test
+    void changeFinishesOnlyWhenTheShardsHaveFollowed() {
+        quorum.shard = Optional.of(settled(voter(0, 0), voter(1, 0), voter(2, 0)));
+        prepared = CompletableFuture.completedFuture(voter(2, 7));
+        CompletableFuture<ChangedVoters> replaced = changes.replace(2);
+        run();
+        assertThat(quorum.changesMade).isEqualTo(1);
+        assertThat(replaced).isNotDone();
+
+        List<Voter> next = List.of(voter(0, 0), voter(1, 0), voter(2, 7));
+        quorum.shard = Optional.of(new GroupMembership(next, List.of(), Set.of(0, 1)));
+        loop.runDue();
+        assertThat(replaced).as("the new voter has not committed it").isNotDone();
+        quorum.shard = Optional.of(new GroupMembership(next, List.of(), Set.of(0, 2)));
+        clock.advance(Duration.ofSeconds(1));
+        loop.runDue();
+        assertThat(replaced).as("a voter that is up has not committed it").isNotDone();
+        quorum.shard = Optional.empty();
+        run();
+        assertThat(replaced.join().changed()).isTrue();
+    }
+
+    /** What the next controller finds if the last one failed after it had changed the metadata. */
+    @Test
+    void repeatedRequestWaitsForTheShardsToo() {
+        prepared = CompletableFuture.completedFuture(voter(2, 0));
+        quorum.shard = Optional.of(settled(voter(0, 0), voter(1, 0), voter(2, 9)));
+        assertTimesOut(changes.replace(2));
+        quorum.shard = Optional.of(settled(voter(0, 0), voter(1, 0)));
+        assertTimesOut(changes.add(2));
+        quorum.shard = Optional.of(settled(voter(0, 0), voter(1, 0), voter(2, 0), voter(3, 1)));
+        assertTimesOut(changes.remove(3));
+        assertThat(quorum.changesMade).isZero();
+    }
+
+    private void assertTimesOut(CompletableFuture<ChangedVoters> change) {
+        run();
+        assertThat(change).isNotDone();
+        run();
+        assertThat(refusal(change)).isEqualTo(ErrorCode.QUORUM_CHANGE_IN_PROGRESS);
+        RejectedException error =
+                RejectionCodec.fromThrowable(change.handle((done, failure) -> failure).join());
+        assertThat(error).hasMessageContaining("coordination shard 0");
+        assertThat(error.definite()).isFalse();
+    }
+
+    @Test
+    void nextChangeDoesNotStartWhileAShardLags() {
+        quorum.shard = Optional.of(settled(voter(0, 0), voter(1, 0), voter(2, 9)));
+        assertThat(refusal(changes.replace(1))).isEqualTo(ErrorCode.QUORUM_CHANGE_IN_PROGRESS);
+        assertThat(refusal(changes.remove(1))).isEqualTo(ErrorCode.QUORUM_CHANGE_IN_PROGRESS);
+        assertThat(refusal(changes.add(3))).isEqualTo(ErrorCode.QUORUM_CHANGE_IN_PROGRESS);
+        assertThat(said).isEmpty();
+        assertThat(quorum.changesMade).isZero();
+    }
+
+    @Test
+    void voterThatAShardNeverAddedCanBeRemoved() {
+        quorum.shard = Optional.of(settled(voter(0, 0), voter(1, 0)));
+        CompletableFuture<ChangedVoters> removed = changes.remove(2);
+        run();
+        assertThat(removed.join().changed()).isTrue();
+    }
+
     /** Agrees at once, and writes down what it agreed on. */
     private final class LeaderOfThree implements MetadataQuorum {
 
@@ -169,6 +239,15 @@ class VoterChangesTest {
         private boolean refuses;
         private boolean gaveLeadershipAway;
         private int changesMade;
+
+        /** Empty: the only shard follows at once. */
+        private Optional<GroupMembership> shard = Optional.empty();
+
+        @Override
+        public Memberships memberships() {
+            GroupMembership own = settled(agreed.orElse(List.of()).toArray(Voter[]::new));
+            return new Memberships(own, List.of(shard.orElse(own)));
+        }
 
         @Override
         public Optional<List<Voter>> voters() {

@@ -4,17 +4,22 @@ import io.kq.protocol.rpc.tls.PeerCertificate;
 import io.kq.protocol.rpc.tls.TlsCredentials;
 import java.security.GeneralSecurityException;
 import java.util.EnumSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
@@ -34,6 +39,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Leaves only the voters' own protocol on the Raft port. Ratis would also serve its clients and its
  * administration there, to anybody: writes that no controller decided, other voters, other groups.
+ *
+ * <p>Also checks who a request is for, which Ratis does not: a voter that replaces another one
+ * listens on the same address, and must not vote or acknowledge entries in its predecessor's name.
  */
 final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor {
 
@@ -41,14 +49,24 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
 
     private static final String VOTERS_SERVICE = "ratis.grpc.RaftServerProtocolService";
 
+    private final RaftPeerId self;
     private final Optional<TlsCredentials> tls;
+
+    /**
+     * By group id. Two streams can overlap after a reconnect or an election. Ratis then fails the
+     * second append ("Already running a method"), and that follower never stands for election
+     * again.
+     */
+    private final Map<ByteString, Object> appendLocks = new ConcurrentHashMap<>();
 
     /**
      * A guard.
      *
+     * @param self the name under which this node votes
      * @param tls what voters know each other by; empty: they do not
      */
-    RaftPortGuard(Optional<TlsCredentials> tls) {
+    RaftPortGuard(RaftPeerId self, Optional<TlsCredentials> tls) {
+        this.self = self;
         this.tls = tls;
     }
 
@@ -77,8 +95,7 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
         if (VOTERS_SERVICE.equals(call.getMethodDescriptor().getServiceName()) && isNode(session)) {
-            ServerCall.Listener<Q> listener = next.startCall(call, headers);
-            return session == null ? listener : new OwnNameListener<>(listener, call, session);
+            return new NameCheck<>(next.startCall(call, headers), call, session);
         }
         call.close(
                 Status.PERMISSION_DENIED.withDescription("only voters may use this port"),
@@ -86,50 +103,96 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
         return new ServerCall.Listener<>() {};
     }
 
-    /** Lets a voter speak for itself only: what it says it is has to be in its certificate. */
-    private static final class OwnNameListener<Q> extends SimpleForwardingServerCallListener<Q> {
+    /** Passes on requests that are for this voter and, with TLS, from the certificate's node. */
+    private final class NameCheck<Q> extends SimpleForwardingServerCallListener<Q> {
 
         private final ServerCall<Q, ?> call;
-        private final Set<Integer> nodes;
-        private boolean refused;
 
-        OwnNameListener(
-                ServerCall.Listener<Q> listener, ServerCall<Q, ?> call, SSLSession session) {
+        /** The nodes that the caller's certificate names; empty without TLS. */
+        private final Optional<Set<Integer>> senders;
+
+        private boolean rejected;
+
+        NameCheck(
+                ServerCall.Listener<Q> listener,
+                ServerCall<Q, ?> call,
+                @Nullable SSLSession session) {
             super(listener);
             this.call = call;
-            this.nodes = PeerCertificate.of(session).map(PeerCertificate::nodeIds).orElse(Set.of());
+            this.senders = PeerCertificate.of(session).map(PeerCertificate::nodeIds);
         }
 
         @Override
         public void onMessage(Q message) {
-            if (refused) {
+            if (rejected) {
                 return;
             }
-            RaftRpcRequestProto said = said(message);
-            if (said == null
-                    || nodes.contains(
-                            RaftNames.nodeId(RaftPeerId.valueOf(said.getRequestorId())))) {
+            Status verdict = header(message).map(this::check).orElse(Status.UNIMPLEMENTED);
+            if (!verdict.isOk()) {
+                rejected = true;
+                call.close(verdict, new Metadata());
+            } else if (message instanceof AppendEntriesRequestProto append
+                    && append.getEntriesCount() > 0) {
+                synchronized (appendLock(append.getServerRequest())) {
+                    super.onMessage(message);
+                }
+            } else {
                 super.onMessage(message);
-                return;
             }
-            refused = true;
-            LOG.warn("Refuses a voter that speaks for another one certificate={}", nodes);
-            call.close(
-                    Status.PERMISSION_DENIED.withDescription("the certificate is of another node"),
-                    new Metadata());
         }
 
-        private static @Nullable RaftRpcRequestProto said(Object message) {
-            if (message instanceof AppendEntriesRequestProto append) {
-                return append.getServerRequest();
+        @Override
+        public void onHalfClose() {
+            // Ratis would respond on the closed call.
+            if (!rejected) {
+                super.onHalfClose();
             }
-            if (message instanceof RequestVoteRequestProto vote) {
-                return vote.getServerRequest();
-            }
-            return message instanceof InstallSnapshotRequestProto snapshot
-                    ? snapshot.getServerRequest()
-                    : null;
         }
+
+        private Status check(RaftRpcRequestProto request) {
+            if (senders.isPresent()
+                    && !senders.get()
+                            .contains(
+                                    RaftNames.nodeId(
+                                            RaftPeerId.valueOf(request.getRequestorId())))) {
+                LOG.warn(
+                        "Rejected a Raft request sent in another node's name certificate={}",
+                        senders.get());
+                return Status.PERMISSION_DENIED.withDescription(
+                        "the certificate belongs to another node");
+            }
+            if (!request.getReplyId().equals(self.toByteString())) {
+                return Status.NOT_FOUND.withDescription(
+                        "this is voter " + self + ", not " + request.getReplyId().toStringUtf8());
+            }
+            return Status.OK;
+        }
+    }
+
+    private Object appendLock(RaftRpcRequestProto request) {
+        // A cluster has a fixed number of groups; requests with made-up ids must not grow the map.
+        ByteString group = request.getRaftGroupId().getId();
+        return appendLocks.size() > RatisMachines.SHARDS_MAX
+                ? appendLocks.getOrDefault(group, appendLocks)
+                : appendLocks.computeIfAbsent(group, id -> new Object());
+    }
+
+    private static Optional<RaftRpcRequestProto> header(Object message) {
+        if (message instanceof AppendEntriesRequestProto append) {
+            return Optional.of(append.getServerRequest());
+        }
+        if (message instanceof RequestVoteRequestProto vote) {
+            return Optional.of(vote.getServerRequest());
+        }
+        if (message instanceof InstallSnapshotRequestProto snapshot) {
+            return Optional.of(snapshot.getServerRequest());
+        }
+        if (message instanceof StartLeaderElectionRequestProto transfer) {
+            return Optional.of(transfer.getServerRequest());
+        }
+        return message instanceof ReadIndexRequestProto read
+                ? Optional.of(read.getServerRequest())
+                : Optional.empty();
     }
 
     /** Also of a resumed session, of which OpenSSL asks nobody. */

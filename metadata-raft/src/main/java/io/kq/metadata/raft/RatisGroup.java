@@ -6,11 +6,14 @@ import io.kq.metadata.record.VoterSet.Voter;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -90,7 +93,7 @@ public final class RatisGroup {
      * Has the other voters apply what is committed: they hear of it with the next entry, or else
      * with the next heartbeat. Writes an entry without content.
      */
-    void announceCommitted() {
+    public void announceCommitted() {
         // Whether it fails is all the same: the heartbeat comes.
         var unused = write(Message.EMPTY);
     }
@@ -249,16 +252,39 @@ public final class RatisGroup {
             boolean changing = !known.getPreviousPeers().isEmpty();
             return changing || !committed || known.getCurrentPeers().isEmpty()
                     ? Optional.empty()
-                    : Optional.of(
-                            new VoterSet(
-                                            0,
-                                            known.getCurrentPeers().stream()
-                                                    .map(RaftNames::voter)
-                                                    .toList())
-                                    .voters());
+                    : Optional.of(votersOf(known.getCurrentPeers()));
         } catch (IOException closed) {
             return Optional.empty();
         }
+    }
+
+    /** Followers learn the other voters' commit indexes from the leader's heartbeats. */
+    public GroupMembership membership() {
+        try {
+            RaftServer.Division division = server.getDivision(groupId);
+            RaftConfiguration known = division.getRaftConf();
+            if (known.getLogEntryIndex() < 0) {
+                return GroupMembership.UNKNOWN;
+            }
+            Set<Integer> committedBy = new HashSet<>();
+            for (CommitInfoProto commit : division.getCommitInfos()) {
+                RaftPeerId peer = RaftPeerId.valueOf(commit.getServer().getId());
+                if (known.getPeer(peer) != null
+                        && commit.getCommitIndex() >= known.getLogEntryIndex()) {
+                    committedBy.add(RaftNames.nodeId(peer));
+                }
+            }
+            return new GroupMembership(
+                    votersOf(known.getCurrentPeers()),
+                    votersOf(known.getPreviousPeers()),
+                    committedBy);
+        } catch (IOException closed) {
+            return GroupMembership.UNKNOWN;
+        }
+    }
+
+    private List<Voter> votersOf(Collection<RaftPeer> peers) {
+        return new VoterSet(0, peers.stream().map(RaftNames::voter).toList()).voters();
     }
 
     /**

@@ -135,8 +135,10 @@ public final class RatisQuorum implements AutoCloseable {
         RatisMachines machines =
                 new RatisMachines(clusterId, clientId, events, shardEvents, budget, faults);
         Parameters parameters = new Parameters();
+        RaftPeerId self = RaftNames.peerId(nodeId, directoryId);
         GrpcConfigKeys.Server.setServicesCustomizer(
-                parameters, new VoteSync(config.directory(), new RaftPortGuard(config.tls())));
+                parameters,
+                new VoteSync(config.directory(), new RaftPortGuard(self, config.tls())));
         config.tls()
                 .ifPresent(
                         tls ->
@@ -146,7 +148,7 @@ public final class RatisQuorum implements AutoCloseable {
                                                 tls.keyManager(), tls.nodeTrust(), true)));
         RaftServer server =
                 RaftServer.newBuilder()
-                        .setServerId(RaftNames.peerId(nodeId, directoryId))
+                        .setServerId(self)
                         .setGroup(RaftNames.group(clusterId, config))
                         .setStateMachineRegistry(machines::of)
                         .setProperties(RaftSettings.of(config, budget))

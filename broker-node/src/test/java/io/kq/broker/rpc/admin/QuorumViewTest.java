@@ -73,6 +73,11 @@ class QuorumViewTest {
         }
 
         @Override
+        public Memberships memberships() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public void giveLeadershipAway() {}
 
         @Override

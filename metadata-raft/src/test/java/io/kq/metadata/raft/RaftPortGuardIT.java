@@ -1,0 +1,151 @@
+package io.kq.metadata.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.runtime.FreePorts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.ReadIndexReplyProto;
+import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc.RaftServerProtocolServiceStub;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A voter that listens where its predecessor did, and the requests that still come for that. */
+class RaftPortGuardIT {
+
+    private static final UUID OLD_DISK = new UUID(1, 1);
+    private static final UUID NEW_DISK = new UUID(2, 1);
+
+    private RatisQuorum voter;
+    private ManagedChannel channel;
+    private RaftServerProtocolServiceStub leader;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws IOException {
+        int port = FreePorts.next();
+        voter =
+                RatisQuorum.start(
+                        "cluster",
+                        1,
+                        NEW_DISK,
+                        RaftConfig.of(List.of(), directory, "127.0.0.1", port),
+                        new RatisQuorumIT.NoEvents(),
+                        shard -> {
+                            throw new IllegalStateException("no shard");
+                        },
+                        (where, cause) -> {
+                            throw new IllegalStateException(where, cause);
+                        });
+        channel = NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build();
+        leader = RaftServerProtocolServiceGrpc.newStub(channel);
+    }
+
+    @AfterEach
+    void stop() {
+        channel.shutdownNow();
+        voter.abandon();
+    }
+
+    @Test
+    void rejectsEveryRequestForItsPredecessor() throws Exception {
+        RaftRpcRequestProto header = headerFor(OLD_DISK);
+        var vote = RequestVoteRequestProto.newBuilder().setServerRequest(header).build();
+        var transfer =
+                StartLeaderElectionRequestProto.newBuilder().setServerRequest(header).build();
+        var read = ReadIndexRequestProto.newBuilder().setServerRequest(header).build();
+        var snapshot = InstallSnapshotRequestProto.newBuilder().setServerRequest(header).build();
+
+        this.<RequestVoteReplyProto>assertRejected(reply -> leader.requestVote(vote, reply));
+        this.<StartLeaderElectionReplyProto>assertRejected(
+                reply -> leader.startLeaderElection(transfer, reply));
+        this.<ReadIndexReplyProto>assertRejected(reply -> leader.readIndex(read, reply));
+        this.<InstallSnapshotReplyProto>assertRejected(
+                reply -> leader.installSnapshot(reply).onNext(snapshot));
+        this.<AppendEntriesReplyProto>assertRejected(
+                reply -> leader.appendEntries(reply).onNext(heartbeat(OLD_DISK, 5)));
+        assertThat(voter.metadata().view().term()).isZero();
+    }
+
+    @Test
+    void checksEachMessageOfAStream() throws Exception {
+        Outcome<AppendEntriesReplyProto> outcome = new Outcome<>();
+        StreamObserver<AppendEntriesRequestProto> stream = leader.appendEntries(outcome);
+        stream.onNext(heartbeat(NEW_DISK, 5));
+        assertThat(outcome.reply.get(30, TimeUnit.SECONDS).getServerReply().getSuccess()).isTrue();
+        stream.onNext(heartbeat(OLD_DISK, 6));
+        assertThat(outcome.end.get(30, TimeUnit.SECONDS).getCode())
+                .isEqualTo(Status.Code.NOT_FOUND);
+        assertThat(voter.metadata().view().term()).isEqualTo(5);
+    }
+
+    private <R> void assertRejected(Consumer<StreamObserver<R>> call) throws Exception {
+        Outcome<R> outcome = new Outcome<>();
+        call.accept(outcome);
+        Status status = outcome.end.get(30, TimeUnit.SECONDS);
+        assertThat(status.getCode()).isEqualTo(Status.Code.NOT_FOUND);
+        assertThat(status.getDescription()).contains(OLD_DISK.toString(), NEW_DISK.toString());
+        assertThat(outcome.reply).isNotDone();
+    }
+
+    private static AppendEntriesRequestProto heartbeat(UUID disk, long term) {
+        return AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(headerFor(disk))
+                .setLeaderTerm(term)
+                .setInitializing(true)
+                .build();
+    }
+
+    private static RaftRpcRequestProto headerFor(UUID disk) {
+        return RaftRpcRequestProto.newBuilder()
+                .setRequestorId(RaftNames.peerId(0, new UUID(1, 0)).toByteString())
+                .setReplyId(RaftNames.peerId(1, disk).toByteString())
+                .setRaftGroupId(
+                        RaftGroupIdProto.newBuilder()
+                                .setId(RaftNames.groupId("cluster").toByteString()))
+                .build();
+    }
+
+    private static final class Outcome<R> implements StreamObserver<R> {
+
+        private final CompletableFuture<R> reply = new CompletableFuture<>();
+        private final CompletableFuture<Status> end = new CompletableFuture<>();
+
+        @Override
+        public void onNext(R value) {
+            reply.complete(value);
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            end.complete(Status.fromThrowable(failure));
+        }
+
+        @Override
+        public void onCompleted() {
+            end.complete(Status.OK);
+        }
+    }
+}
