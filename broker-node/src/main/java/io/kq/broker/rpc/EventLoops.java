@@ -9,6 +9,7 @@ import io.kq.protocol.rpc.netty.TunedTransport;
 import io.kq.runtime.Threads;
 import io.netty.channel.EventLoopGroup;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
@@ -25,6 +26,18 @@ public final class EventLoops implements AutoCloseable {
 
     /** How often replaced certificates are looked for. */
     private static final int CERTIFICATES_SECONDS = 10;
+
+    /** The node port has no connection limits. */
+    private static final ConnectionGate ADMIT_ALL =
+            new ConnectionGate() {
+                @Override
+                public Optional<String> admit(SocketAddress from) {
+                    return Optional.empty();
+                }
+
+                @Override
+                public void closed(SocketAddress from) {}
+            };
 
     private final EventLoopGroup accept;
     private final EventLoopGroup work;
@@ -94,7 +107,11 @@ public final class EventLoops implements AutoCloseable {
     public NettyServerBuilder nodeServer(InetSocketAddress address, Duration silenceMax) {
         NettyServerBuilder server =
                 TunedTransport.unacknowledgedMax(bounded(address), work, silenceMax);
-        return tls.map(t -> TunedTransport.secured(server, t::forNodes)).orElse(server);
+        return tls.map(
+                        t ->
+                                TunedTransport.guarded(
+                                        server, ADMIT_ALL, t.nodes(), Optional.of(t::forNodes)))
+                .orElse(server);
     }
 
     /** A channel to another node, on the same threads. */

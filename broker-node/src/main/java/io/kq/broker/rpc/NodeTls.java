@@ -35,6 +35,7 @@ public final class NodeTls {
     private final ListenerCertificate listener;
     private final ClientAuth ofClients;
     private final OpenConnections clients = new OpenConnections();
+    private final OpenConnections nodes = new OpenConnections();
     private volatile Contexts contexts;
 
     /** Written by the refresher's thread only; empty: all was well. */
@@ -67,8 +68,8 @@ public final class NodeTls {
     }
 
     /**
-     * Looks for replaced files; says once what is wrong with them. Breaks off clients whose
-     * certificates do not hold any more. One thread.
+     * Looks for replaced files; says once what is wrong with them. Disconnects clients and nodes
+     * whose certificates have expired or lost their CA. One thread.
      */
     void refresh() {
         listener.refresh();
@@ -78,16 +79,17 @@ public final class NodeTls {
             replaced = credentials.refresh();
             if (replaced) {
                 contexts = newContexts();
-                LOG.info("Read new certificates, for connections from now on");
+                LOG.info("Read new certificates; new connections use them");
             }
         } catch (IOException e) {
             now = FileProblem.of(e);
         }
         if (!now.equals(problem) && !now.isEmpty()) {
-            LOG.warn("Goes on with the former certificates: {}", now);
+            LOG.warn("Cannot use the new certificate files, keeping the previous ones: {}", now);
         }
         problem = now;
         clients.closeUnless(replaced ? credentials::stillTrusts : NodeTls::isInTime);
+        nodes.closeUnless(credentials::stillTrusts);
     }
 
     /** As of the last {@link #refresh}. Any thread. */
@@ -105,6 +107,11 @@ public final class NodeTls {
     /** Connections to the client port. */
     OpenConnections clients() {
         return clients;
+    }
+
+    /** Connections to the node port: sessions, feeds, replication and forwarded calls. */
+    OpenConnections nodes() {
+        return nodes;
     }
 
     /**
@@ -155,7 +162,8 @@ public final class NodeTls {
                                 () ->
                                         StartRefusedException.config(
                                                 "MISSING_CONFIG",
-                                                key.name() + " is not set, but other tls settings",
+                                                key.name()
+                                                        + " is not set, but other tls settings are",
                                                 "set tls.cert, tls.key and tls.ca, or none")));
     }
 

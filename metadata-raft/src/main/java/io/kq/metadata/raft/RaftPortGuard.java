@@ -1,15 +1,12 @@
 package io.kq.metadata.raft;
 
 import io.kq.protocol.rpc.tls.PeerCertificate;
-import io.kq.protocol.rpc.tls.TlsCredentials;
-import java.security.GeneralSecurityException;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -27,11 +24,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.ClientAuth;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +43,7 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
     private static final String VOTERS_SERVICE = "ratis.grpc.RaftServerProtocolService";
 
     private final RaftPeerId self;
-    private final Optional<TlsCredentials> tls;
+    private final Optional<RaftPortTls> tls;
 
     /**
      * By group id. Two streams can overlap after a reconnect or an election. Ratis then fails the
@@ -65,7 +58,7 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
      * @param self the name under which this node votes
      * @param tls what voters know each other by; empty: they do not
      */
-    RaftPortGuard(RaftPeerId self, Optional<TlsCredentials> tls) {
+    RaftPortGuard(RaftPeerId self, Optional<RaftPortTls> tls) {
         this.self = self;
         this.tls = tls;
     }
@@ -73,21 +66,8 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
     @Override
     public NettyServerBuilder customize(
             NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
-        tls.ifPresent(credentials -> builder.sslContext(context(credentials)));
+        tls.ifPresent(port -> port.secure(builder));
         return builder.intercept(this);
-    }
-
-    /** Ratis' own would speak older versions, too. */
-    private static SslContext context(TlsCredentials credentials) {
-        try {
-            return GrpcSslContexts.configure(SslContextBuilder.forServer(credentials.keyManager()))
-                    .protocols(TlsCredentials.VERSION)
-                    .trustManager(credentials.nodeTrust())
-                    .clientAuth(ClientAuth.REQUIRE)
-                    .build();
-        } catch (SSLException e) {
-            throw new IllegalStateException("Ratis has no TLS that kq can use", e);
-        }
     }
 
     @Override
@@ -195,17 +175,13 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
                 : Optional.empty();
     }
 
-    /** Also of a resumed session, of which OpenSSL asks nobody. */
+    /** For each call: the connection can be older than its certificate's expiry. */
     private boolean isNode(@Nullable SSLSession session) {
-        if (tls.isEmpty()) {
+        if (tls.isEmpty()
+                || tls.get().isNode(Objects.requireNonNull(session, "TLS has a session"))) {
             return true;
         }
-        try {
-            tls.get().requireNode(Objects.requireNonNull(session, "TLS has a session"));
-            return true;
-        } catch (GeneralSecurityException e) {
-            LOG.warn("Refuses a voter: {}", e.getMessage());
-            return false;
-        }
+        tls.get().closeUntrusted();
+        return false;
     }
 }

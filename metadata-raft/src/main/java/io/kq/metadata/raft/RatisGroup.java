@@ -56,6 +56,7 @@ public final class RatisGroup {
     private static final Duration TRANSFER_MAX = Duration.ofSeconds(1);
 
     private final RaftServer server;
+    private final RaftPeers peers;
     private final RaftGroupId groupId;
 
     /**
@@ -66,8 +67,9 @@ public final class RatisGroup {
 
     private final AtomicLong nextCallId = new AtomicLong(1);
 
-    RatisGroup(RaftServer server, RaftGroupId groupId, ClientId clientId) {
+    RatisGroup(RaftServer server, RaftPeers peers, RaftGroupId groupId, ClientId clientId) {
         this.server = server;
+        this.peers = peers;
         this.groupId = groupId;
         this.clientId = clientId;
     }
@@ -167,7 +169,7 @@ public final class RatisGroup {
         }
     }
 
-    private static List<VoterView> voters(RaftServer.Division division) {
+    private List<VoterView> voters(RaftServer.Division division) {
         DivisionInfo info = division.getInfo();
         List<VoterView> voters = new ArrayList<>();
         for (RaftPeer peer : division.getRaftConf().getCurrentPeers()) {
@@ -181,7 +183,7 @@ public final class RatisGroup {
             long ahead = division.getRaftLog().getLastCommittedIndex();
             voters.add(
                     new VoterView(
-                            RaftNames.voter(peer),
+                            peers.voter(peer),
                             self ? 0 : info.isLeader() ? Math.max(0, ahead - committed) : -1,
                             self || isUp(info, peer.getId())));
         }
@@ -283,8 +285,8 @@ public final class RatisGroup {
         }
     }
 
-    private List<Voter> votersOf(Collection<RaftPeer> peers) {
-        return new VoterSet(0, peers.stream().map(RaftNames::voter).toList()).voters();
+    private List<Voter> votersOf(Collection<RaftPeer> members) {
+        return new VoterSet(0, members.stream().map(peers::voter).toList()).voters();
     }
 
     /**

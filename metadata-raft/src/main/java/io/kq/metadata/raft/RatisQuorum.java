@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,7 +25,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
@@ -49,6 +49,7 @@ public final class RatisQuorum implements AutoCloseable {
     }
 
     private final RaftServer server;
+    private final RaftPeers peers;
     private final RatisMachines machines;
     private final String clusterId;
     private final ClientId clientId;
@@ -70,6 +71,8 @@ public final class RatisQuorum implements AutoCloseable {
      */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(5);
 
+    private static final Duration CERTIFICATE_CHECK = Duration.ofSeconds(1);
+
     private final ScheduledExecutorService calls = Threads.scheduler("kq-raft-calls");
 
     /** No shard is opened any more. Guarded by this. */
@@ -81,10 +84,11 @@ public final class RatisQuorum implements AutoCloseable {
     private RatisQuorum(
             RaftServer server, RatisMachines machines, String clusterId, ClientId clientId) {
         this.server = server;
+        this.peers = new RaftPeers(server);
         this.machines = machines;
         this.clusterId = clusterId;
         this.clientId = clientId;
-        this.metadata = new RatisGroup(server, RaftNames.groupId(clusterId), clientId);
+        this.metadata = new RatisGroup(server, peers, RaftNames.groupId(clusterId), clientId);
     }
 
     /** May wait for seconds for the end of a connection. */
@@ -99,16 +103,20 @@ public final class RatisQuorum implements AutoCloseable {
                                             peer, silence, (a, b) -> a.compareTo(b) < 0 ? a : b));
         }
         silences.values().removeIf(silence -> silence.compareTo(SILENCE_MAX) < 0);
-        silences.forEach(this::callAnew);
+        silences.forEach((peer, silence) -> peers.redial(peer, "it was silent for " + silence));
     }
 
-    private void callAnew(RaftPeerId peer, Duration silence) {
-        LOG.debug("Calls a silent voter anew peer={} silence={}", peer, silence);
-        try {
-            server.getServerRpc().handleException(peer, new IOException("it is silent"), true);
-        } catch (IllegalStateException closed) {
-            LOG.debug("Ratis has closed its connections", closed);
+    private void checkCertificates(RaftPortTls tls) {
+        tls.closeUntrusted();
+        if (tls.takeRenewal()) {
+            LOG.info("Reconnecting to the other voters with the new certificate");
+            peers.redialAll("this node has a new certificate");
         }
+    }
+
+    private void every(Duration interval, Runnable task) {
+        long millis = interval.toMillis();
+        var unused = calls.scheduleWithFixedDelay(task, millis, millis, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -136,16 +144,10 @@ public final class RatisQuorum implements AutoCloseable {
                 new RatisMachines(clusterId, clientId, events, shardEvents, budget, faults);
         Parameters parameters = new Parameters();
         RaftPeerId self = RaftNames.peerId(nodeId, directoryId);
+        Optional<RaftPortTls> tls = config.tls().map(RaftPortTls::new);
         GrpcConfigKeys.Server.setServicesCustomizer(
-                parameters,
-                new VoteSync(config.directory(), new RaftPortGuard(self, config.tls())));
-        config.tls()
-                .ifPresent(
-                        tls ->
-                                GrpcConfigKeys.TLS.setConf(
-                                        parameters,
-                                        new GrpcTlsConfig(
-                                                tls.keyManager(), tls.nodeTrust(), true)));
+                parameters, new VoteSync(config.directory(), new RaftPortGuard(self, tls)));
+        tls.ifPresent(port -> GrpcConfigKeys.TLS.setConf(parameters, port.forRatis()));
         RaftServer server =
                 RaftServer.newBuilder()
                         .setServerId(self)
@@ -172,12 +174,9 @@ public final class RatisQuorum implements AutoCloseable {
                             + innermost(e).getMessage(),
                     e);
         }
-        var unused =
-                quorum.calls.scheduleWithFixedDelay(
-                        quorum::callSilentVoters,
-                        SILENCE_MAX.toMillis(),
-                        SILENCE_MAX.toMillis(),
-                        TimeUnit.MILLISECONDS);
+        quorum.every(SILENCE_MAX, quorum::callSilentVoters);
+        tls.ifPresent(
+                port -> quorum.every(CERTIFICATE_CHECK, () -> quorum.checkCertificates(port)));
         return quorum;
     }
 
@@ -271,7 +270,10 @@ public final class RatisQuorum implements AutoCloseable {
                 number ->
                         new RatisShard(
                                 new RatisGroup(
-                                        server, RaftNames.shardId(clusterId, number), clientId),
+                                        server,
+                                        peers,
+                                        RaftNames.shardId(clusterId, number),
+                                        clientId),
                                 machines.shard(number)));
     }
 
