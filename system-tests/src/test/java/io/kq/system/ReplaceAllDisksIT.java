@@ -8,7 +8,7 @@ import io.kq.client.KqAdmin;
 import io.kq.client.admin.ClusterDescription.Health;
 import io.kq.runtime.RandomSource;
 import io.kq.system.harness.Cluster;
-import io.kq.system.harness.Disks;
+import io.kq.system.harness.FileTrees;
 import io.kq.system.harness.NodeProcess;
 import io.kq.system.harness.Traffic;
 import java.io.IOException;
@@ -56,9 +56,9 @@ class ReplaceAllDisksIT {
     }
 
     /** Waits for the replicas first, so that the next disk goes the moment the call returns. */
-    private static void replaceDisk(KqAdmin admin, NodeProcess node) throws IOException {
+    private static void replaceDisk(KqAdmin admin, NodeProcess node) {
         node.kill();
-        Disks.wipe(node.dataDirectory());
+        FileTrees.delete(node.dataDirectory());
         node.start();
         assertThat(node.awaitReady().errors()).contains("[VOTER_DISK_LOST]");
         try (KqAdmin onNode = KqAdmin.open(ClientConfig.of(node.address()))) {

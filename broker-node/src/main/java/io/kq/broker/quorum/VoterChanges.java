@@ -62,7 +62,10 @@ public final class VoterChanges {
     private final EventLoop loop;
     private final Clock clock;
 
-    private boolean busy;
+    /** A request that is being worked on. */
+    private record Running(Kind kind, int voterId, CompletableFuture<ChangedVoters> outcome) {}
+
+    private Optional<Running> running = Optional.empty();
 
     /**
      * @param ownAddress of this node's Raft port; empty: it is another one after each start
@@ -107,25 +110,31 @@ public final class VoterChanges {
         CompletableFuture<ChangedVoters> result = new CompletableFuture<>();
         loop.submit(
                 () -> {
-                    if (busy) {
-                        result.completeExceptionally(inProgress());
-                        return;
-                    }
-                    busy = true;
-                    CompletableFuture<ChangedVoters> attempts = new CompletableFuture<>();
-                    attempt(kind, voterId, clock.nanoTime() + PATIENCE.toNanos(), attempts);
                     var unused =
-                            attempts.whenComplete(
-                                    (changed, failure) -> {
-                                        loop.submit(() -> busy = false);
-                                        if (failure == null) {
-                                            result.complete(changed);
-                                        } else {
-                                            result.completeExceptionally(failure);
-                                        }
-                                    });
+                            outcomeOf(kind, voterId)
+                                    .whenComplete(
+                                            (changed, failure) -> {
+                                                if (failure == null) {
+                                                    result.complete(changed);
+                                                } else {
+                                                    result.completeExceptionally(failure);
+                                                }
+                                            });
                 });
         return result;
+    }
+
+    /** A change can outlast a client's call, so a repeated request joins the running one. */
+    private CompletableFuture<ChangedVoters> outcomeOf(Kind kind, int voterId) {
+        Optional<Running> current = running.filter(change -> !change.outcome().isDone());
+        if (current.isPresent()) {
+            boolean same = current.get().kind() == kind && current.get().voterId() == voterId;
+            return same ? current.get().outcome() : CompletableFuture.failedFuture(inProgress());
+        }
+        CompletableFuture<ChangedVoters> outcome = new CompletableFuture<>();
+        running = Optional.of(new Running(kind, voterId, outcome));
+        attempt(kind, voterId, clock.nanoTime() + PATIENCE.toNanos(), outcome);
+        return outcome;
     }
 
     private void attempt(
@@ -173,6 +182,7 @@ public final class VoterChanges {
         Step step = policy.decide(kind, voterId);
         List<String> lagging = lagging(voter, agreed).before(voterId);
         if (!(step instanceof Step.Nothing) && !lagging.isEmpty()) {
+            log.info("DIAG {} {}", lagging, lagging(voter, agreed));
             throw new RejectedException(
                     ErrorCode.QUORUM_CHANGE_IN_PROGRESS,
                     "not all voters have committed the current voter set in "
@@ -232,7 +242,7 @@ public final class VoterChanges {
             if (step instanceof Step.HandOver) {
                 log.info(
                         "Transferring metadata leadership, so that the next leader can remove this"
-                            + " voter");
+                                + " voter");
                 voter.giveLeadershipAway();
                 return CompletableFuture.failedFuture(notController());
             }

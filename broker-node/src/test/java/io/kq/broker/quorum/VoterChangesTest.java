@@ -108,6 +108,19 @@ class VoterChangesTest {
     }
 
     @Test
+    void repeatedRequestGetsTheOutcomeOfTheRunningChange() {
+        prepared = new CompletableFuture<>();
+        CompletableFuture<ChangedVoters> first = changes.add(3);
+        CompletableFuture<ChangedVoters> repeated = changes.add(3);
+        loop.runDue();
+        assertThat(repeated).isNotDone();
+        prepared.complete(voter(3, 1));
+        run();
+        assertThat(repeated.join()).isEqualTo(first.join());
+        assertThat(quorum.changesMade).isOne();
+    }
+
+    @Test
     void changeThatTheLastControllerBeganIsAwaited() {
         quorum.agreed = Optional.empty();
         CompletableFuture<ChangedVoters> removed = changes.remove(1);

@@ -135,7 +135,7 @@ final class RaftPortTls {
                     && !credentials.stillTrusts(tls.engine().getSession())) {
                 LOG.info(
                         "Closing a Raft connection whose certificate is expired or untrusted"
-                            + " peer={}",
+                                + " peer={}",
                         connection.remoteAddress());
                 // Below HTTP/2, which would wait for the streams to end.
                 var unused = socket.close();
