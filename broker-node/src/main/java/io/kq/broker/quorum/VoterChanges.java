@@ -182,7 +182,6 @@ public final class VoterChanges {
         Step step = policy.decide(kind, voterId);
         List<String> lagging = lagging(voter, agreed).before(voterId);
         if (!(step instanceof Step.Nothing) && !lagging.isEmpty()) {
-            log.info("DIAG {} {}", lagging, lagging(voter, agreed));
             throw new RejectedException(
                     ErrorCode.QUORUM_CHANGE_IN_PROGRESS,
                     "not all voters have committed the current voter set in "

@@ -2,11 +2,9 @@ package io.kq.metadata.raft;
 
 import io.kq.protocol.rpc.tls.PeerCertificate;
 import java.util.EnumSet;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLSession;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -16,7 +14,6 @@ import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
@@ -44,13 +41,7 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
 
     private final RaftPeerId self;
     private final Optional<RaftPortTls> tls;
-
-    /**
-     * By group id. Two streams can overlap after a reconnect or an election. Ratis then fails the
-     * second append ("Already running a method"), and that follower never stands for election
-     * again.
-     */
-    private final Map<ByteString, Object> appendLocks = new ConcurrentHashMap<>();
+    private final FollowerAppends appends;
 
     /**
      * A guard.
@@ -58,9 +49,10 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
      * @param self the name under which this node votes
      * @param tls what voters know each other by; empty: they do not
      */
-    RaftPortGuard(RaftPeerId self, Optional<RaftPortTls> tls) {
+    RaftPortGuard(RaftPeerId self, Optional<RaftPortTls> tls, FollowerAppends appends) {
         this.self = self;
         this.tls = tls;
+        this.appends = appends;
     }
 
     @Override
@@ -111,14 +103,17 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
             if (!verdict.isOk()) {
                 rejected = true;
                 call.close(verdict, new Metadata());
-            } else if (message instanceof AppendEntriesRequestProto append
-                    && append.getEntriesCount() > 0) {
-                synchronized (appendLock(append.getServerRequest())) {
-                    super.onMessage(message);
-                }
+            } else if (message instanceof AppendEntriesRequestProto append) {
+                appends.append(append, this::forward);
             } else {
                 super.onMessage(message);
             }
+        }
+
+        /** Only on a call whose requests are appends. */
+        @SuppressWarnings("unchecked")
+        private void forward(AppendEntriesRequestProto append) {
+            super.onMessage((Q) append);
         }
 
         @Override
@@ -147,14 +142,6 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
             }
             return Status.OK;
         }
-    }
-
-    private Object appendLock(RaftRpcRequestProto request) {
-        // A cluster has a fixed number of groups; requests with made-up ids must not grow the map.
-        ByteString group = request.getRaftGroupId().getId();
-        return appendLocks.size() > RatisMachines.SHARDS_MAX
-                ? appendLocks.getOrDefault(group, appendLocks)
-                : appendLocks.computeIfAbsent(group, id -> new Object());
     }
 
     private static Optional<RaftRpcRequestProto> header(Object message) {

@@ -145,8 +145,10 @@ public final class RatisQuorum implements AutoCloseable {
         Parameters parameters = new Parameters();
         RaftPeerId self = RaftNames.peerId(nodeId, directoryId);
         Optional<RaftPortTls> tls = config.tls().map(RaftPortTls::new);
+        FollowerAppends appends = new FollowerAppends();
         GrpcConfigKeys.Server.setServicesCustomizer(
-                parameters, new VoteSync(config.directory(), new RaftPortGuard(self, tls)));
+                parameters,
+                new VoteSync(config.directory(), new RaftPortGuard(self, tls, appends)));
         tls.ifPresent(port -> GrpcConfigKeys.TLS.setConf(parameters, port.forRatis()));
         RaftServer server =
                 RaftServer.newBuilder()
@@ -158,6 +160,7 @@ public final class RatisQuorum implements AutoCloseable {
                         // The builder's default would wipe the directory.
                         .setOption(RaftStorage.StartupOption.RECOVER)
                         .build();
+        appends.attach(server);
         RatisQuorum quorum = new RatisQuorum(server, machines, clusterId, clientId);
         try {
             server.start();

@@ -2,6 +2,7 @@ package io.kq.metadata.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.metadata.record.VoterSet.Voter;
 import io.kq.runtime.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +15,8 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexReplyProto;
@@ -33,7 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A voter that listens where its predecessor did, and the requests that still come for that. */
+/** Raft requests to a voter that listens where its predecessor did. */
 class RaftPortGuardIT {
 
     private static final UUID OLD_DISK = new UUID(1, 1);
@@ -99,6 +102,60 @@ class RaftPortGuardIT {
         assertThat(outcome.end.get(30, TimeUnit.SECONDS).getCode())
                 .isEqualTo(Status.Code.NOT_FOUND);
         assertThat(voter.metadata().view().term()).isEqualTo(5);
+    }
+
+    @Test
+    void keepsTheVotersOfAnAppendThatTruncatesItsLog() throws Exception {
+        append(entries(1, configuration(1, 0, 0, 1, 2)));
+        append(entries(2, configuration(2, 0, 0, 1, 2), configuration(2, 1, 0, 1, 3)));
+        assertThat(voterIds()).containsExactly(0, 1, 3);
+    }
+
+    @Test
+    void keepsTheVotersThatFollowAnAppendReceivedTwice() throws Exception {
+        append(entries(1, configuration(1, 0, 0, 1, 2), configuration(1, 1, 0, 1, 3)));
+        append(entries(1, configuration(1, 0, 0, 1, 2)));
+        assertThat(voterIds()).containsExactly(0, 1, 3);
+    }
+
+    @Test
+    void heartbeatDoesNotCommitTheFirstEntryOfADeposedLeader() throws Exception {
+        append(entries(1, configuration(1, 0, 0, 1, 2)));
+        append(entries(2).toBuilder().setLeaderCommit(0).build());
+        assertThat(voter.metadata().view().committedIndex()).isEqualTo(-1);
+        append(entries(2, configuration(2, 0, 0, 1, 2)));
+    }
+
+    private void append(AppendEntriesRequestProto request) throws Exception {
+        Outcome<AppendEntriesReplyProto> outcome = new Outcome<>();
+        StreamObserver<AppendEntriesRequestProto> stream = leader.appendEntries(outcome);
+        stream.onNext(request);
+        assertThat(outcome.reply.get(30, TimeUnit.SECONDS).getServerReply().getSuccess()).isTrue();
+        stream.onCompleted();
+    }
+
+    private List<Integer> voterIds() {
+        return voter.metadata().membership().voters().stream().map(Voter::nodeId).toList();
+    }
+
+    private static AppendEntriesRequestProto entries(long term, LogEntryProto... entries) {
+        return heartbeat(NEW_DISK, term).toBuilder()
+                .setLeaderCommit(-1)
+                .addAllEntries(List.of(entries))
+                .build();
+    }
+
+    private static LogEntryProto configuration(long term, long index, int... nodeIds) {
+        RaftConfigurationProto.Builder voters = RaftConfigurationProto.newBuilder();
+        for (int id : nodeIds) {
+            Voter member = new Voter(id, new UUID(2, id), "127.0.0.1", 0);
+            voters.addPeers(RaftNames.peer(member).getRaftPeerProto());
+        }
+        return LogEntryProto.newBuilder()
+                .setTerm(term)
+                .setIndex(index)
+                .setConfigurationEntry(voters)
+                .build();
     }
 
     private <R> void assertRejected(Consumer<StreamObserver<R>> call) throws Exception {

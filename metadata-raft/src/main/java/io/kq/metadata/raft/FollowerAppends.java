@@ -1,0 +1,130 @@
+package io.kq.metadata.raft;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Method;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
+
+/** Passes a leader's appends to Ratis, around three faults of its followers. Any thread. */
+final class FollowerAppends {
+
+    private static final String RATIS_PACKAGE = "org.apache.ratis.server.impl.";
+
+    // Ratis has no public way to set a configuration. Looked up at every start of a voter, so a
+    // version with other methods fails every test.
+    private final Method getState = method("RaftServerImpl", "getState");
+    private final Method setRaftConf =
+            method("ServerState", "setRaftConf", RaftConfiguration.class);
+
+    /**
+     * Two streams can overlap after a reconnect or an election. Ratis then fails the second append
+     * ("Already running a method"), and that follower never stands for election again.
+     */
+    private final Map<RaftGroupId, Object> locks = new ConcurrentHashMap<>();
+
+    private volatile @Nullable RaftServer server;
+
+    /** Must be called before the server starts. */
+    void attach(RaftServer built) {
+        server = built;
+    }
+
+    /**
+     * Appends a request.
+     *
+     * @param ratis returns once the entries are in the log, synced or not
+     */
+    void append(AppendEntriesRequestProto received, Consumer<AppendEntriesRequestProto> ratis) {
+        AppendEntriesRequestProto request = withVerifiedCommit(received);
+        Optional<RaftServer.Division> found =
+                request.getEntriesCount() == 0 ? Optional.empty() : division(request);
+        if (found.isEmpty()) {
+            ratis.accept(request);
+            return;
+        }
+        RaftServer.Division group = found.get();
+        synchronized (locks.computeIfAbsent(group.getMemberId().getGroupId(), id -> new Object())) {
+            SortedSet<Long> configurations = new TreeSet<>();
+            configurations.add(group.getRaftConf().getLogEntryIndex());
+            for (LogEntryProto entry : request.getEntriesList()) {
+                if (entry.hasConfigurationEntry()) {
+                    configurations.add(entry.getIndex());
+                }
+            }
+            ratis.accept(request);
+            configurations.forEach(index -> restoreConfiguration(group, index));
+        }
+    }
+
+    /**
+     * A request without a previous entry verifies only its own entries. Ratis would commit one
+     * more, even of a deposed leader, and then reject the entry that has to replace it.
+     */
+    private static AppendEntriesRequestProto withVerifiedCommit(AppendEntriesRequestProto request) {
+        int count = request.getEntriesCount();
+        long last =
+                count == 0 ? RaftLog.INVALID_LOG_INDEX : request.getEntries(count - 1).getIndex();
+        return request.hasPreviousLog() || request.getLeaderCommit() <= last
+                ? request
+                : request.toBuilder().setLeaderCommit(last).build();
+    }
+
+    private Optional<RaftServer.Division> division(AppendEntriesRequestProto request) {
+        try {
+            RaftGroupId id = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
+            return Optional.of(Objects.requireNonNull(server).getDivision(id));
+        } catch (IOException | IllegalArgumentException unknownGroup) {
+            // Ratis responds with the error.
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * The newest configuration in the log applies. Ratis forgets those of an append that truncates
+     * the log, and those after an append that it receives twice. The voter would then refuse its
+     * vote to a new voter.
+     */
+    private void restoreConfiguration(RaftServer.Division group, long index) {
+        if (index <= group.getRaftConf().getLogEntryIndex()) {
+            return;
+        }
+        try {
+            LogEntryProto entry = group.getRaftLog().get(index);
+            if (entry != null && entry.hasConfigurationEntry()) {
+                synchronized (group) {
+                    setRaftConf.invoke(
+                            getState.invoke(group), LogProtoUtils.toRaftConfiguration(entry));
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot restore the voter set at index " + index, e);
+        }
+    }
+
+    private static Method method(String type, String name, Class<?>... parameters) {
+        try {
+            Method method = Class.forName(RATIS_PACKAGE + type).getDeclaredMethod(name, parameters);
+            method.setAccessible(true);
+            return method;
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this Ratis version has no " + type + "." + name, e);
+        }
+    }
+}
