@@ -3,6 +3,7 @@ package io.kq.metadata.raft;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -104,6 +105,7 @@ final class RaftSettings {
     }
 
     private static void grpc(RaftProperties properties, RaftConfig config) {
+        RaftConfigKeys.Rpc.setType(properties, new RewindingAppender.Transport());
         // Without a host the wildcard address is bound.
         GrpcConfigKeys.Server.setHost(properties, config.bindHost());
         GrpcConfigKeys.Server.setPort(properties, config.bindPort());

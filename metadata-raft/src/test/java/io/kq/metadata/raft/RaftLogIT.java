@@ -26,9 +26,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The size of a real Raft log, and restarts from what a crash leaves of it. */
 class RaftLogIT {
@@ -225,6 +228,53 @@ class RaftLogIT {
         assertThat(stale.file()).doesNotExist();
         append(1);
         awaitApplied(follower, 83);
+    }
+
+    @ParameterizedTest(name = "purged={0}, busy={1}")
+    @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+    void followerRestoredFromAnOlderCopyCatchesUpWithoutAnElection(boolean purged, boolean busy)
+            throws Exception {
+        long heapBytes = purged ? SMALL_HEAP : LARGE_HEAP;
+        bootstrap(3, heapBytes);
+        append(2);
+        RatisQuorum leader = leader().orElseThrow();
+        RatisGroup.View before = leader.metadata().view();
+        int follower = (before.leaderId() + 1) % 3;
+        awaitApplied(follower, 2);
+        kill(follower);
+        Path copy = directory.resolve("copy");
+        copyTree(raft(follower), copy);
+        start(follower, heapBytes);
+        // More than one request holds.
+        append(120);
+        awaitApplied(follower, 122);
+        assertThat(group(before.leaderId()).segments().get(0).firstIndex() > 10).isEqualTo(purged);
+
+        kill(follower);
+        Files.move(raft(follower), directory.resolve("lost"));
+        Files.move(copy, raft(follower));
+        start(follower, heapBytes);
+        eventually(
+                "the follower has what it lost",
+                () -> {
+                    for (int i = 0; busy && i < 20; i++) {
+                        leader.metadata().announceCommitted();
+                    }
+                    return voter(follower).image().cluster().lastBatchSequence() == 122;
+                });
+
+        // The next entry needs the restored follower's acknowledgement.
+        kill((follower + 1) % 3);
+        append(1);
+        assertThat(leader.metadata().readyTerm()).hasValue(before.term());
+    }
+
+    private static void copyTree(Path from, Path to) throws IOException {
+        try (Stream<Path> paths = Files.walk(from)) {
+            for (Path path : paths.toList()) {
+                Files.copy(path, to.resolve(from.relativize(path)));
+            }
+        }
     }
 
     @Test
