@@ -14,6 +14,7 @@ import io.kq.broker.partition.Outside;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.partition.core.leader.LagBounds;
 import io.kq.broker.partition.core.leader.LeaderCore;
+import io.kq.broker.partition.files.ReplicationCheckpoint;
 import io.kq.broker.rpc.ControllerCalls;
 import io.kq.broker.rpc.node.ControllerIsrProposals;
 import io.kq.broker.rpc.node.GrpcBrokerProbe;
@@ -34,6 +35,7 @@ import io.kq.runtime.FaultHandler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -81,24 +83,27 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote) {
                 new ImageNodeChannels(metadata, known(config, born), self, born.sockets(), clock);
         stop.add(Stage.REST, "channels", channels);
 
-        RunningFile running = new RunningFile(config.dataDirectory());
+        CleanShutdown proof =
+                new CleanShutdown(config.dataDirectories(), born.identity().clusterId());
         NodeStorage storage =
-                NodeStorage.open(config, born.directories(), running, clock, health, faults);
+                NodeStorage.open(config, born.directories(), proof, clock, health, faults);
         LogStore store = storage.store();
         stop.add(Stage.STORE, "log store", store);
+        RunningFile running = new RunningFile(config.dataDirectory());
+        running.put(Map.of());
         stop.add(Stage.REST, "running file", running::delete);
         ControllerCalls controller = calls(config, born, knowledge, channels, clock);
         LeaderStreams leaders = new LeaderStreams(nodeId, channels, born.control()::submit);
         stop.add(Stage.PARTITIONS, "streams to leaders", leaders);
         PartitionRegistry partitions =
-                partitions(config, environment, store, metadata, leaders, controller);
+                partitions(config, environment, born, store, metadata, leaders, controller);
         stop.add(Stage.PARTITIONS, "partitions", partitions);
         stop.add(Stage.PARTITIONS, "compaction", cleaning(settings, environment, partitions));
         settings.follow(now -> take(now, partitions, store));
 
         BrokerLifecycle lifecycle =
                 new BrokerLifecycle(
-                        membership(config, born, addresses, storage.keptEverything()),
+                        membership(config, born, addresses, storage.previousBrokerEpoch()),
                         metadata,
                         new GrpcSessionConnector(channels, BoundKeys.capacity(config.settings())),
                         new BrokerEvents(health, partitions, leaders),
@@ -109,6 +114,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote) {
                 new NodeStop(nodeId, lifecycle, metadata, config.sessions().drainTimeout());
         stop.add(Stage.DRAIN, "drain", leaving::drain);
         stop.add(Stage.LEAVE, "membership", leaving::leave);
+        stop.add(Stage.STORE, "broker epoch", () -> proof.record(lifecycle.brokerEpoch()));
 
         NodeServices services =
                 new NodeServices(
@@ -184,6 +190,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote) {
     private static PartitionRegistry partitions(
             NodeConfig config,
             NodeEnvironment environment,
+            NodeBirth born,
             LogStore store,
             MetadataSource metadata,
             LeaderStreams leaders,
@@ -201,7 +208,9 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote) {
                         new LeaderCore(
                                 LagBounds.of(
                                         config.settings().get(NodeKeys.REPLICA_LAG_TIME_MAX),
-                                        config.sessions().sessionTimeout()))));
+                                        config.sessions().sessionTimeout())),
+                        new ReplicationCheckpoint(
+                                config.dataDirectory(), born.identity().clusterId())));
     }
 
     private static void awaitActive(CompletableFuture<Void> active, NodeConfig config) {
@@ -241,7 +250,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote) {
     }
 
     private static BrokerLifecycle.Config membership(
-            NodeConfig config, NodeBirth born, NodeAddresses addresses, boolean keptEverything) {
+            NodeConfig config, NodeBirth born, NodeAddresses addresses, long previousBrokerEpoch) {
         return new BrokerLifecycle.Config(
                 new Registration(
                         config.nodeId(),
@@ -250,7 +259,8 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote) {
                         addresses.endpoints(),
                         config.rack(),
                         born.directories().usableIds(),
-                        keptEverything,
+                        previousBrokerEpoch != CleanShutdown.NO_EPOCH,
+                        OptionalLong.of(previousBrokerEpoch),
                         Version.text()),
                 config.sessions().heartbeatInterval(),
                 config.sessions().sessionTimeout(),

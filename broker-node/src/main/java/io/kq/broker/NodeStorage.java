@@ -20,17 +20,17 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.Clock;
 import io.kq.runtime.FaultHandler;
-import io.kq.runtime.Threads;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The node's data directories as its partitions and its describers see them.
  *
- * @param keptEverything nothing that was written before the last stop can be missing: it was in
- *     good order, or the page cache outlived it; and no directory is missing
+ * @param previousBrokerEpoch under which all of them were closed cleanly; {@link
+ *     CleanShutdown#NO_EPOCH} if they were not, or one is missing
  */
-record NodeStorage(LogStore store, boolean keptEverything) implements DiskUse {
+record NodeStorage(LogStore store, long previousBrokerEpoch) implements DiskUse {
 
     /**
      * Opens them. Blocking.
@@ -41,11 +41,11 @@ record NodeStorage(LogStore store, boolean keptEverything) implements DiskUse {
     static NodeStorage open(
             NodeConfig config,
             SideDirectories.Settled directories,
-            RunningFile running,
+            CleanShutdown proof,
             Clock clock,
             NodeHealth health,
             FaultHandler bugs) {
-        boolean sameBoot = running.isSameBoot();
+
         try {
             LogStore store =
                     LogStore.open(
@@ -53,14 +53,18 @@ record NodeStorage(LogStore store, boolean keptEverything) implements DiskUse {
                             directories.offline(),
                             storeConfig(config.settings()),
                             clock,
-                            faultsOf(health, running, bugs));
+                            faultsOf(health, bugs));
             health.storage(inUse(store));
-            running.put(Map.of());
-            boolean kept =
+            boolean clean =
                     directories.complete()
                             && inUse(store) == config.dataDirectories().size()
-                            && (store.wasCleanShutdown() || sameBoot);
-            return new NodeStorage(store, kept);
+                            && store.wasCleanShutdown();
+            if (!clean) {
+                proof.revoke();
+            }
+            return new NodeStorage(store, clean ? proof.brokerEpoch() : CleanShutdown.NO_EPOCH);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         } catch (RejectedException e) {
             if (e.code() == ErrorCode.NOT_READY) {
                 throw DirectoryHold.taken(e.getMessage());
@@ -94,18 +98,12 @@ record NodeStorage(LogStore store, boolean keptEverything) implements DiskUse {
                 store.directories().stream().filter(d -> d.health() != DiskHealth.OFFLINE).count();
     }
 
-    /**
-     * What a failed directory had in the page cache may be gone, also on this boot: the start that
-     * follows has to know. Written by a thread of its own, since whoever met the fault holds locks.
-     */
-    private static FaultHandler faultsOf(
-            NodeHealth health, RunningFile running, FaultHandler bugs) {
+    private static FaultHandler faultsOf(NodeHealth health, FaultHandler bugs) {
         return (where, cause) -> {
             if (!(cause instanceof StorageFaultException fault)) {
                 bugs.onFault(where, cause);
             } else if (!fault.diskFull()) {
                 health.onDirectoryFailed(where);
-                Threads.single("kq-disk-fault").execute(running::noteLoss);
             }
         };
     }

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -218,6 +219,7 @@ final class TestQuorum implements AutoCloseable {
                                         "",
                                         List.of(new UUID(7, brokerId)),
                                         true,
+                                        OptionalLong.empty(),
                                         "test"))
                         .get(20, TimeUnit.SECONDS);
         controller

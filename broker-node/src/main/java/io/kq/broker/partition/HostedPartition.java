@@ -8,6 +8,7 @@ import io.kq.broker.partition.core.leader.IsrView;
 import io.kq.broker.partition.core.leader.LeaderCore;
 import io.kq.broker.partition.core.leader.LeaderState;
 import io.kq.broker.partition.core.leader.LeaderTerm;
+import io.kq.broker.partition.core.memory.ReplicaMemory;
 import io.kq.broker.partition.follower.FailedReplica;
 import io.kq.broker.partition.follower.FollowerFiles;
 import io.kq.broker.partition.follower.LeaderLinks;
@@ -19,6 +20,8 @@ import io.kq.log.LogConfig.Flush;
 import io.kq.log.PartitionLog;
 import io.kq.log.compaction.CompactionPolicy;
 import io.kq.log.retention.RetentionPolicy;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.PartitionImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
@@ -54,7 +57,13 @@ final class HostedPartition {
     private boolean compacted;
 
     /** What the last role here knew: the next one does not start below it. */
-    private KnownWatermark watermark = new KnownWatermark(0, -1, 0);
+    private volatile KnownWatermark watermark = new KnownWatermark(0, -1, 0);
+
+    /** As of the last checkpoint; until the first one, what the previous process saved. */
+    private volatile ReplicaMemory memory;
+
+    /** Whether {@link #watermark} has been taken from {@link #memory}. */
+    private boolean restored;
 
     /** Of the last subscription of a follower here. */
     private long generation;
@@ -84,7 +93,12 @@ final class HostedPartition {
             LeaderCore core) {}
 
     /** Not open yet; its first work on files follows what {@code files} stands for. */
-    HostedPartition(TopicPartition name, Surroundings around, CompletableFuture<?> files) {
+    HostedPartition(
+            TopicPartition name,
+            Surroundings around,
+            CompletableFuture<?> files,
+            ReplicaMemory memory) {
+        this.memory = memory;
         this.name = name;
         this.around = around;
         this.files = files;
@@ -124,6 +138,29 @@ final class HostedPartition {
         flush = config.flush();
         compacted = config.compacted();
         unavailable = notReady("is taking over ");
+    }
+
+    /** Before its first role: resumes from the high watermark that the previous process saved. */
+    void restoreWatermark(int uncleanElectionEpoch) {
+        PartitionLog opened = log;
+        if (!restored && opened != null) {
+            restored = true;
+            watermark = memory.restored(opened.logEndOffset(), uncleanElectionEpoch);
+        }
+    }
+
+    /** What it would remember after a crash, with its current high watermark. Any thread. */
+    ReplicaMemory memory() {
+        return memory.knowing(knownWatermark());
+    }
+
+    /** Brings its memory up to date for a checkpoint. */
+    ReplicaMemory remember(int nodeId, PartitionImage partition, MetadataImage image) {
+        ReplicaMemory current = memory();
+        memory =
+                log().map(open -> current.seeing(nodeId, open.logEndOffset(), partition, image))
+                        .orElse(current);
+        return memory;
     }
 
     /** Its log cannot be had. */
@@ -178,6 +215,8 @@ final class HostedPartition {
             return false;
         }
         beganAnew = true;
+        memory = ReplicaMemory.NONE;
+        watermark = new KnownWatermark(0, -1, 0);
         failed = false;
         endReport();
         unavailable = notReady("is opening its log of ");
@@ -361,16 +400,19 @@ final class HostedPartition {
      * What a pass of compaction needs to know of it; empty while its log is not open. Any thread.
      */
     Optional<CompactedPartition> compacted(CompactionPolicy policy) {
-        return log().map(open -> new CompactedPartition(name, open, policy, committedEnd()));
+        return log().map(
+                        open ->
+                                new CompactedPartition(
+                                        name, open, policy, knownWatermark().offset()));
     }
 
-    private long committedEnd() {
+    private KnownWatermark knownWatermark() {
         PartitionLeader leading = leader;
         PartitionFollower following = follower;
         if (leading != null) {
-            return leading.reads().highWatermark();
+            return new KnownWatermark(leading.reads().highWatermark(), leading.leaderEpoch(), 0);
         }
-        return following == null ? watermark.offset() : following.state().highWatermark();
+        return following == null ? watermark : following.state().watermark();
     }
 
     /** The node stops: ends the role. */

@@ -2,13 +2,16 @@ package io.kq.broker.partition;
 
 import io.kq.broker.membership.IsrProposals;
 import io.kq.broker.partition.core.leader.LeaderCore;
+import io.kq.broker.partition.files.MemoryStore;
 import io.kq.broker.partition.follower.LeaderLinks;
 
 /**
- * The other nodes, as partitions need them.
+ * The other nodes, and the next process on this one, as partitions need them.
  *
  * @param leaders of what is followed here
  * @param controller takes what is proposed here
  * @param core how leaders here judge their followers
+ * @param memories where high watermarks outlive the process
  */
-public record Outside(LeaderLinks leaders, IsrProposals controller, LeaderCore core) {}
+public record Outside(
+        LeaderLinks leaders, IsrProposals controller, LeaderCore core, MemoryStore memories) {}

@@ -11,6 +11,7 @@ import io.kq.log.LogStore;
 import io.kq.log.PartitionLog;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.metadata.MetadataSource;
+import io.kq.metadata.decision.ReplicaReport;
 import io.kq.metadata.image.MetadataDelta;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
@@ -64,6 +65,7 @@ public final class PartitionRegistry implements AutoCloseable {
     private final Map<TopicIdPartition, HostedPartition> hosted = new ConcurrentHashMap<>();
 
     private final LogDeletions deletions;
+    private final ReplicaMemories memories;
 
     /** The logs that were on the disks when this process started. */
     private final Set<TopicIdPartition> found;
@@ -104,6 +106,8 @@ public final class PartitionRegistry implements AutoCloseable {
         this.store = store;
         this.found = store.partitions();
         this.deletions = new LogDeletions(store, fileThreads);
+        this.memories =
+                new ReplicaMemories(nodeId, outside.memories(), fileThreads, clock.nanoTime());
         this.nodeId = nodeId;
         this.defaults = defaults;
         this.routing = new Routing(metadata, nodeId, hosted);
@@ -122,6 +126,9 @@ public final class PartitionRegistry implements AutoCloseable {
                 TICK,
                 () -> {
                     hosted.forEach(this::tick);
+                    if (begun) {
+                        memories.tick(hosted, applied, around.clock().nanoTime());
+                    }
                     tick();
                 });
     }
@@ -163,6 +170,12 @@ public final class PartitionRegistry implements AutoCloseable {
             throw here.unavailable();
         }
         return leader;
+    }
+
+    /** The logs of these replicas, for an election; empty: not open yet. Any thread. */
+    public CompletableFuture<List<Optional<ReplicaReport>>> reports(List<TopicIdPartition> ids) {
+        return CompletableFuture.supplyAsync(
+                () -> ids.stream().map(hosted::get).map(ReplicaReports::of).toList(), fileThreads);
     }
 
     /** The log of a replica here, if it is open. Any thread; never blocks. */
@@ -233,24 +246,8 @@ public final class PartitionRegistry implements AutoCloseable {
     }
 
     private void retain(TopicIdPartition id, HostedPartition here, RetentionPolicy otherwise) {
-        if (!here.files().isDone()) {
-            return;
-        }
-        CompletableFuture<?> retention =
-                applied.topic(id.topicId())
-                        .map(topic -> TopicSettings.retention(topic, otherwise))
-                        .flatMap(here::retention)
-                        .map(work -> CompletableFuture.runAsync(work, fileThreads))
-                        .orElse(CompletableFuture.completedFuture(null))
-                        .exceptionally(
-                                failure -> {
-                                    LOGGER.warn(
-                                            "Could not delete old records partition={}",
-                                            here.name(),
-                                            failure);
-                                    return null;
-                                });
-        here.filesBusyUntil(retention);
+        applied.topic(id.topicId())
+                .ifPresent(topic -> Retention.apply(here, topic, otherwise, fileThreads));
     }
 
     private void apply(MetadataDelta delta) {
@@ -272,6 +269,7 @@ public final class PartitionRegistry implements AutoCloseable {
         }
         if (!delta.changedBrokers().isEmpty() || !delta.removedBrokers().isEmpty()) {
             hosted.forEach(this::reapply);
+            memories.brokersChanged(around.clock().nanoTime());
         }
         deleteStrays();
     }
@@ -331,7 +329,8 @@ public final class PartitionRegistry implements AutoCloseable {
                 new HostedPartition(
                         new TopicPartition(topic.name(), id.partition()),
                         around,
-                        deletions.end(id));
+                        deletions.end(id),
+                        memories.claim(id));
         hosted.put(id, here);
         open(id, here, topic);
     }
@@ -489,6 +488,9 @@ public final class PartitionRegistry implements AutoCloseable {
         RejectedException stopping =
                 new RejectedException(ErrorCode.NOT_READY, "node " + nodeId + " is stopping");
         hosted.values().forEach(here -> here.close(stopping));
+        if (begun) {
+            memories.close(hosted, applied);
+        }
         hosted.clear();
         fileThreads.close();
     }

@@ -56,6 +56,7 @@ final class Roles {
         if (here.hasFailed()) {
             return isNeeded(id, here, topic, word);
         }
+        here.restoreWatermark(partition.uncleanElectionEpoch());
         RejectedException elsewhere = routing.elsewhere(topic, id.partition());
         if (partition.leader() != nodeId) {
             here.follow(leaderIn(partition), files, elsewhere);

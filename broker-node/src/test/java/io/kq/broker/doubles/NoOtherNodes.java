@@ -21,7 +21,8 @@ public final class NoOtherNodes implements LeaderLinks, IsrProposals {
 
     public static Outside outside() {
         NoOtherNodes none = new NoOtherNodes();
-        return new Outside(none, none, new LeaderCore(new LagBounds(1L << 40, 1L << 40)));
+        return new Outside(
+                none, none, new LeaderCore(new LagBounds(1L << 40, 1L << 40)), new KeptMemories());
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ class BrokerLifecycleTest {
                                     "",
                                     List.of(),
                                     true,
+                                    OptionalLong.empty(),
                                     "1"),
                             HEARTBEAT,
                             Duration.ofSeconds(3),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.broker.doubles.Batches;
 import io.kq.broker.doubles.HandMadeMetadata;
+import io.kq.broker.doubles.KeptMemories;
 import io.kq.broker.doubles.MemoryLogStore;
 import io.kq.broker.doubles.NoOtherNodes;
 import io.kq.broker.partition.Outside;
@@ -62,7 +63,8 @@ class ReplicaSessionTest {
                             },
                             // Who is subscribed may be behind for an hour.
                             new LeaderCore(
-                                    LagBounds.of(Duration.ofHours(1), Duration.ofSeconds(1)))));
+                                    LagBounds.of(Duration.ofHours(1), Duration.ofSeconds(1))),
+                            new KeptMemories()));
     private final TopicIdPartition partition = partition();
     private final ReplicaSession session =
             new ReplicaSession(registry, new Sink(), Runnable::run, pace());

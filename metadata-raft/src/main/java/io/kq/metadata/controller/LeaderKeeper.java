@@ -1,6 +1,7 @@
 package io.kq.metadata.controller;
 
 import io.kq.metadata.decision.ElectionDecisions;
+import io.kq.metadata.decision.ElectionDecisions.Compared;
 import io.kq.metadata.decision.LogSurvey;
 import io.kq.metadata.decision.MetadataOperation.ElectLeaders;
 import io.kq.metadata.image.MetadataImage;
@@ -36,6 +37,7 @@ final class LeaderKeeper {
 
     private final ControllerTenure tenure;
     private final LogSurveys surveys;
+    private final ComparisonLog report = new ComparisonLog();
     private final long pauseNanos;
 
     /** Since when partitions could be led by their preferred leader and are not. */
@@ -144,21 +146,14 @@ final class LeaderKeeper {
     private void surveyed(List<LogSurvey> found) {
         tenure.enqueue(
                 PendingOperation.internal(
-                        (image, turn) -> ElectionDecisions.electLargest(found, image),
-                        new Outcome<>(this::elected, refusal -> surveying = false)));
+                        (image, turn) -> ElectionDecisions.electByComparison(found, image),
+                        new Outcome<>(this::compared, refusal -> surveying = false)));
     }
 
-    private void elected(List<ElectionDecisions.Elected> elected) {
+    private void compared(List<Compared> partitions) {
         surveying = false;
-        for (ElectionDecisions.Elected partition : elected) {
-            LOG.warn(
-                    "Elected the largest log after unclean restarts, records may be lost"
-                            + " partition={}-{} leader={} lastEpoch={} logEndOffset={}",
-                    partition.topic(),
-                    partition.partition(),
-                    partition.leader().brokerId(),
-                    partition.leader().lastEpoch(),
-                    partition.leader().endOffset());
+        if (report.log(partitions, lastLookNanos)) {
+            lookSoon();
         }
     }
 

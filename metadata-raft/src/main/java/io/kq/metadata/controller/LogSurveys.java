@@ -1,7 +1,8 @@
 package io.kq.metadata.controller;
 
 import io.kq.metadata.decision.LogSurvey;
-import io.kq.metadata.decision.LogSurvey.LogEnd;
+import io.kq.metadata.decision.LogSurvey.Answer;
+import io.kq.metadata.decision.ReplicaReport;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
@@ -55,7 +56,7 @@ final class LogSurveys {
                                                 .add(id));
             }
         }
-        Map<TopicIdPartition, List<LogEnd>> ends = new LinkedHashMap<>();
+        Map<TopicIdPartition, List<Answer>> ends = new LinkedHashMap<>();
         partitionEpochs.keySet().forEach(id -> ends.put(id, new ArrayList<>()));
         List<CompletableFuture<Void>> answers = new ArrayList<>();
         EventLoop loop = ports.loop();
@@ -74,9 +75,9 @@ final class LogSurveys {
     private CompletableFuture<Void> ask(
             BrokerImage broker,
             List<TopicIdPartition> replicas,
-            Map<TopicIdPartition, List<LogEnd>> ends) {
+            Map<TopicIdPartition, List<Answer>> ends) {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        CompletableFuture<List<Optional<ReplicaProbe.End>>> answer =
+        CompletableFuture<List<Optional<ReplicaReport>>> answer =
                 ports.replicaProbe().describe(broker, replicas).exceptionally(failure -> List.of());
         EventLoop.Cancellable timer =
                 ports.loop().schedule(ANSWER_MAX, () -> answer.complete(List.of()));
@@ -97,29 +98,23 @@ final class LogSurveys {
     private static void note(
             BrokerImage broker,
             List<TopicIdPartition> replicas,
-            List<Optional<ReplicaProbe.End>> said,
-            Map<TopicIdPartition, List<LogEnd>> ends) {
+            List<Optional<ReplicaReport>> said,
+            Map<TopicIdPartition, List<Answer>> ends) {
         // An answer of another length is none.
         if (said.size() != replicas.size()) {
             return;
         }
         for (int i = 0; i < replicas.size(); i++) {
-            List<LogEnd> known = ends.getOrDefault(replicas.get(i), new ArrayList<>());
+            List<Answer> known = ends.getOrDefault(replicas.get(i), new ArrayList<>());
             said.get(i)
                     .ifPresent(
-                            end ->
-                                    known.add(
-                                            new LogEnd(
-                                                    broker.id(),
-                                                    broker.brokerEpoch(),
-                                                    end.lastEpoch(),
-                                                    end.endOffset())));
+                            end -> known.add(new Answer(broker.id(), broker.brokerEpoch(), end)));
         }
     }
 
     private static List<LogSurvey> surveys(
             Map<TopicIdPartition, Integer> partitionEpochs,
-            Map<TopicIdPartition, List<LogEnd>> ends) {
+            Map<TopicIdPartition, List<Answer>> ends) {
         List<LogSurvey> surveys = new ArrayList<>();
         ends.forEach(
                 (id, known) ->

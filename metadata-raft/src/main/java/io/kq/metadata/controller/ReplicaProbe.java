@@ -1,5 +1,6 @@
 package io.kq.metadata.controller;
 
+import io.kq.metadata.decision.ReplicaReport;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.protocol.TopicIdPartition;
 import java.util.List;
@@ -16,16 +17,9 @@ public interface ReplicaProbe {
     /**
      * Asks a broker once. Any thread; never blocks.
      *
-     * @return in the order of {@code replicas}; empty: the log is not open, or damaged. Fails if
-     *     the broker does not answer, or is another incarnation than the image says
+     * @return in the order of {@code replicas}; empty: the log is not open yet. Fails if the broker
+     *     does not answer, or is another incarnation than the image says
      */
-    CompletableFuture<List<Optional<End>>> describe(
+    CompletableFuture<List<Optional<ReplicaReport>>> describe(
             BrokerImage broker, List<TopicIdPartition> replicas);
-
-    /**
-     * Where a log ends.
-     *
-     * @param lastEpoch leader epoch of its last batch, -1: it is empty
-     */
-    record End(int lastEpoch, long endOffset) {}
 }

@@ -162,7 +162,10 @@ final class SessionKeeper {
                 registration.brokerId(),
                 brokerEpoch,
                 registration.incarnationId(),
-                registration.cleanShutdown());
+                tenure.image()
+                        .broker(registration.brokerId())
+                        .filter(BrokerImage::cleanShutdown)
+                        .isPresent());
         reply.complete(brokerEpoch);
     }
 

@@ -68,7 +68,10 @@ public final class BrokerDecisions {
             }
             brokerEpoch = Math.max(brokerEpoch, known.brokerEpoch() + 1);
         }
-        boolean clean = registration.cleanShutdown() && !lostDirectory(known, registration);
+        boolean clean =
+                registration.cleanShutdown()
+                        && !lostDirectory(known, registration)
+                        && !wentBackInTime(known, registration);
         List<MetadataRecord> records = new ArrayList<>();
         if (!clean) {
             boolean all =
@@ -98,6 +101,13 @@ public final class BrokerDecisions {
                         registration.version(),
                         turn.nowMillis()));
         return Decision.of(records, brokerEpoch);
+    }
+
+    /** Whether its volumes were last closed by another incarnation than the last registered one. */
+    private static boolean wentBackInTime(@Nullable BrokerImage known, Registration registration) {
+        return known != null
+                && registration.previousBrokerEpoch().orElse(known.brokerEpoch())
+                        != known.brokerEpoch();
     }
 
     /** Whether a directory that the broker had is not there any more, and its replicas with it. */

@@ -1,6 +1,8 @@
 package io.kq.metadata.decision;
 
-import io.kq.metadata.decision.LogSurvey.LogEnd;
+import io.kq.metadata.decision.LogComparison.Elect;
+import io.kq.metadata.decision.LogComparison.Verdict;
+import io.kq.metadata.decision.LogSurvey.Answer;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
@@ -9,20 +11,16 @@ import io.kq.metadata.placement.BrokerStates;
 import io.kq.metadata.placement.PartitionChange;
 import io.kq.protocol.TopicIdPartition;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /** Elections that no broker's coming or going calls for (rules 24 to 26). Pure. */
 public final class ElectionDecisions {
 
-    private static final Comparator<LogEnd> BY_LOG =
-            Comparator.comparingInt(LogEnd::lastEpoch).thenComparingLong(LogEnd::endOffset);
-
     private ElectionDecisions() {}
 
-    /** An election that may have lost records, for the node's own log. */
-    public record Elected(String topic, int partition, LogEnd leader) {}
+    /** What the comparison of a partition's logs came to, for the node's own log. */
+    public record Compared(String topic, int partition, Verdict verdict) {}
 
     /**
      * Whether the partition waits for replicas that restarted uncleanly (rule 24): all that could
@@ -36,14 +34,13 @@ public final class ElectionDecisions {
     }
 
     /**
-     * Elects the replica with the largest log where all that could lead restarted uncleanly, all of
-     * these are up and said where their logs end. A survey of another state of the partition, or of
-     * a broker that restarted meanwhile, decides nothing.
+     * Elects by {@link LogComparison} where all that could lead restarted uncleanly. A survey of
+     * another state of the partition, or of a broker that restarted meanwhile, decides nothing.
      */
-    public static Decision<List<Elected>> electLargest(
+    public static Decision<List<Compared>> electByComparison(
             List<LogSurvey> surveys, MetadataImage image) {
         PartitionEdits edits = new PartitionEdits(image);
-        List<Elected> elected = new ArrayList<>();
+        List<Compared> compared = new ArrayList<>();
         for (LogSurvey survey : surveys) {
             TopicImage topic = topicOf(survey.partition(), image).orElse(null);
             if (topic == null) {
@@ -55,25 +52,19 @@ public final class ElectionDecisions {
                     || !waitsForUnclean(partition)) {
                 continue;
             }
-            List<LogEnd> present = present(survey, image);
-            boolean allAnswered =
-                    partition.unclean().stream()
-                            .allMatch(id -> present.stream().anyMatch(end -> end.brokerId() == id));
-            Optional<LogEnd> largest = largest(present, partition);
-            if (allAnswered
-                    && largest.isPresent()
-                    && !mayBeBetter(largest.get(), partition, image)) {
-                edits.put(topic, number, ledUncleanly(partition, largest.get()));
-                elected.add(new Elected(topic.name(), number, largest.get()));
+            Verdict verdict = new LogComparison(partition, present(survey, image), image).verdict();
+            if (verdict instanceof Elect elect) {
+                PartitionChange change =
+                        new PartitionChange(partition)
+                                .electByComparison(
+                                        elect.leader().brokerId(),
+                                        elect.losesRecords(),
+                                        topic.minIsr(partition));
+                edits.put(topic, number, change.build());
             }
+            compared.add(new Compared(topic.name(), number, verdict));
         }
-        return Decision.of(edits.records(), elected);
-    }
-
-    /** Whether anything at all may be on a replica that is not there: an empty log has nothing. */
-    private static boolean mayBeBetter(
-            LogEnd largest, PartitionImage partition, MetadataImage image) {
-        return largest.isEmpty() && !partition.replicas().stream().allMatch(image::isUp);
+        return Decision.of(edits.records(), compared);
     }
 
     /** Gives the preferred leaders of these partitions their leadership back (rule 26). */
@@ -108,13 +99,13 @@ public final class ElectionDecisions {
         return image.topic(id.topicId()).filter(t -> id.partition() < t.partitions().size());
     }
 
-    static PartitionImage ledUncleanly(PartitionImage partition, LogEnd leader) {
+    static PartitionImage ledUncleanly(PartitionImage partition, Answer leader) {
         return new PartitionChange(partition).electUncleanly(leader.brokerId()).build();
     }
 
     /** The ends that were said by who is there now. */
-    static List<LogEnd> present(LogSurvey survey, MetadataImage image) {
-        return survey.ends().stream()
+    static List<Answer> present(LogSurvey survey, MetadataImage image) {
+        return survey.answers().stream()
                 .filter(
                         end -> {
                             BrokerImage broker = image.brokers().get(end.brokerId());
@@ -126,11 +117,13 @@ public final class ElectionDecisions {
     }
 
     /** Among equal ones the first in the order of replicas. */
-    static Optional<LogEnd> largest(List<LogEnd> ends, PartitionImage partition) {
-        LogEnd best = null;
+    static Optional<Answer> largest(List<Answer> ends, PartitionImage partition) {
+        Answer best = null;
         for (int id : partition.replicas()) {
-            for (LogEnd end : ends) {
-                if (end.brokerId() == id && (best == null || BY_LOG.compare(end, best) > 0)) {
+            for (Answer end : ends) {
+                if (end.brokerId() == id
+                        && end.log().readable()
+                        && (best == null || LogComparison.BY_LOG.compare(end, best) > 0)) {
                     best = end;
                 }
             }

@@ -1,6 +1,6 @@
 package io.kq.metadata.decision;
 
-import io.kq.metadata.decision.LogSurvey.LogEnd;
+import io.kq.metadata.decision.LogSurvey.Answer;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import java.util.List;
@@ -31,9 +31,14 @@ public record ElectionResult(
         return new ElectionResult(partition, true, leader, -1, List.of(), Optional.empty());
     }
 
-    static ElectionResult uncleanly(TopicPartition partition, LogEnd leader, List<Integer> hadAll) {
+    static ElectionResult uncleanly(TopicPartition partition, Answer leader, List<Integer> hadAll) {
         return new ElectionResult(
-                partition, true, leader.brokerId(), leader.endOffset(), hadAll, Optional.empty());
+                partition,
+                true,
+                leader.brokerId(),
+                leader.log().endOffset(),
+                hadAll,
+                Optional.empty());
     }
 
     /** The partition is led as it was asked for. */

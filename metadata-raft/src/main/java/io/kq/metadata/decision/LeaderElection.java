@@ -1,6 +1,6 @@
 package io.kq.metadata.decision;
 
-import io.kq.metadata.decision.LogSurvey.LogEnd;
+import io.kq.metadata.decision.LogSurvey.Answer;
 import io.kq.metadata.decision.MetadataOperation.ElectLeaders;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
@@ -110,8 +110,8 @@ public final class LeaderElection implements Decision.Decider<List<ElectionResul
         if (survey == null) {
             return Optional.empty();
         }
-        List<LogEnd> present = ElectionDecisions.present(survey, image);
-        Optional<LogEnd> largest = ElectionDecisions.largest(present, partition);
+        List<Answer> present = ElectionDecisions.present(survey, image);
+        Optional<Answer> largest = ElectionDecisions.largest(present, partition);
         largest.ifPresent(
                 leader -> results.put(id, ElectionResult.uncleanly(id, leader, hadAll(partition))));
         return largest.map(leader -> ElectionDecisions.ledUncleanly(partition, leader));

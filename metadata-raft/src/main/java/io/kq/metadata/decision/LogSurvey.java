@@ -8,25 +8,18 @@ import java.util.List;
  * replicas that may all have lost records goes by.
  *
  * @param partitionEpoch of the partition when the brokers were asked
- * @param ends of the replicas that answered
+ * @param answers of the replicas that answered
  */
-public record LogSurvey(TopicIdPartition partition, int partitionEpoch, List<LogEnd> ends) {
+public record LogSurvey(TopicIdPartition partition, int partitionEpoch, List<Answer> answers) {
 
     public LogSurvey {
-        ends = List.copyOf(ends);
+        answers = List.copyOf(answers);
     }
 
     /**
-     * The end of one replica's log.
+     * One replica's report.
      *
-     * @param brokerEpoch of the incarnation that said so
-     * @param lastEpoch leader epoch of the last batch, -1: the log is empty
+     * @param brokerEpoch of the incarnation that made it
      */
-    public record LogEnd(int brokerId, long brokerEpoch, int lastEpoch, long endOffset) {
-
-        /** Whether the replica has nothing at all: its disk is new. */
-        boolean isEmpty() {
-            return lastEpoch < 0 && endOffset == 0;
-        }
-    }
+    public record Answer(int brokerId, long brokerEpoch, ReplicaReport log) {}
 }

@@ -2,9 +2,16 @@ package io.kq.metadata.decision;
 
 import io.kq.metadata.image.BrokerImage;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.UUID;
 
-/** What a broker says of itself. */
+/**
+ * What a broker says of itself.
+ *
+ * @param cleanShutdown all its data directories were closed in good order
+ * @param previousBrokerEpoch of the incarnation that closed them (KIP-966); empty if the broker
+ *     does not report one, as 0.1.0 does not
+ */
 public record Registration(
         int brokerId,
         UUID incarnationId,
@@ -13,6 +20,7 @@ public record Registration(
         String rack,
         List<UUID> directoryIds,
         boolean cleanShutdown,
+        OptionalLong previousBrokerEpoch,
         String version) {
     public Registration {
         endpoints = List.copyOf(endpoints);

@@ -51,7 +51,8 @@ public final class PartitionChange {
             eligible.removeAll(unclean);
         }
         elr = eligible;
-        unclean = without(unclean, next);
+        // Records are committed again from here on, so the marked replicas fall behind for good.
+        unclean = next.size() < minIsr ? without(unclean, next) : List.of();
         isr = next;
         return this;
     }
@@ -166,15 +167,27 @@ public final class PartitionChange {
     }
 
     /**
-     * {@code brokerId} leads although it may lack committed records (rules 24, 25). Nobody else has
-     * what it does not have, as far as the partition goes from now on.
+     * {@code brokerId} leads although it may lack committed records (rule 25). Nobody else has what
+     * it does not have, as far as the partition goes from now on.
      */
     public PartitionChange electUncleanly(int brokerId) {
         isr = List.of(brokerId);
         elr = List.of();
-        unclean = without(unclean, isr);
+        unclean = List.of();
         leader = brokerId;
         mayLose = true;
+        return this;
+    }
+
+    /**
+     * {@code brokerId} leads because its log has everything that survives (rule 24). Unless records
+     * are known to be lost this is not an unclean election, so no follower may truncate below its
+     * high watermark.
+     */
+    public PartitionChange electByComparison(int brokerId, boolean losesRecords, int minIsr) {
+        isr(List.of(brokerId), minIsr);
+        leader = brokerId;
+        mayLose = losesRecords;
         return this;
     }
 
@@ -182,6 +195,7 @@ public final class PartitionChange {
     public PartitionChange forgetEligible(int minIsr) {
         if (isr.size() >= minIsr) {
             elr = List.of();
+            unclean = unclean.containsAll(isr) ? unclean : List.of();
         }
         return this;
     }

@@ -12,6 +12,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.runtime.RandomSource;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -77,6 +78,7 @@ class BrokerSessionsTest {
                                         "",
                                         List.of(),
                                         true,
+                                        OptionalLong.empty(),
                                         "test"));
         quorum.settle();
         assertThat(refusal(reply).code()).isEqualTo(ErrorCode.CLUSTER_MISMATCH);

@@ -38,6 +38,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,6 +74,7 @@ class ControllerLoopTest {
                 "",
                 List.of(),
                 true,
+                OptionalLong.empty(),
                 "test");
     }
 

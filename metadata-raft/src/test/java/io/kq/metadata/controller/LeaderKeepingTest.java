@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kq.metadata.controller.BrokerSessions.HeartbeatAnswer;
 import io.kq.metadata.decision.ElectionResult;
 import io.kq.metadata.decision.MetadataOperation.ElectLeaders;
+import io.kq.metadata.decision.ReplicaReport;
+import io.kq.metadata.decision.ReplicaReport.Knowledge;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -33,7 +35,7 @@ class LeaderKeepingTest {
     private final SimulatedBrokers brokers = new SimulatedBrokers(quorum);
 
     /** What brokers say of their only log; who is not in here does not answer. */
-    private final Map<Integer, ReplicaProbe.End> logs = new TreeMap<>();
+    private final Map<Integer, ReplicaReport> logs = new TreeMap<>();
 
     private final List<Integer> surveyed = new ArrayList<>();
 
@@ -56,6 +58,10 @@ class LeaderKeepingTest {
 
     private PartitionImage partition() {
         return brokers.partitions("t").get(0);
+    }
+
+    private static ReplicaReport log(int lastEpoch, long endOffset) {
+        return new ReplicaReport(true, 0, endOffset, lastEpoch, List.of(), Knowledge.NONE);
     }
 
     private void passTime(Duration time) {
@@ -149,15 +155,15 @@ class LeaderKeepingTest {
         brokers.restart(1, false);
         passTime(Duration.ofSeconds(3));
         assertThat(partition().hasLeader()).as("2 may have more").isFalse();
-        logs.put(1, new ReplicaProbe.End(4, 100));
-        logs.put(2, new ReplicaProbe.End(5, 90));
-        logs.put(3, new ReplicaProbe.End(3, 500));
+        logs.put(1, log(4, 100));
+        logs.put(2, log(5, 90));
+        logs.put(3, log(3, 500));
         brokers.restart(2, false);
         passTime(Duration.ofMillis(300));
         assertThat(partition().leader()).isEqualTo(2);
         assertThat(partition().isr()).containsExactly(2);
         assertThat(partition().unclean()).containsExactly(1);
-        assertThat(partition().uncleanElectionEpoch()).isEqualTo(partition().leaderEpoch());
+        assertThat(partition().uncleanElectionEpoch()).as("no loss is known").isZero();
         assertThat(brokers.propose("t", 2, 1)).isEmpty();
         assertThat(partition().unclean()).isEmpty();
     }
@@ -167,11 +173,13 @@ class LeaderKeepingTest {
         brokers.create("t", 1, 1, 2);
         brokers.crash(1);
         brokers.crash(2);
+        logs.put(1, log(0, 5));
+        brokers.restart(1, true);
         brokers.restart(2, false);
         passTime(Duration.ofSeconds(3));
         assertThat(surveyed).contains(2);
         assertThat(partition().hasLeader()).isFalse();
-        logs.put(2, new ReplicaProbe.End(0, 7));
+        logs.put(2, log(0, 7));
         passTime(Duration.ofSeconds(1));
         assertThat(partition().leader()).isEqualTo(2);
     }
@@ -181,11 +189,11 @@ class LeaderKeepingTest {
         brokers.create("t", 1, 1, 2);
         brokers.crash(1);
         brokers.crash(2);
-        logs.put(2, new ReplicaProbe.End(-1, 0));
+        logs.put(2, log(-1, 0));
         brokers.restart(2, false);
         passTime(Duration.ofSeconds(3));
         assertThat(partition().hasLeader()).isFalse();
-        logs.put(1, new ReplicaProbe.End(0, 90));
+        logs.put(1, log(0, 90));
         brokers.restart(1, true);
         passTime(Duration.ofMillis(300));
         assertThat(partition().leader()).as("out of the ISR, but not out of records").isEqualTo(1);
@@ -292,7 +300,7 @@ class LeaderKeepingTest {
         brokers.restart(3, true);
         passTime(Duration.ofSeconds(5));
         assertThat(partition().hasLeader()).as("never by itself").isFalse();
-        logs.put(3, new ReplicaProbe.End(2, 77));
+        logs.put(3, log(2, 77));
         ElectionResult result = brokers.call(unclean).get(0);
         assertThat(result.elected()).isTrue();
         assertThat(result.leader()).isEqualTo(3);
@@ -311,7 +319,7 @@ class LeaderKeepingTest {
         brokers.crash(2);
         brokers.crash(1);
         brokers.restart(3, true);
-        logs.put(3, new ReplicaProbe.End(2, 77));
+        logs.put(3, log(2, 77));
         UUID id = new UUID(1, 2);
         ElectLeaders unclean =
                 new ElectLeaders(true, List.of(new TopicPartition("t", 0)), List.of());
@@ -320,7 +328,7 @@ class LeaderKeepingTest {
         assertThat(first.join().get(0).elected()).isTrue();
         brokers.crash(3);
         brokers.restart(2, true);
-        logs.put(2, new ReplicaProbe.End(2, 90));
+        logs.put(2, log(2, 90));
         var again = brokers.controller().submit(Optional.of(id), unclean);
         quorum.settle();
         assertThat(again.join().get(0).elected()).isFalse();

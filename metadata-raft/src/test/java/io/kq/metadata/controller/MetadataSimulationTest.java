@@ -43,6 +43,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -262,6 +263,7 @@ class MetadataSimulationTest {
                     "rack-" + id % 3,
                     List.of(),
                     random.nextInt(3) > 0,
+                    OptionalLong.empty(),
                     "test");
         }
 

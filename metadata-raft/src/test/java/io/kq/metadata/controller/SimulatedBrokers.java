@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -63,6 +64,7 @@ final class SimulatedBrokers {
                 "",
                 List.of(directoryId),
                 clean,
+                OptionalLong.empty(),
                 "test");
     }
 

@@ -208,7 +208,9 @@ class IsrDecisionsTest {
                                 List.of(),
                                 List.of(2),
                                 0));
-        assertThat(taken(image, proposal(0, 1)).unclean()).containsExactly(2);
+        assertThat(taken(image, proposal(0)).unclean()).containsExactly(2);
+        // Commits resume at the minimum, and the marked replica falls behind for good.
+        assertThat(taken(image, proposal(0, 1)).unclean()).isEmpty();
         assertThat(taken(image, proposal(0, 1, 2)).unclean()).isEmpty();
     }
 

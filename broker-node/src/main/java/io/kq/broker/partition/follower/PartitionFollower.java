@@ -309,8 +309,11 @@ public final class PartitionFollower implements Follower {
             files.run(() -> advance(advance.startOffset()));
         } else if (effect instanceof Halt halt) {
             LOG.error(
-                    "Replica stands still: its leader's log parts from it below what was committed"
-                            + " partition={} at={} highWatermark={}",
+                    "Stopped replication and kept the log: the leader's log diverges below the high"
+                        + " watermark, so the leader has lost committed records that this replica"
+                        + " has. Copy them out with kq inspect --records; to discard them, reassign"
+                        + " the partition off this broker and back partition={} divergesAt={}"
+                        + " highWatermark={}",
                     partition,
                     halt.cutOffset(),
                     halt.highWatermark());

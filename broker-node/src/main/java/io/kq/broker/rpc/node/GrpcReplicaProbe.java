@@ -7,16 +7,15 @@ import io.kq.broker.rpc.UnaryCall;
 import io.kq.broker.rpc.UuidBytes;
 import io.kq.internal.v1.DescribeReplicasRequest;
 import io.kq.internal.v1.DescribeReplicasResponse;
-import io.kq.internal.v1.ReplicaEnd;
 import io.kq.internal.v1.ReplicaId;
 import io.kq.internal.v1.StorageServiceGrpc;
 import io.kq.metadata.controller.ReplicaProbe;
+import io.kq.metadata.decision.ReplicaReport;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +32,7 @@ public final class GrpcReplicaProbe implements ReplicaProbe {
     }
 
     @Override
-    public CompletableFuture<List<Optional<End>>> describe(
+    public CompletableFuture<List<Optional<ReplicaReport>>> describe(
             BrokerImage broker, List<TopicIdPartition> replicas) {
         return broker.endpoint(BrokerImage.NODE_LISTENER)
                 .map(endpoint -> new HostPort(endpoint.host(), endpoint.port()))
@@ -46,7 +45,7 @@ public final class GrpcReplicaProbe implements ReplicaProbe {
                                                 "no address of node " + broker.id())));
     }
 
-    private CompletableFuture<List<Optional<End>>> ask(
+    private CompletableFuture<List<Optional<ReplicaReport>>> ask(
             HostPort address, DescribeReplicasRequest request) {
         ManagedChannel channel = loops.channel(address).build();
         return UnaryCall.ask(
@@ -68,14 +67,7 @@ public final class GrpcReplicaProbe implements ReplicaProbe {
         return request.build();
     }
 
-    private static List<Optional<End>> ends(DescribeReplicasResponse response) {
-        List<Optional<End>> ends = new ArrayList<>(response.getEndsCount());
-        for (ReplicaEnd end : response.getEndsList()) {
-            ends.add(
-                    end.getKnown()
-                            ? Optional.of(new End(end.getLastEpoch(), end.getEndOffset()))
-                            : Optional.empty());
-        }
-        return ends;
+    private static List<Optional<ReplicaReport>> ends(DescribeReplicasResponse response) {
+        return response.getEndsList().stream().map(ReplicaReportCodec::fromProto).toList();
     }
 }

@@ -10,6 +10,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** What a broker says of itself, to protobuf and back. */
@@ -37,6 +38,7 @@ final class RegistrationCodec {
                             .setProtocol(endpoint.protocol()));
         }
         registration.directoryIds().forEach(id -> proto.addDirectoryIds(UuidBytes.of(id)));
+        registration.previousBrokerEpoch().ifPresent(proto::setPreviousBrokerEpoch);
         return proto.build();
     }
 
@@ -65,6 +67,9 @@ final class RegistrationCodec {
                         .map(id -> UuidBytes.parse(id, "directory_ids"))
                         .toList(),
                 proto.getCleanShutdown(),
+                proto.hasPreviousBrokerEpoch()
+                        ? OptionalLong.of(proto.getPreviousBrokerEpoch())
+                        : OptionalLong.empty(),
                 proto.getVersion());
     }
 

@@ -10,13 +10,13 @@ import io.kq.internal.v1.DescribeReplicasRequest;
 import io.kq.internal.v1.DescribeReplicasResponse;
 import io.kq.internal.v1.DescribeStorageRequest;
 import io.kq.internal.v1.DescribeStorageResponse;
-import io.kq.internal.v1.ReplicaEnd;
 import io.kq.internal.v1.ReplicaId;
 import io.kq.internal.v1.StorageServiceGrpc.StorageServiceImplBase;
-import io.kq.log.PartitionLog;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /** What is on this node's disks. */
@@ -51,28 +51,20 @@ public final class StorageService extends StorageServiceImplBase {
                     ErrorCode.FENCED_BROKER_EPOCH,
                     "this node is registered with broker epoch " + brokerEpoch.getAsLong());
         }
-        DescribeReplicasResponse.Builder response = DescribeReplicasResponse.newBuilder();
+        List<TopicIdPartition> replicas = new ArrayList<>();
         for (ReplicaId replica : request.getReplicasList()) {
-            TopicIdPartition id =
+            replicas.add(
                     new TopicIdPartition(
                             UuidBytes.parse(replica.getTopicId(), "topic_id"),
-                            replica.getPartition());
-            response.addEnds(
-                    partitions
-                            .logOf(id)
-                            .filter(log -> log.damage().isEmpty())
-                            .map(StorageService::endOf)
-                            .orElse(ReplicaEnd.getDefaultInstance()));
+                            replica.getPartition()));
         }
-        Answers.one(observer, response.build());
-    }
-
-    private static ReplicaEnd endOf(PartitionLog log) {
-        return ReplicaEnd.newBuilder()
-                .setKnown(true)
-                .setLastEpoch(log.lastLeaderEpoch())
-                .setEndOffset(log.logEndOffset())
-                .setLogStartOffset(log.logStartOffset())
-                .build();
+        Answers.unary(
+                observer,
+                () -> partitions.reports(replicas),
+                reports ->
+                        DescribeReplicasResponse.newBuilder()
+                                .addAllEnds(
+                                        reports.stream().map(ReplicaReportCodec::toProto).toList())
+                                .build());
     }
 }

@@ -129,18 +129,22 @@ enum Canary {
     UNCLEAN_RESTART_STAYS(Rules.STANDARD.with(new ReplicaRules(true, true, false))),
 
     /** A process acts on an image that is older than itself. */
-    ROLES_FROM_OLD_IMAGES(Rules.STANDARD.with(new ShellRules(false, true, true))),
+    ROLES_FROM_OLD_IMAGES(Rules.STANDARD.with(new ShellRules(false, true, false, true))),
 
-    /** The second start after a power cut looks clean. */
-    UNCLEAN_MARK_FORGOTTEN(
-            Rules.STANDARD.with(new ShellRules(true, false, true)),
-            Fault.POWER_CUT,
-            Fault.KILL,
-            Fault.SLOW_CALLS),
-
+    /** A clean-shutdown marker is believed, though an older copy of the volume has one too. */
+    CLEAN_MARKER_BELIEVED(
+            Rules.STANDARD.with(new ShellRules(true, false, false, true)),
+            Fault.RESTORED_VOLUME,
+            Fault.SHUTDOWN,
+            Fault.POWER_CUT_OF_ALL),
+    /** The same boot id is taken as proof that the page cache survived. */
+    SAME_BOOT_BELIEVED(
+            Rules.STANDARD.with(new ShellRules(true, false, true, true)),
+            Fault.LOST_PAGES,
+            Fault.KILL),
     /** flush=fsync acknowledges what is in memory. */
     ACKNOWLEDGED_BEFORE_FSYNC(
-            Rules.STANDARD.with(new ShellRules(true, true, false)),
+            Rules.STANDARD.with(new ShellRules(true, true, false, false)),
             Fault.POWER_CUT,
             Fault.POWER_CUT_OF_ALL,
             Fault.SLOW_DISK);

@@ -1,5 +1,6 @@
 package io.kq.broker.partition.simulation;
 
+import io.kq.metadata.decision.ElectionDecisions;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.record.MetadataBatch;
@@ -36,7 +37,11 @@ final class Commits {
             for (int p = 0; p < world.options().partitions(); p++) {
                 PartitionImage now = after.topics().get(World.TOPIC).partitions().get(p);
                 if (before.topic(World.TOPIC).isPresent()) {
-                    count(before.topics().get(World.TOPIC).partitions().get(p), now);
+                    PartitionImage was = before.topics().get(World.TOPIC).partitions().get(p);
+                    count(was, now);
+                    if (isByComparison(was, now)) {
+                        world.truth(p).electedByComparison(was, now);
+                    }
                 }
                 world.truth(p).decided(now);
             }
@@ -66,6 +71,14 @@ final class Commits {
                         });
     }
 
+    /** An operator's election of such a partition looks the same; schedules with those are few. */
+    private boolean isByComparison(PartitionImage before, PartitionImage now) {
+        boolean maybeByOperator =
+                now.uncleanElectionEpoch() > before.uncleanElectionEpoch()
+                        && world.options().faults().contains(Fault.UNCLEAN_ELECTION);
+        return ElectionDecisions.waitsForUnclean(before) && now.hasLeader() && !maybeByOperator;
+    }
+
     private void count(PartitionImage before, PartitionImage now) {
         if (now.isr().size() > before.isr().size()) {
             world.sometimes(Sometimes.JOINED);
@@ -75,11 +88,13 @@ final class Commits {
         if (now.hasLeader() && before.elr().contains(now.leader())) {
             world.sometimes(Sometimes.LED_BY_AN_ELIGIBLE_REPLICA);
         }
-        if (now.uncleanElectionEpoch() > before.uncleanElectionEpoch()) {
-            world.sometimes(
-                    before.unclean().containsAll(before.isr())
-                            ? Sometimes.LED_BY_THE_LARGEST_LOG
-                            : Sometimes.LED_BY_AN_OPERATORS_WORD);
+        if (isByComparison(before, now)) {
+            world.sometimes(Sometimes.LED_BY_THE_LARGEST_LOG);
+            if (!now.replicas().stream().allMatch(world.quorum().newest()::isUp)) {
+                world.sometimes(Sometimes.LED_WITHOUT_AN_OUTDATED_REPLICA);
+            }
+        } else if (now.uncleanElectionEpoch() > before.uncleanElectionEpoch()) {
+            world.sometimes(Sometimes.LED_BY_AN_OPERATORS_WORD);
         }
         if (before.isReassigning() && !now.isReassigning()) {
             world.sometimes(Sometimes.REASSIGNED);

@@ -1,7 +1,7 @@
 package io.kq.broker.partition.simulation;
 
 import io.kq.metadata.controller.BrokerSessions.BrokerProbe.Answer;
-import io.kq.metadata.controller.ReplicaProbe;
+import io.kq.metadata.decision.ReplicaReport;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
@@ -119,9 +119,9 @@ final class ControllerCalls {
         return answer;
     }
 
-    CompletableFuture<List<Optional<ReplicaProbe.End>>> describe(
+    CompletableFuture<List<Optional<ReplicaReport>>> describe(
             BrokerImage broker, List<TopicIdPartition> partitions) {
-        CompletableFuture<List<Optional<ReplicaProbe.End>>> answer = new CompletableFuture<>();
+        CompletableFuture<List<Optional<ReplicaReport>>> answer = new CompletableFuture<>();
         SimulatedNode node = world.node(broker.id());
         world.time()
                 .after(
@@ -134,15 +134,9 @@ final class ControllerCalls {
                                     || world.cutFromController[broker.id()]) {
                                 return;
                             }
-                            List<Optional<ReplicaProbe.End>> ends = new ArrayList<>();
+                            List<Optional<ReplicaReport>> ends = new ArrayList<>();
                             for (TopicIdPartition id : partitions) {
-                                ends.add(
-                                        Optional.ofNullable(process.replica(id.partition()))
-                                                .map(
-                                                        r ->
-                                                                new ReplicaProbe.End(
-                                                                        r.log().lastEpoch(),
-                                                                        r.log().end())));
+                                ends.add(process.report(id.partition()));
                             }
                             world.time()
                                     .after(

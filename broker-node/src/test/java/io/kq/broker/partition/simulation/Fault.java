@@ -6,6 +6,10 @@ enum Fault {
     POWER_CUT,
     POWER_CUT_OF_ALL,
     LOST_DISK,
+    /** The volume loses what was not synced while the machine keeps running. */
+    LOST_PAGES,
+    /** The volume is replaced by a copy that was taken earlier, of a running or stopped node. */
+    RESTORED_VOLUME,
     PAUSE,
     CUT_ONE_WAY,
     CUT_BOTH_WAYS,

@@ -78,7 +78,8 @@ final class Nemesis {
 
     private void inject(Fault fault) {
         switch (fault) {
-            case KILL, POWER_CUT, LOST_DISK -> strike(fault, aNode());
+            case KILL, POWER_CUT, LOST_DISK, LOST_PAGES -> strike(fault, aNode());
+            case RESTORED_VOLUME -> restoreOrCopy(aNode());
             case POWER_CUT_OF_ALL -> strikeSome();
             case PAUSE -> pause(aNode());
             case CUT_ONE_WAY, CUT_BOTH_WAYS, ISOLATE -> cut(fault, aNode());
@@ -177,9 +178,19 @@ final class Nemesis {
                 node.kill();
             }
             case POWER_CUT -> node.cutPower();
+            case LOST_PAGES -> node.losePages();
             default -> node.loseDisk();
         }
         later(() -> start(node));
+    }
+
+    private void restoreOrCopy(SimulatedNode node) {
+        if (node.restoreVolume()) {
+            world.sometimes(Sometimes.VOLUME_RESTORED);
+            later(() -> start(node));
+        } else {
+            node.copyVolume();
+        }
     }
 
     private static void start(SimulatedNode node) {
@@ -276,7 +287,13 @@ final class Nemesis {
         SimulatedProcess process = node.process();
         if (process != null) {
             process.wantToStop();
-            later(() -> start(node));
+            later(
+                    () -> {
+                        if (!node.isRunning() && faults.contains(Fault.RESTORED_VOLUME)) {
+                            node.copyVolume();
+                        }
+                        start(node);
+                    });
         }
     }
 

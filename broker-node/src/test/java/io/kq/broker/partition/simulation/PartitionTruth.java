@@ -96,6 +96,11 @@ final class PartitionTruth {
         return epoch >= uncleanEpoch && !resetting;
     }
 
+    /** Whether an election after this epoch may have lost committed records. */
+    boolean lostRecordsAfter(int epoch) {
+        return uncleanEpoch > epoch;
+    }
+
     /** The quorum committed a state of the partition. */
     void decided(PartitionImage image) {
         boolean unclean =
@@ -106,6 +111,46 @@ final class PartitionTruth {
             resetting = true;
         }
         checkMembers();
+    }
+
+    /**
+     * R17: an election by comparing logs loses a committed record only if no replica has it. What
+     * is lost that way is forgotten as after an unclean election.
+     */
+    void electedByComparison(PartitionImage before, PartitionImage now) {
+        long kept = committedPrefixOn(now.leader());
+        if (kept < committed.end() && !resetting && disks.isWhole(now.leader())) {
+            for (int replica : before.replicas()) {
+                Violation.check(
+                        committedPrefixOn(replica) <= kept,
+                        "R17",
+                        () ->
+                                "n"
+                                        + now.leader()
+                                        + " was elected with "
+                                        + kept
+                                        + " committed records although n"
+                                        + replica
+                                        + " has more: "
+                                        + disks.log(replica, partition));
+            }
+        }
+        if (kept < committed.end() || resetting) {
+            uncleanEpoch = now.leaderEpoch();
+            resetting = true;
+        }
+    }
+
+    private long committedPrefixOn(int node) {
+        ReplicaLog log = disks.log(node, partition);
+        if (log == null) {
+            return 0;
+        }
+        long offset = Math.max(log.start(), committed.start());
+        while (offset < Math.min(log.end(), committed.end()) && isSame(log, offset)) {
+            offset++;
+        }
+        return Math.min(offset, log.end());
     }
 
     void began(Replica leader) {

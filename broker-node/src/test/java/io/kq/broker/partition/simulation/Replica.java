@@ -4,6 +4,7 @@ import io.kq.broker.partition.core.follower.FollowedLeader;
 import io.kq.broker.partition.core.follower.FollowerCore;
 import io.kq.broker.partition.core.follower.FollowerInput;
 import io.kq.broker.partition.core.follower.FollowerState;
+import io.kq.broker.partition.core.follower.KnownWatermark;
 import io.kq.broker.partition.core.leader.IsrProposal.Outcome;
 import io.kq.broker.partition.core.leader.LeaderCore;
 import io.kq.broker.partition.core.leader.LeaderInput;
@@ -110,6 +111,20 @@ public final class Replica {
             return leading.state().highWatermark();
         }
         return following == null ? knownWatermark : following.state().highWatermark();
+    }
+
+    /** Before its first role: resumes from what the previous process saved. */
+    void restore(KnownWatermark saved) {
+        knownWatermark = Math.max(saved.offset(), log.start());
+        watermarkEpoch = saved.epoch();
+    }
+
+    KnownWatermark knownWatermark() {
+        if (following != null) {
+            return following.state().watermark();
+        }
+        return new KnownWatermark(
+                highWatermark(), leading == null ? watermarkEpoch : ledEpoch(), 0);
     }
 
     /** What a follower may acknowledge. A wrong shell forgets about the disk. */

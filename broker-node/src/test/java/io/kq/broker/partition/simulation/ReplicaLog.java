@@ -1,7 +1,10 @@
 package io.kq.broker.partition.simulation;
 
 import io.kq.broker.partition.core.follower.LogEnds;
+import io.kq.metadata.decision.ReplicaReport.EpochStart;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * A replica's log as a list: offset, leader epoch, value; one record a batch. What is below its
@@ -79,6 +82,17 @@ public final class ReplicaLog {
             }
         }
         return new EpochEnd(-1, start);
+    }
+
+    /** Where each epoch begins among the records that are not deleted. */
+    List<EpochStart> epochStarts() {
+        List<EpochStart> starts = new ArrayList<>();
+        for (long offset = start; offset < end(); offset++) {
+            if (offset == start || epochAt(offset) != epochAt(offset - 1)) {
+                starts.add(new EpochStart(epochAt(offset), offset));
+            }
+        }
+        return starts;
     }
 
     public void append(int epoch, long value) {

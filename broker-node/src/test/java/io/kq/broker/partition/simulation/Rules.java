@@ -24,12 +24,16 @@ public record Rules(
      *
      * @param rolesFromOwnImages a process takes roles only from images that show its registration
      *     (rule 33)
-     * @param keepsUncleanMark a restart that could not register is unclean still at the next
+     * @param reportsPreviousEpoch a registration names the broker epoch of the last clean stop
+     * @param trustsSameBoot a crashed process is clean if the machine has not rebooted
      * @param acknowledgesDurable with fsync, what counts is on the disk
      */
     public record ShellRules(
-            boolean rolesFromOwnImages, boolean keepsUncleanMark, boolean acknowledgesDurable) {
-        public static final ShellRules STANDARD = new ShellRules(true, true, true);
+            boolean rolesFromOwnImages,
+            boolean reportsPreviousEpoch,
+            boolean trustsSameBoot,
+            boolean acknowledgesDurable) {
+        public static final ShellRules STANDARD = new ShellRules(true, true, false, true);
     }
 
     Rules with(LeaderRules other) {

@@ -1,7 +1,12 @@
 package io.kq.broker.partition.simulation;
 
+import io.kq.broker.partition.core.memory.ReplicaMemory;
+import io.kq.broker.partition.simulation.Rules.ShellRules;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +21,24 @@ final class SimulatedNode {
 
     private UUID directoryId;
 
-    /** The last stop was no good one, and the machine was off since: not registered yet. */
-    private boolean uncleanMark;
+    /** What each replica last saved in the replication checkpoint. */
+    private final ReplicaMemory[] memories;
 
-    private boolean stoppedCleanly;
+    /** The log store's clean-shutdown marker. */
+    private boolean cleanMarker = true;
+
+    /** The broker epoch that the last clean stop recorded on the volume. */
+    private long cleanEpoch = -1;
+
+    private @Nullable Volume copy;
+
+    /** Everything that a copy of the volume holds. */
+    private record Volume(
+            List<Optional<ReplicaLog>> logs,
+            List<ReplicaMemory> memories,
+            UUID directoryId,
+            boolean cleanMarker,
+            long cleanEpoch) {}
 
     /** Records may be gone that the quorum believes to be here. */
     private boolean lossy;
@@ -36,6 +55,8 @@ final class SimulatedNode {
         this.id = id;
         this.world = world;
         this.logs = new ReplicaLog[partitions];
+        this.memories = new ReplicaMemory[partitions];
+        Arrays.fill(memories, ReplicaMemory.NONE);
         this.directoryId = world.random().nextUuid();
     }
 
@@ -68,8 +89,12 @@ final class SimulatedNode {
         return directoryId;
     }
 
-    boolean uncleanMark() {
-        return uncleanMark;
+    ReplicaMemory memory(int partition) {
+        return memories[partition];
+    }
+
+    void save(int partition, ReplicaMemory memory) {
+        memories[partition] = memory;
     }
 
     boolean isLossy() {
@@ -106,15 +131,17 @@ final class SimulatedNode {
     }
 
     void start() {
+        boolean sameBoot = machineOn;
         machineOn = true;
         SimulatedProcess started = new SimulatedProcess(this, world);
         process = started;
-        stoppedCleanly = false;
-        world.trace().add("n" + id + " starts" + (uncleanMark ? ", uncleanly" : ""));
-        started.start(uncleanMark);
-        if (!world.rules().shell().keepsUncleanMark()) {
-            uncleanMark = false;
-        }
+        ShellRules shell = world.rules().shell();
+        boolean clean = cleanMarker || (shell.trustsSameBoot() && sameBoot);
+        cleanMarker = false;
+        world.trace().add("n" + id + " starts" + (clean ? "" : ", uncleanly"));
+        started.start(
+                clean,
+                shell.reportsPreviousEpoch() ? OptionalLong.of(cleanEpoch) : OptionalLong.empty());
     }
 
     void pause() {
@@ -143,9 +170,10 @@ final class SimulatedNode {
     }
 
     /** The process has ended in good order, and all is on the disk. */
-    void stopped() {
+    void stopped(long brokerEpoch) {
         world.trace().add("n" + id + " stopped");
-        stoppedCleanly = true;
+        cleanMarker = true;
+        cleanEpoch = brokerEpoch;
         for (ReplicaLog log : logs) {
             if (log != null) {
                 log.flush(log.end());
@@ -159,6 +187,59 @@ final class SimulatedNode {
         world.trace().add("n" + id + " loses power");
         end(true);
         machineOn = false;
+        dropUnsynced();
+    }
+
+    /** The volume is detached by force: the process dies, and the boot id stays. */
+    void losePages() {
+        world.trace().add("n" + id + " loses its unsynced pages");
+        end(false);
+        dropUnsynced();
+    }
+
+    /** What an operator does with a halted replica: moves its directory away and restarts. */
+    void discardReplica(int partition) {
+        world.trace().add("n" + id + " discards its replica of p" + partition);
+        end(false);
+        logs[partition] = null;
+        lossy = true;
+        start();
+    }
+
+    /** Copies the volume as it is, to be restored later. */
+    void copyVolume() {
+        copy =
+                new Volume(
+                        Arrays.stream(logs)
+                                .map(log -> Optional.ofNullable(log).map(ReplicaLog::copy))
+                                .toList(),
+                        List.of(memories),
+                        directoryId,
+                        cleanMarker,
+                        cleanEpoch);
+    }
+
+    /** Puts the last copy back; returns whether there is one. */
+    boolean restoreVolume() {
+        Volume old = copy;
+        if (old == null) {
+            return false;
+        }
+        world.trace().add("n" + id + " gets an older copy of its volume");
+        end(false);
+        for (int i = 0; i < logs.length; i++) {
+            logs[i] = old.logs().get(i).orElse(null);
+            memories[i] = old.memories().get(i);
+        }
+        directoryId = old.directoryId();
+        cleanMarker = old.cleanMarker();
+        cleanEpoch = old.cleanEpoch();
+        copy = null;
+        lossy = true;
+        return true;
+    }
+
+    private void dropUnsynced() {
         for (int i = 0; i < logs.length; i++) {
             ReplicaLog log = logs[i];
             if (log != null) {
@@ -167,10 +248,7 @@ final class SimulatedNode {
                 log.flush(log.end());
             }
         }
-        if (!world.options().fsync() && !stoppedCleanly) {
-            uncleanMark = true;
-            lossy = true;
-        }
+        lossy |= !world.options().fsync() && !cleanMarker;
     }
 
     /** The disk is replaced by an empty one. */
@@ -181,7 +259,9 @@ final class SimulatedNode {
             logs[i] = null;
         }
         directoryId = world.random().nextUuid();
-        uncleanMark = false;
+        Arrays.fill(memories, ReplicaMemory.NONE);
+        cleanMarker = true;
+        cleanEpoch = -1;
         lossy = true;
     }
 
@@ -203,7 +283,6 @@ final class SimulatedNode {
         SimulatedProcess running = process;
         if (running != null && running.incarnation().equals(incarnation)) {
             lossy = false;
-            uncleanMark = false;
         }
     }
 }

@@ -4,15 +4,19 @@ import io.kq.broker.partition.core.follower.FollowerState;
 import io.kq.broker.partition.core.leader.IsrProposal;
 import io.kq.broker.partition.core.leader.IsrProposal.Outcome;
 import io.kq.broker.partition.core.leader.Refusal;
+import io.kq.broker.partition.core.memory.ReplicaMemory;
 import io.kq.metadata.controller.BrokerSessions.HeartbeatAnswer;
 import io.kq.metadata.decision.MetadataOperation.AlterIsr;
 import io.kq.metadata.decision.Registration;
+import io.kq.metadata.decision.ReplicaReport;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -24,6 +28,7 @@ final class SimulatedProcess implements ReplicaPorts {
 
     private static final int HEARTBEAT_MILLIS = 200;
     private static final int TICK_MILLIS = 100;
+    private static final int CHECKPOINT_MILLIS_MAX = 1_500;
     private static final int REQUEST_TIMEOUT_MILLIS = 1_500;
 
     private final SimulatedNode node;
@@ -32,7 +37,9 @@ final class SimulatedProcess implements ReplicaPorts {
     private final @Nullable Replica[] replicas;
     private final @Nullable PartitionView[] shown;
     private final boolean[] flushing;
-    private boolean startedUncleanly;
+    private final ReplicaMemory[] memories;
+    private boolean cleanShutdown;
+    private OptionalLong previousEpoch = OptionalLong.empty();
     private long brokerEpoch = -1;
     private int applied;
 
@@ -50,6 +57,8 @@ final class SimulatedProcess implements ReplicaPorts {
         this.replicas = new Replica[partitions];
         this.shown = new PartitionView[partitions];
         this.flushing = new boolean[partitions];
+        this.memories = new ReplicaMemory[partitions];
+        Arrays.setAll(memories, node::memory);
     }
 
     SimulatedNode node() {
@@ -68,8 +77,9 @@ final class SimulatedProcess implements ReplicaPorts {
         return applied;
     }
 
-    void start(boolean uncleanly) {
-        startedUncleanly = uncleanly;
+    void start(boolean clean, OptionalLong previousBrokerEpoch) {
+        cleanShutdown = clean;
+        previousEpoch = previousBrokerEpoch;
         voter = world.quorum().active();
         lastContactMillis = world.time().millis();
         // The first voter that it asks may lag behind.
@@ -78,6 +88,7 @@ final class SimulatedProcess implements ReplicaPorts {
         later(1 + world.random().nextInt(50), this::catchUp);
         heartbeatEvery();
         tickEvery();
+        checkpointEvery();
     }
 
     private void later(int millis, Runnable action) {
@@ -124,6 +135,7 @@ final class SimulatedProcess implements ReplicaPorts {
             if (replica != null) {
                 replica.close();
                 replicas[p] = null;
+                memories[p] = ReplicaMemory.NONE;
             }
             if (node.log(p) != null) {
                 world.trace().add("n" + node.id() + " deletes its replica of p" + p);
@@ -134,6 +146,9 @@ final class SimulatedProcess implements ReplicaPorts {
         if (replica == null) {
             replica = new Replica(node.id(), p, world.cores(), node.openLog(p), this);
             replicas[p] = replica;
+            replica.restore(
+                    memories[p].restored(
+                            replica.log().end(), view.partition().uncleanElectionEpoch()));
         }
         replica.show(view);
     }
@@ -156,7 +171,8 @@ final class SimulatedProcess implements ReplicaPorts {
                         List.of(),
                         "",
                         List.of(node.directoryId()),
-                        !startedUncleanly,
+                        cleanShutdown,
+                        previousEpoch,
                         "simulated");
         call(
                 0,
@@ -210,7 +226,8 @@ final class SimulatedProcess implements ReplicaPorts {
                 }
             }
             world.calls().left(this, brokerEpoch);
-            node.stopped();
+            checkpoint();
+            node.stopped(brokerEpoch);
         }
     }
 
@@ -244,6 +261,48 @@ final class SimulatedProcess implements ReplicaPorts {
                         request,
                         (reply, failure) -> node.run(this, () -> once.accept(reply, failure)));
         later(REQUEST_TIMEOUT_MILLIS, () -> once.accept(null, null));
+    }
+
+    private void checkpointEvery() {
+        checkpoint();
+        later(1 + world.random().nextInt(CHECKPOINT_MILLIS_MAX), this::checkpointEvery);
+    }
+
+    private void checkpoint() {
+        for (int p = 0; p < replicas.length; p++) {
+            Replica replica = replicas[p];
+            PartitionView view = shown[p];
+            if (replica != null && view != null) {
+                memories[p] =
+                        memories[p]
+                                .knowing(replica.knownWatermark())
+                                .seeing(
+                                        node.id(),
+                                        replica.log().end(),
+                                        view.partition(),
+                                        world.quorum().imageAt(applied));
+            }
+            node.save(p, memories[p]);
+        }
+    }
+
+    /** What it tells the controller of a replica; empty while that has no role. */
+    Optional<ReplicaReport> report(int partition) {
+        Replica replica = replicas[partition];
+        if (replica == null) {
+            return Optional.empty();
+        }
+        ReplicaLog log = replica.log();
+        return Optional.of(
+                new ReplicaReport(
+                        true,
+                        log.start(),
+                        log.end(),
+                        log.lastEpoch(),
+                        log.epochStarts(),
+                        memories[partition]
+                                .knowing(replica.knownWatermark())
+                                .knowledge(log.end())));
     }
 
     private void tickEvery() {
@@ -488,7 +547,12 @@ final class SimulatedProcess implements ReplicaPorts {
 
     @Override
     public void halted(Replica replica, long cutOffset, long highWatermark) {
-        throw new Violation(
-                "R14", "stands still, cut " + cutOffset + " of " + highWatermark + ": " + replica);
+        int partition = replica.partition();
+        Violation.check(
+                world.truth(partition).lostRecordsAfter(replica.knownWatermark().epoch()),
+                "R14",
+                () -> "stands still, cut " + cutOffset + " of " + highWatermark + ": " + replica);
+        world.sometimes(Sometimes.KEPT_RECORDS_THAT_THE_LEADER_LOST);
+        later(1 + world.random().nextInt(500), () -> node.discardReplica(partition));
     }
 }

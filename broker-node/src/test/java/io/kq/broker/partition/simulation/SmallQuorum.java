@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
@@ -115,6 +116,7 @@ final class SmallQuorum {
                         "",
                         List.of(new UUID(3, id)),
                         !unclean,
+                        OptionalLong.empty(),
                         "small");
         commit(brokers.register(registration, gone, newest(), TURN));
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.kq.broker.doubles.Batches;
 import io.kq.broker.doubles.HandMadeMetadata;
+import io.kq.broker.doubles.KeptMemories;
 import io.kq.broker.doubles.NoOtherNodes;
 import io.kq.broker.partition.Outside;
 import io.kq.broker.partition.PartitionRegistry;
@@ -80,7 +81,8 @@ class LyingLeaderIT {
                         new Outside(
                                 streams,
                                 new NoOtherNodes(),
-                                new LeaderCore(new LagBounds(1L << 40, 1L << 40))));
+                                new LeaderCore(new LagBounds(1L << 40, 1L << 40)),
+                                new KeptMemories()));
         metadata.broker(ScriptedLeader.ID, 9092, 40);
         metadata.broker(2, 9093, 50);
         streams.registered(50);

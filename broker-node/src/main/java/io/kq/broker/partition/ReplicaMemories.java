@@ -1,0 +1,105 @@
+package io.kq.broker.partition;
+
+import io.kq.broker.partition.core.memory.ReplicaMemory;
+import io.kq.broker.partition.files.MemoryStore;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.PartitionImage;
+import io.kq.protocol.TopicIdPartition;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the {@link ReplicaMemory} of this node's replicas current and saves it in the background.
+ * On the registry's loop.
+ */
+final class ReplicaMemories {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaMemories.class);
+
+    /** As in Kafka. A stale high watermark is safe: elections compare the logs themselves. */
+    private static final Duration SAVE_INTERVAL = Duration.ofSeconds(5);
+
+    private final int nodeId;
+    private final MemoryStore store;
+    private final Executor background;
+
+    /** What the previous process saved, until a replica claims it. */
+    private final Map<TopicIdPartition, ReplicaMemory> unclaimed;
+
+    /** What the store has. Written by one save at a time. */
+    private volatile Map<TopicIdPartition, ReplicaMemory> saved;
+
+    private CompletableFuture<?> saving = CompletableFuture.completedFuture(null);
+    private long dueNanos;
+
+    /** Blocking: reads the store. */
+    ReplicaMemories(int nodeId, MemoryStore store, Executor background, long nowNanos) {
+        this.nodeId = nodeId;
+        this.store = store;
+        this.background = background;
+        this.saved = store.read();
+        this.unclaimed = new HashMap<>(saved);
+        this.dueNanos = nowNanos;
+    }
+
+    /** What the previous process remembered; nothing for a replica that is created again. */
+    ReplicaMemory claim(TopicIdPartition id) {
+        ReplicaMemory memory = unclaimed.remove(id);
+        return memory == null ? ReplicaMemory.NONE : memory;
+    }
+
+    /** An outage is worth saving at once: it spares the next election a wait for that broker. */
+    void brokersChanged(long nowNanos) {
+        dueNanos = nowNanos;
+    }
+
+    /** Saves if it is time. {@code image} shows this process as registered (rule 33). */
+    void tick(Map<TopicIdPartition, HostedPartition> hosted, MetadataImage image, long nowNanos) {
+        if (nowNanos - dueNanos >= 0 && saving.isDone()) {
+            dueNanos = nowNanos + SAVE_INTERVAL.toNanos();
+            Map<TopicIdPartition, ReplicaMemory> current = collect(hosted, image);
+            saving = CompletableFuture.runAsync(() -> save(current), background);
+        }
+    }
+
+    /** Saves for the last time, after the loop has ended. Blocking. */
+    void close(Map<TopicIdPartition, HostedPartition> hosted, MetadataImage image) {
+        saving.join();
+        save(collect(hosted, image));
+    }
+
+    private Map<TopicIdPartition, ReplicaMemory> collect(
+            Map<TopicIdPartition, HostedPartition> hosted, MetadataImage image) {
+        Map<TopicIdPartition, ReplicaMemory> current = new HashMap<>();
+        hosted.forEach(
+                (id, here) -> {
+                    PartitionImage partition =
+                            image.topic(id.topicId())
+                                    .map(topic -> topic.partitions().get(id.partition()))
+                                    .orElse(null);
+                    // A single replica is never compared with another, nor truncated by one.
+                    if (partition != null && partition.replicas().size() > 1) {
+                        current.put(id, here.remember(nodeId, partition, image));
+                    }
+                });
+        return current;
+    }
+
+    private void save(Map<TopicIdPartition, ReplicaMemory> current) {
+        if (current.equals(saved)) {
+            return;
+        }
+        try {
+            store.write(current);
+            saved = current;
+        } catch (IOException e) {
+            LOG.warn("Could not save the high watermarks, will retry: {}", e.toString());
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.kq.broker.partition;
+
+import io.kq.broker.partition.core.memory.ReplicaMemory;
+import io.kq.log.PartitionLog;
+import io.kq.log.PartitionLog.EpochEnd;
+import io.kq.metadata.decision.ReplicaReport;
+import io.kq.metadata.decision.ReplicaReport.EpochStart;
+import io.kq.protocol.RejectedException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Describes a replica's log for the controller's comparison (rule 24). Any thread. */
+final class ReplicaReports {
+
+    /** Bounds the size of a report. Logs diverge within their last few epochs, if at all. */
+    private static final int EPOCHS_MAX = 32;
+
+    private ReplicaReports() {}
+
+    /** Empty while the log is being opened. Blocking: reads the epoch history. */
+    static Optional<ReplicaReport> of(@Nullable HostedPartition here) {
+        if (here == null) {
+            return Optional.empty();
+        }
+        ReplicaMemory memory = here.memory();
+        ReplicaReport unreadable = ReplicaReport.unreadable(memory.knowledge(-1));
+        PartitionLog log = here.log().orElse(null);
+        if (log == null) {
+            return here.hasFailed() ? Optional.of(unreadable) : Optional.empty();
+        }
+        if (log.damage().isPresent()) {
+            return Optional.of(unreadable);
+        }
+        try {
+            long end = log.logEndOffset();
+            return Optional.of(
+                    new ReplicaReport(
+                            true,
+                            log.logStartOffset(),
+                            end,
+                            log.lastLeaderEpoch(),
+                            recentEpochs(log),
+                            memory.knowledge(end)));
+        } catch (RejectedException closedOrDamaged) {
+            // The controller asks again, and by then the replica shows which of the two it was.
+            return Optional.empty();
+        }
+    }
+
+    private static List<EpochStart> recentEpochs(PartitionLog log) {
+        Deque<EpochStart> epochs = new ArrayDeque<>();
+        int epoch = log.lastLeaderEpoch();
+        while (epoch >= 0 && epochs.size() < EPOCHS_MAX) {
+            EpochEnd previous = log.endOffsetForEpoch(epoch - 1);
+            epochs.addFirst(new EpochStart(epoch, previous.endOffset()));
+            epoch = previous.leaderEpoch();
+        }
+        return List.copyOf(epochs);
+    }
+}

@@ -1,0 +1,89 @@
+package io.kq.broker.partition.core.memory;
+
+import io.kq.broker.partition.core.follower.KnownWatermark;
+import io.kq.metadata.decision.ReplicaReport.Knowledge;
+import io.kq.metadata.decision.ReplicaReport.Outage;
+import io.kq.metadata.image.BrokerImage;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.PartitionImage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a replica remembers across restarts (rule 40). It may be older than the log, which is safe,
+ * or newer, which shows that the log has lost records.
+ *
+ * @param watermarkEpoch leader epoch in which {@code highWatermark} was learned, -1 if never
+ * @param absences the other replicas that this one saw go down while it was in sync
+ */
+public record ReplicaMemory(long highWatermark, int watermarkEpoch, List<Absence> absences) {
+
+    public static final ReplicaMemory NONE = new ReplicaMemory(0, -1, List.of());
+
+    public ReplicaMemory {
+        absences = List.copyOf(absences);
+    }
+
+    /**
+     * Another replica's outage.
+     *
+     * @param logEndOffset of this replica when it saw the outage. Everything committed until then
+     *     lies below it, so while this log reaches that far the absent one has nothing to add
+     */
+    public record Absence(Outage outage, long logEndOffset) {}
+
+    /**
+     * The high watermark that a restarted replica starts from.
+     *
+     * @param uncleanElectionEpoch of the partition, 0 if it never had one. The log may have been
+     *     rewritten after such an election without this memory being saved again
+     */
+    public KnownWatermark restored(long logEndOffset, int uncleanElectionEpoch) {
+        return watermarkEpoch >= uncleanElectionEpoch
+                ? new KnownWatermark(Math.min(highWatermark, logEndOffset), watermarkEpoch, 0)
+                : new KnownWatermark(0, -1, 0);
+    }
+
+    /** A remembered high watermark above the log end stays until a later leader has told one. */
+    public ReplicaMemory knowing(KnownWatermark current) {
+        boolean newer =
+                current.epoch() > watermarkEpoch
+                        || (current.epoch() == watermarkEpoch && current.offset() > highWatermark);
+        return newer ? new ReplicaMemory(current.offset(), current.epoch(), absences) : this;
+    }
+
+    /** Forgets the outages that have ended and, while in sync, notes those that have begun. */
+    public ReplicaMemory seeing(
+            int nodeId, long logEndOffset, PartitionImage partition, MetadataImage image) {
+        boolean inSync = partition.isr().contains(nodeId) && !partition.unclean().contains(nodeId);
+        List<Absence> ongoing = new ArrayList<>();
+        for (int replica : partition.replicas()) {
+            BrokerImage broker = image.brokers().get(replica);
+            if (replica == nodeId || broker == null || !broker.fenced()) {
+                continue;
+            }
+            Absence begun =
+                    new Absence(new Outage(replica, broker.stateSinceMillis()), logEndOffset);
+            absences.stream()
+                    .filter(absence -> absence.outage().isOngoing(broker))
+                    .findFirst()
+                    .or(() -> Optional.of(begun).filter(unused -> inSync))
+                    .ifPresent(ongoing::add);
+        }
+        return ongoing.equals(absences)
+                ? this
+                : new ReplicaMemory(highWatermark, watermarkEpoch, ongoing);
+    }
+
+    /** What the replica can vouch for with a log that ends at {@code logEndOffset}. */
+    public Knowledge knowledge(long logEndOffset) {
+        return new Knowledge(
+                highWatermark,
+                watermarkEpoch,
+                absences.stream()
+                        .filter(absence -> absence.logEndOffset() <= logEndOffset)
+                        .map(Absence::outage)
+                        .toList());
+    }
+}

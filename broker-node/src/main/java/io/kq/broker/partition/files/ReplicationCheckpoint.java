@@ -1,0 +1,86 @@
+package io.kq.broker.partition.files;
+
+import io.kq.broker.partition.core.memory.ReplicaMemory;
+import io.kq.broker.partition.core.memory.ReplicaMemory.Absence;
+import io.kq.metadata.decision.ReplicaReport.Outage;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.runtime.io.ChecksummedFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The file {@code replication-checkpoint}: the {@link ReplicaMemory} of every replicated partition
+ * of this node, a line each. Blocking.
+ */
+public final class ReplicationCheckpoint implements MemoryStore {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicationCheckpoint.class);
+
+    private static final int FIXED_FIELDS = 4;
+
+    private final ChecksummedFile file;
+
+    /** The cluster id is in the header because a restored cluster has another epoch history. */
+    public ReplicationCheckpoint(Path dataDirectory, String clusterId) {
+        this.file =
+                new ChecksummedFile(
+                        dataDirectory.resolve("replication-checkpoint"),
+                        "kq-replication-checkpoint 1 " + clusterId);
+    }
+
+    @Override
+    public Map<TopicIdPartition, ReplicaMemory> read() {
+        try {
+            Map<TopicIdPartition, ReplicaMemory> memories = new HashMap<>();
+            for (String line : file.read()) {
+                String[] fields = line.split(" ", -1);
+                memories.put(
+                        new TopicIdPartition(
+                                UUID.fromString(fields[0]), Integer.parseInt(fields[1])),
+                        parse(fields));
+            }
+            return memories;
+        } catch (IOException e) {
+            LOG.warn("Ignored the saved high watermarks: {}", e.getMessage());
+            return Map.of();
+        }
+    }
+
+    private static ReplicaMemory parse(String[] fields) {
+        List<Absence> absences = new ArrayList<>();
+        for (int i = FIXED_FIELDS; i < fields.length; i++) {
+            String[] parts = fields[i].split(":", -1);
+            absences.add(
+                    new Absence(
+                            new Outage(Integer.parseInt(parts[0]), Long.parseLong(parts[1])),
+                            Long.parseLong(parts[2])));
+        }
+        return new ReplicaMemory(Long.parseLong(fields[2]), Integer.parseInt(fields[3]), absences);
+    }
+
+    @Override
+    public void write(Map<TopicIdPartition, ReplicaMemory> memories) throws IOException {
+        List<String> lines = new ArrayList<>(memories.size());
+        memories.forEach((id, memory) -> lines.add(format(id, memory)));
+        file.write(lines);
+    }
+
+    private static String format(TopicIdPartition id, ReplicaMemory memory) {
+        StringBuilder line = new StringBuilder();
+        line.append(id.topicId()).append(' ').append(id.partition());
+        line.append(' ').append(memory.highWatermark()).append(' ').append(memory.watermarkEpoch());
+        for (Absence absence : memory.absences()) {
+            line.append(' ').append(absence.outage().brokerId());
+            line.append(':').append(absence.outage().sinceMillis());
+            line.append(':').append(absence.logEndOffset());
+        }
+        return line.toString();
+    }
+}

@@ -1,0 +1,66 @@
+package io.kq.broker.rpc.node;
+
+import io.kq.internal.v1.BrokerOutage;
+import io.kq.internal.v1.LeaderEpochStart;
+import io.kq.internal.v1.ReplicaEnd;
+import io.kq.metadata.decision.ReplicaReport;
+import io.kq.metadata.decision.ReplicaReport.EpochStart;
+import io.kq.metadata.decision.ReplicaReport.Knowledge;
+import io.kq.metadata.decision.ReplicaReport.Outage;
+import java.util.Optional;
+
+/** A replica's report to protobuf and back. Empty stands for a log that is not open yet. */
+final class ReplicaReportCodec {
+
+    private ReplicaReportCodec() {}
+
+    static ReplicaEnd toProto(Optional<ReplicaReport> found) {
+        if (found.isEmpty()) {
+            return ReplicaEnd.getDefaultInstance();
+        }
+        ReplicaReport report = found.get();
+        ReplicaEnd.Builder proto =
+                ReplicaEnd.newBuilder()
+                        .setKnown(report.readable())
+                        .setUnreadable(!report.readable())
+                        .setLogStartOffset(report.startOffset())
+                        .setEndOffset(report.endOffset())
+                        .setLastEpoch(report.lastEpoch())
+                        .setHighWatermark(report.knowledge().highWatermark())
+                        .setHighWatermarkEpoch(report.knowledge().watermarkEpoch());
+        for (EpochStart epoch : report.epochs()) {
+            proto.addEpochs(
+                    LeaderEpochStart.newBuilder()
+                            .setLeaderEpoch(epoch.leaderEpoch())
+                            .setStartOffset(epoch.startOffset()));
+        }
+        for (Outage outage : report.knowledge().outages()) {
+            proto.addOutages(
+                    BrokerOutage.newBuilder()
+                            .setBrokerId(outage.brokerId())
+                            .setSinceMillis(outage.sinceMillis()));
+        }
+        return proto.build();
+    }
+
+    static Optional<ReplicaReport> fromProto(ReplicaEnd proto) {
+        if (!proto.getKnown() && !proto.getUnreadable()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new ReplicaReport(
+                        proto.getKnown(),
+                        proto.getLogStartOffset(),
+                        proto.getEndOffset(),
+                        proto.getLastEpoch(),
+                        proto.getEpochsList().stream()
+                                .map(e -> new EpochStart(e.getLeaderEpoch(), e.getStartOffset()))
+                                .toList(),
+                        new Knowledge(
+                                proto.getHighWatermark(),
+                                proto.getHighWatermarkEpoch(),
+                                proto.getOutagesList().stream()
+                                        .map(o -> new Outage(o.getBrokerId(), o.getSinceMillis()))
+                                        .toList())));
+    }
+}

@@ -1,0 +1,78 @@
+package io.kq.metadata.controller;
+
+import io.kq.metadata.decision.ElectionDecisions.Compared;
+import io.kq.metadata.decision.LogComparison.Elect;
+import io.kq.metadata.decision.LogComparison.Wait;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells the operator what comparing logs decided, and what it could not. Loop thread only. */
+final class ComparisonLog {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ComparisonLog.class);
+
+    /** Nodes that start together need a moment to open their logs; that is not worth a warning. */
+    private static final Duration FIRST_WARNING = Duration.ofSeconds(5);
+
+    private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
+
+    private boolean waiting;
+    private long nextWarningNanos;
+
+    /** Returns whether any of the partitions got a leader. */
+    boolean log(List<Compared> partitions, long nowNanos) {
+        List<Compared> offline = new ArrayList<>();
+        for (Compared partition : partitions) {
+            if (partition.verdict() instanceof Elect elect) {
+                logElection(partition, elect);
+            } else {
+                offline.add(partition);
+            }
+        }
+        if (!waiting) {
+            nextWarningNanos = nowNanos + FIRST_WARNING.toNanos();
+        }
+        waiting = !offline.isEmpty();
+        if (waiting && nowNanos - nextWarningNanos >= 0) {
+            nextWarningNanos = nowNanos + WARNING_INTERVAL.toNanos();
+            logOffline(offline.get(0), offline.size());
+        }
+        return offline.size() < partitions.size();
+    }
+
+    private static void logElection(Compared partition, Elect elect) {
+        (elect.losesRecords() ? LOG.atWarn() : LOG.atInfo())
+                .log(
+                        "Elected the most complete log after unclean restarts{} partition={}-{}"
+                                + " leader={} lastEpoch={} logEndOffset={}",
+                        elect.losesRecords() ? "; every replica has lost committed records" : "",
+                        partition.topic(),
+                        partition.partition(),
+                        elect.leader().brokerId(),
+                        elect.leader().log().lastEpoch(),
+                        elect.leader().log().endOffset());
+    }
+
+    private static void logOffline(Compared first, int count) {
+        String cause =
+                first.verdict() instanceof Wait wait
+                        ? "brokers "
+                                + wait.missing()
+                                + " may have committed records that the others lack. Start them"
+                        : "no readable log has all committed records. Restore the newest copy of"
+                                + " the data";
+        LOG.warn(
+                "Keeping {} partition(s) offline after unclean restarts, including {}-{}: {}, or"
+                        + " accept data loss with: kq leader-election --election-type unclean"
+                        + " --topic {} --partition {}",
+                count,
+                first.topic(),
+                first.partition(),
+                cause,
+                first.topic(),
+                first.partition());
+    }
+}

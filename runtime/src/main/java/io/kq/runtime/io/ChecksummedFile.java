@@ -1,0 +1,55 @@
+package io.kq.runtime.io;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.zip.CRC32C;
+
+/**
+ * A small ASCII file of a header line, content lines and a CRC32C line, replaced as a whole and
+ * durably. Blocking; one writer at a time.
+ *
+ * @param header names the format and its version
+ */
+public record ChecksummedFile(Path path, String header) {
+
+    /**
+     * The content lines; none if there is no file.
+     *
+     * @throws IOException it cannot be read, is damaged, or has another header
+     */
+    public List<String> read() throws IOException {
+        String text;
+        try {
+            text = Files.readString(path, ISO_8859_1);
+        } catch (NoSuchFileException absent) {
+            return List.of();
+        }
+        String body = text.substring(0, Math.max(0, text.lastIndexOf("crc ")));
+        if (!text.equals(sealed(body))) {
+            throw new IOException(path + " is damaged: its checksum does not match");
+        }
+        if (!body.startsWith(header + "\n")) {
+            throw new IOException(path + " does not start with '" + header + "'");
+        }
+        return body.lines().skip(1).toList();
+    }
+
+    /** Replaces the file. */
+    public void write(List<String> lines) throws IOException {
+        StringBuilder body = new StringBuilder(header).append('\n');
+        lines.forEach(line -> body.append(line).append('\n'));
+        DurableFile.replace(path, sealed(body.toString()).getBytes(ISO_8859_1));
+    }
+
+    private static String sealed(String body) {
+        CRC32C crc = new CRC32C();
+        crc.update(body.getBytes(ISO_8859_1));
+        return body + "crc " + HexFormat.of().toHexDigits((int) crc.getValue()) + "\n";
+    }
+}
