@@ -101,16 +101,8 @@ public final class PartitionReads implements AutoCloseable {
 
     /** Deletes a partition's records before an offset, -1: all committed; answers the new start. */
     public CompletableFuture<Long> deleteRecords(PartitionLeader leader, long beforeOffset) {
-        CompletableFuture<Long> start = new CompletableFuture<>();
-        lookUp(
-                () -> {
-                    try {
-                        start.complete(leader.reads().deleteRecords(beforeOffset));
-                    } catch (RuntimeException failure) {
-                        start.completeExceptionally(failure);
-                    }
-                });
-        return start;
+        return CompletableFuture.completedFuture(beforeOffset)
+                .thenComposeAsync(leader::deleteRecords, this::lookUp);
     }
 
     /** Ends the background threads. Streams that are still open get no cold data any more. */

@@ -236,7 +236,7 @@ public final class LeaderLog {
      * @throws RejectedException NOT_LEADER, OFFSET_NOT_AVAILABLE, OFFSET_OUT_OF_RANGE, and what
      *     {@link PartitionLog#deleteRecords} refuses
      */
-    public long deleteRecords(long beforeOffset) {
+    long deleteRecords(long beforeOffset) {
         long end = latestOffset();
         if (beforeOffset < -1 || beforeOffset > end) {
             throw notThere(beforeOffset);

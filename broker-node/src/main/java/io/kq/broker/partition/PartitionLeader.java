@@ -5,7 +5,6 @@ import io.kq.broker.partition.ack.Acks;
 import io.kq.broker.partition.ack.DurabilityWatch;
 import io.kq.broker.partition.ack.Offer;
 import io.kq.broker.partition.core.leader.Admission;
-import io.kq.broker.partition.core.leader.FollowerProgress;
 import io.kq.broker.partition.core.leader.IsrProposal;
 import io.kq.broker.partition.core.leader.IsrView;
 import io.kq.broker.partition.core.leader.LeaderCore;
@@ -30,8 +29,8 @@ import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +71,7 @@ public final class PartitionLeader implements PartitionRoute {
     private final ReplicaLinks followers;
 
     private final Proposals proposals;
+    private final PendingDeletions deletions;
 
     /** Set once, under the lock, when the epoch is over. */
     private volatile @Nullable RejectedException resigned;
@@ -102,6 +102,7 @@ public final class PartitionLeader implements PartitionRoute {
                             followers.onWatermarksMoved();
                         });
         this.leaderEpoch = elected.term().leaderEpoch();
+        this.deletions = new PendingDeletions(partition, timers);
         this.timer = new Alarm(timers, this::expire);
         this.fsync = elected.term().fsync();
         this.durability = new DurabilityWatch(log, () -> fsync, new Durability());
@@ -167,28 +168,31 @@ public final class PartitionLeader implements PartitionRoute {
 
     private void checkMayAppend(Acks wanted) {
         checkLeading();
-        switch (Admission.of(state, wanted == Acks.ALL)) {
-            case TAKEN -> {}
-            case NOT_LEADING -> throw new IllegalStateException("resigned without a reason");
-            case NOT_ENOUGH_REPLICAS -> throw notEnoughReplicas(state.isr());
-            case CONTROLLER_LOST ->
-                    throw new RejectedException(
-                            ErrorCode.QUORUM_LOST,
-                            "the leader of "
-                                    + partition
-                                    + " has not heard of a controller for a session's length:"
-                                    + " until it does it takes only acks=all");
+        Admission admission = Admission.of(state, wanted == Acks.ALL);
+        if (admission != Admission.TAKEN) {
+            throw Refusals.of(admission, partition, state.isr());
         }
     }
 
-    private RejectedException notEnoughReplicas(IsrView isr) {
-        return new RejectedException(
-                ErrorCode.NOT_ENOUGH_REPLICAS,
-                partition + " has fewer in-sync replicas than min.insync.replicas",
-                true,
-                Map.of(
-                        "isr", Integer.toString(isr.committed().size()),
-                        "min_isr", Integer.toString(isr.minimum())));
+    /**
+     * Deletes the records before an offset. Blocks for the leader's own log; the result completes
+     * with the new log start once every replica that may lead has followed.
+     *
+     * @param beforeOffset at most the high watermark; -1: that
+     * @throws RejectedException NOT_ENOUGH_REPLICAS, and what {@link LeaderLog#deleteRecords}
+     *     throws
+     */
+    public CompletableFuture<Long> deleteRecords(long beforeOffset) {
+        checkLeading();
+        IsrView isr = snapshot().isr();
+        // On a full disk, deleting is the way to recover, even if it cannot be confirmed.
+        if (!isr.isEnough() && log.isWritable()) {
+            throw Refusals.of(Admission.NOT_ENOUGH_REPLICAS, partition, isr);
+        }
+        long start = reads.deleteRecords(beforeOffset);
+        CompletableFuture<Long> confirmed = deletions.add(start);
+        step(new LeaderInput.StartAdvanced(start));
+        return confirmed;
     }
 
     /** With {@code flush=fsync}: has what is in the log written to the disk. */
@@ -387,6 +391,7 @@ public final class PartitionLeader implements PartitionRoute {
                 turn.then(() -> propose(propose.proposal()));
             }
         }
+        deletions.settle(state, turn);
         reads.publish(state.highWatermark(), core.isReadable(state), state.controllerLost());
     }
 
@@ -440,20 +445,16 @@ public final class PartitionLeader implements PartitionRoute {
 
     /** By follower, how many records it has not acknowledged in this epoch. Any thread. */
     public Map<Integer, Long> lags() {
-        LeaderState now;
+        return snapshot().lags(log.logStartOffset());
+    }
+
+    private LeaderState snapshot() {
         lock.lock();
         try {
-            now = state;
+            return state;
         } finally {
             lock.unlock();
         }
-        long start = log.logStartOffset();
-        Map<Integer, Long> lags = new TreeMap<>();
-        for (FollowerProgress follower : now.followers()) {
-            long end = follower.hasAcknowledged() ? follower.endOffset() : start;
-            lags.put(follower.replica(), Math.max(0, now.logEndOffset() - end));
-        }
-        return lags;
     }
 
     private void checkLeading() {

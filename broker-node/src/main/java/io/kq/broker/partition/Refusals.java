@@ -1,11 +1,14 @@
 package io.kq.broker.partition;
 
+import io.kq.broker.partition.core.leader.Admission;
+import io.kq.broker.partition.core.leader.IsrView;
 import io.kq.broker.partition.core.leader.Refusal;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
+import java.util.Map;
 
-/** What a follower is told whose subscription is not taken, or ended. */
+/** The errors for the writes and subscriptions that a leader rejects. */
 final class Refusals {
 
     private Refusals() {}
@@ -41,6 +44,29 @@ final class Refusals {
                     new RejectedException(
                             ErrorCode.FENCED_LEADER_EPOCH,
                             "the follower has subscribed to " + partition + " later already");
+        };
+    }
+
+    static RejectedException of(Admission admission, TopicPartition partition, IsrView isr) {
+        return switch (admission) {
+            case TAKEN, NOT_LEADING -> throw new IllegalStateException("no error for " + admission);
+            case NOT_ENOUGH_REPLICAS ->
+                    new RejectedException(
+                            ErrorCode.NOT_ENOUGH_REPLICAS,
+                            partition + " has fewer in-sync replicas than min.insync.replicas",
+                            true,
+                            Map.of(
+                                    "isr",
+                                    Integer.toString(isr.committed().size()),
+                                    "min_isr",
+                                    Integer.toString(isr.minimum())));
+            case CONTROLLER_LOST ->
+                    new RejectedException(
+                            ErrorCode.QUORUM_LOST,
+                            "the leader of "
+                                    + partition
+                                    + " has had no contact with a controller for a session timeout"
+                                    + " and accepts only acks=all until it does");
         };
     }
 }

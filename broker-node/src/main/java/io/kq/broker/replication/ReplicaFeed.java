@@ -51,7 +51,7 @@ public final class ReplicaFeed implements ReplicaLink {
     }
 
     /** Passes on how far the follower has the log. */
-    void acknowledged(int leaderEpoch, long endOffset, boolean failed) {
+    void acknowledged(int leaderEpoch, long endOffset, long logStartOffset, boolean failed) {
         leader.acknowledged(
                 new Acknowledged(
                         asked.replica(),
@@ -59,6 +59,7 @@ public final class ReplicaFeed implements ReplicaLink {
                         asked.generation(),
                         leaderEpoch,
                         endOffset,
+                        logStartOffset,
                         failed));
     }
 

@@ -108,10 +108,11 @@ public final class ReplicaSession {
     }
 
     /** The follower says how far it has a partition; unknown subscriptions are over. */
-    public void acknowledged(long id, int leaderEpoch, long endOffset, boolean failed) {
+    public void acknowledged(
+            long id, int leaderEpoch, long endOffset, long logStartOffset, boolean failed) {
         ReplicaFeed feed = feeds.get(id);
         if (feed != null) {
-            feed.acknowledged(leaderEpoch, endOffset, failed);
+            feed.acknowledged(leaderEpoch, endOffset, logStartOffset, failed);
         }
     }
 

@@ -425,7 +425,7 @@ class PartitionLeaderTest {
         leader = leader(isr(0, List.of(1, 2), minimum), false);
         leader.subscribe(new ReplicaSubscription(2, 0, 1, 5, 0, -1), follower());
         append("a", Acks.ALL);
-        leader.acknowledged(new LeaderInput.Acknowledged(2, 0, 1, 5, 10, false));
+        leader.acknowledged(new LeaderInput.Acknowledged(2, 0, 1, 5, 10, 0, false));
     }
 
     @Test

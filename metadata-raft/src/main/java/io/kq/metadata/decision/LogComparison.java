@@ -126,11 +126,14 @@ public final class LogComparison {
         return answers.stream().anyMatch(other -> highWatermark(other) > leader.log().endOffset());
     }
 
-    /** An unclean election voids what was learned before it (rule 10). */
+    /**
+     * Only committed records are deleted, so the log start counts too. An unclean election voids
+     * what was learned before it (rule 10).
+     */
     private long highWatermark(Answer answer) {
         Knowledge knowledge = answer.log().knowledge();
-        return knowledge.watermarkEpoch() >= partition.uncleanElectionEpoch()
-                ? knowledge.highWatermark()
+        return Math.max(0, knowledge.watermarkEpoch()) >= partition.uncleanElectionEpoch()
+                ? Math.max(knowledge.highWatermark(), answer.log().startOffset())
                 : 0;
     }
 }

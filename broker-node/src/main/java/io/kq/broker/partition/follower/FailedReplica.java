@@ -93,7 +93,7 @@ public final class FailedReplica implements Follower {
             if (ofGeneration != generation || !leader.exists()) {
                 return;
             }
-            failed = new Acknowledge(leader.nodeId(), generation, leaderEpoch, 0, true);
+            failed = new Acknowledge(leader.nodeId(), generation, leaderEpoch, 0, 0, true);
         }
         leaders.acknowledge(this, failed);
         leaders.unsubscribe(this, new Unsubscribe(failed.leader(), failed.generation()));

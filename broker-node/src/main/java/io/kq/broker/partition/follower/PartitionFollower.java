@@ -358,14 +358,15 @@ public final class PartitionFollower implements Follower {
 
     private void advance(long startOffset) {
         try {
-            log.deleteRecords(Math.min(startOffset, log.logEndOffset()));
+            long start = log.deleteRecords(Math.min(startOffset, log.logEndOffset()));
+            step(new FollowerInput.StartAdvanced(start));
         } catch (RejectedException e) {
             LOG.warn(
-                    "Could not delete what the leader has not any more partition={} reason={}"
-                            + " message={}",
+                    "Failed to advance the log start offset partition={} reason={} message={}",
                     partition,
                     e.code(),
                     e.getMessage());
+            step(new FollowerInput.StorageHealth(true));
         }
     }
 

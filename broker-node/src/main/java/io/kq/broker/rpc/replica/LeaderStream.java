@@ -171,6 +171,7 @@ final class LeaderStream {
                         .setSubscriptionId(subscription.id())
                         .setLeaderEpoch(said.leaderEpoch())
                         .setEndOffset(said.endOffset())
+                        .setLogStartOffset(said.logStartOffset())
                         .setFailed(said.failed())
                         .build());
         flush();

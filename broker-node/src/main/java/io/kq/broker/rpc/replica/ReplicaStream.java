@@ -6,6 +6,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.partition.ReplicaSubscription;
+import io.kq.broker.partition.core.leader.LeaderInput.Acknowledged;
 import io.kq.broker.replication.CatchUpPace;
 import io.kq.broker.replication.ReplicaFeed;
 import io.kq.broker.replication.ReplicaSession;
@@ -73,6 +74,9 @@ final class ReplicaStream extends ServerCall.Listener<ReplicateRequest> implemen
                     progress.getSubscriptionId(),
                     progress.getLeaderEpoch(),
                     progress.getEndOffset(),
+                    progress.hasLogStartOffset()
+                            ? progress.getLogStartOffset()
+                            : Acknowledged.START_NOT_REPORTED,
                     progress.getFailed());
         }
         for (long id : request.getUnsubscribeIdsList()) {

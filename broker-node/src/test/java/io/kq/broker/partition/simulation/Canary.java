@@ -69,8 +69,20 @@ enum Canary {
             join(
                     (progress, view, state) ->
                             progress.hasAcknowledged()
+                                    && progress.logStartOffset() >= state.logStartOffset()
                                     && progress.endOffset() >= state.highWatermark()),
             Fault.PAUSE,
+            Fault.KILL,
+            Fault.SLOW_NETWORK),
+
+    /** A follower joins before it has deleted what the leader has. */
+    JOIN_WITH_DELETED_RECORDS(
+            join(
+                    (progress, view, state) ->
+                            progress.hasAcknowledged()
+                                    && progress.endOffset() >= state.highWatermark()
+                                    && progress.endOffset() >= state.term().epochStartOffset()),
+            Fault.TRIM,
             Fault.KILL,
             Fault.SLOW_NETWORK),
 

@@ -1,6 +1,7 @@
 package io.kq.broker.partition.simulation;
 
 import io.kq.metadata.decision.ElectionDecisions;
+import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.record.MetadataBatch;
@@ -32,6 +33,15 @@ final class Commits {
                                     }
                                 }
                             });
+        }
+        for (BrokerImage broker : after.brokers().values()) {
+            for (int p = 0; p < world.options().partitions(); p++) {
+                if (broker.fenced()) {
+                    world.truth(p).fenced(broker.id());
+                } else {
+                    world.truth(p).unfenced(broker.id());
+                }
+            }
         }
         if (after.topics() != before.topics()) {
             for (int p = 0; p < world.options().partitions(); p++) {

@@ -134,6 +134,7 @@ final class Following {
                             ports.brokerEpoch(),
                             acknowledge.generation(),
                             replica.acknowledged(acknowledge.endOffset()),
+                            acknowledge.logStartOffset(),
                             acknowledge.failed()));
         } else if (effect instanceof Take) {
             take(pushed);
@@ -146,6 +147,7 @@ final class Following {
             changed();
         } else if (effect instanceof AdvanceLogStart advance) {
             replica.log().trim(advance.startOffset());
+            input(new FollowerInput.StartAdvanced(replica.log().start()));
         } else if (effect instanceof WakeAt wake) {
             ports.wakeAt(replica, wake.nanos());
         } else if (effect instanceof Halt halt) {

@@ -135,6 +135,7 @@ final class Leading {
                             progress.generation(),
                             progress.leaderEpoch(),
                             progress.endOffset(),
+                            progress.logStart(),
                             progress.failed()));
             if (!Objects.equals(before, state.follower(from))) {
                 replica.ports().counted(replica, from, progress);
@@ -188,6 +189,7 @@ final class Leading {
         if (state.highWatermark() != before) {
             replica.ports().watermarkMoved(replica, before, state.highWatermark());
         }
+        replica.ports().lowWatermark(replica, state.lowWatermark().orElse(0));
         for (LeaderEffect effect : step.effects()) {
             perform(effect);
         }

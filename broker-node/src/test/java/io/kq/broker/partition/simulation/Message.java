@@ -28,6 +28,7 @@ public sealed interface Message {
             long brokerEpoch,
             long generation,
             long endOffset,
+            long logStart,
             boolean failed)
             implements Message {}
 

@@ -6,7 +6,9 @@ import io.kq.broker.partition.core.leader.FollowerProgress;
 import io.kq.broker.partition.core.leader.IsrProposal;
 import io.kq.metadata.image.PartitionImage;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -39,6 +41,12 @@ final class PartitionTruth {
 
     /** What is before that was deleted on purpose. */
     private long deletedTo;
+
+    /** What is before that must never be read again. */
+    private long acknowledgedDeletion;
+
+    /** By fenced broker, how much was committed when it was fenced. */
+    private final Map<Integer, Long> committedWhenFenced = new HashMap<>();
 
     private int resets;
 
@@ -96,6 +104,21 @@ final class PartitionTruth {
         return epoch >= uncleanEpoch && !resetting;
     }
 
+    void fenced(int broker) {
+        committedWhenFenced.putIfAbsent(broker, committed.end());
+    }
+
+    void unfenced(int broker) {
+        committedWhenFenced.remove(broker);
+    }
+
+    void deletionAcknowledged(Replica leader, long offset) {
+        if (counts(leader.ledEpoch()) && offset > acknowledgedDeletion) {
+            acknowledgedDeletion = offset;
+            checkMembers();
+        }
+    }
+
     /** Whether an election after this epoch may have lost committed records. */
     boolean lostRecordsAfter(int epoch) {
         return uncleanEpoch > epoch;
@@ -114,15 +137,19 @@ final class PartitionTruth {
     }
 
     /**
-     * R17: an election by comparing logs loses a committed record only if no replica has it. What
-     * is lost that way is forgotten as after an unclean election.
+     * R17: an election by comparing logs loses a committed record only if no replica has it, apart
+     * from one that was fenced before the record was committed. What is lost that way is forgotten
+     * as after an unclean election.
      */
     void electedByComparison(PartitionImage before, PartitionImage now) {
         long kept = committedPrefixOn(now.leader());
         if (kept < committed.end() && !resetting && disks.isWhole(now.leader())) {
             for (int replica : before.replicas()) {
                 Violation.check(
-                        committedPrefixOn(replica) <= kept,
+                        Math.min(
+                                        committedPrefixOn(replica),
+                                        committedWhenFenced.getOrDefault(replica, Long.MAX_VALUE))
+                                <= kept,
                         "R17",
                         () ->
                                 "n"
@@ -170,6 +197,7 @@ final class PartitionTruth {
                 committed.append(leader.log().epochAt(o), leader.log().valueAt(o));
             }
             resets++;
+            acknowledgedDeletion = 0;
             // The second time records of before the first may be back, and where they begin.
             deletedTo = resets > 1 ? Long.MAX_VALUE : Math.min(deletedTo, common);
             deletedTo = Math.max(deletedTo, leader.log().start());
@@ -394,6 +422,16 @@ final class PartitionTruth {
                                 + newest);
         Violation.check(
                 log.start() <= deletedTo, "R1", () -> "n" + node + " begins too late: " + log);
+        Violation.check(
+                log.start() >= acknowledgedDeletion,
+                "R18",
+                () ->
+                        "n"
+                                + node
+                                + " may lead with records before "
+                                + acknowledgedDeletion
+                                + ": "
+                                + log);
         checkSame(node, log, from, committed.end());
     }
 

@@ -299,7 +299,7 @@ public final class Replica {
         if (leading != null) {
             log.trim(Math.min(offset, leading.state().highWatermark()));
             ports.trimmed(this);
-            leading.pump();
+            leading.input(new LeaderInput.StartAdvanced(log.start()));
         }
     }
 

@@ -59,4 +59,7 @@ public interface ReplicaPorts {
 
     /** The replica stands still (rule 7). */
     void halted(Replica replica, long cutOffset, long highWatermark);
+
+    /** A leader would acknowledge a deletion of the records before {@code offset}. */
+    default void lowWatermark(Replica leader, long offset) {}
 }

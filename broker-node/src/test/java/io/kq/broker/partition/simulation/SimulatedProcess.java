@@ -555,4 +555,9 @@ final class SimulatedProcess implements ReplicaPorts {
         world.sometimes(Sometimes.KEPT_RECORDS_THAT_THE_LEADER_LOST);
         later(1 + world.random().nextInt(500), () -> node.discardReplica(partition));
     }
+
+    @Override
+    public void lowWatermark(Replica leader, long offset) {
+        world.truth(leader.partition()).deletionAcknowledged(leader, offset);
+    }
 }

@@ -17,6 +17,7 @@ import io.kq.broker.partition.core.follower.FollowerInput.LeaderChanged;
 import io.kq.broker.partition.core.follower.FollowerInput.LogChanged;
 import io.kq.broker.partition.core.follower.FollowerInput.PushRefused;
 import io.kq.broker.partition.core.follower.FollowerInput.Pushed;
+import io.kq.broker.partition.core.follower.FollowerInput.StartAdvanced;
 import io.kq.broker.partition.core.follower.FollowerInput.StorageHealth;
 import io.kq.broker.partition.core.follower.FollowerInput.SubscriptionLost;
 import io.kq.broker.partition.core.follower.FollowerInput.Ticked;
@@ -66,6 +67,9 @@ public final class FollowerCore {
         }
         if (input instanceof BecameDurable durable) {
             return durable(state, durable.endOffset());
+        }
+        if (input instanceof StartAdvanced advanced) {
+            return startAdvanced(state, advanced.startOffset());
         }
         if (input instanceof LeaderChanged changed) {
             return leaderChanged(state, changed.leader());
@@ -189,11 +193,16 @@ public final class FollowerCore {
     private static FollowerState trimmed(
             FollowerState state, Pushed input, List<FollowerEffect> effects) {
         long start = Math.min(input.leaderLogStart(), state.highWatermark());
-        if (start <= state.log().startOffset()) {
+        // A new subscription repeats a deletion that failed.
+        LogEnds log = state.log();
+        if (start
+                <= (state.phase() == Phase.SUBSCRIBING
+                        ? log.durableStartOffset()
+                        : log.startOffset())) {
             return state;
         }
         effects.add(new AdvanceLogStart(start));
-        return state.with(state.log().startingAt(start), state.watermark());
+        return state.with(log.startingAt(start), state.watermark());
     }
 
     private static Unsubscribe unsubscribe(FollowerState state) {
@@ -206,6 +215,7 @@ public final class FollowerCore {
                 state.generation(),
                 state.leader().leaderEpoch(),
                 state.acknowledgedEnd(),
+                state.log().durableStartOffset(),
                 state.storageFailed());
     }
 
@@ -225,6 +235,14 @@ public final class FollowerCore {
     private static Step durable(FollowerState state, long endOffset) {
         FollowerState next = state.with(state.log().durable(endOffset), state.watermark());
         return reached(state, next);
+    }
+
+    private static Step startAdvanced(FollowerState state, long startOffset) {
+        FollowerState next =
+                state.with(state.log().durablyStartingAt(startOffset), state.watermark());
+        return next.phase() == Phase.FOLLOWING
+                ? new Step(next, List.of(acknowledge(next)))
+                : nothing(next);
     }
 
     /** Acknowledges if there is more to acknowledge than before. */

@@ -21,11 +21,17 @@ public sealed interface FollowerEffect {
      */
     record Restart(long startOffset) implements FollowerEffect {}
 
-    /** Forgets what is before an offset. */
+    /** Deletes the records before an offset; {@link FollowerInput.StartAdvanced} follows. */
     record AdvanceLogStart(long startOffset) implements FollowerEffect {}
 
     /** Tells the leader how far this replica has the log. */
-    record Acknowledge(int leader, long generation, int leaderEpoch, long endOffset, boolean failed)
+    record Acknowledge(
+            int leader,
+            long generation,
+            int leaderEpoch,
+            long endOffset,
+            long logStartOffset,
+            boolean failed)
             implements FollowerEffect {}
 
     /** Sees to it that {@link FollowerInput.Ticked} comes at that time. */

@@ -59,6 +59,9 @@ public sealed interface FollowerInput {
     /** The log is on the disk up to {@code endOffset}. */
     record BecameDurable(long endOffset) implements FollowerInput {}
 
+    /** The records before {@code startOffset} are durably deleted. */
+    record StartAdvanced(long startOffset) implements FollowerInput {}
+
     /** The log was cut, or begun anew: this is what it is now. */
     record LogChanged(LogEnds log) implements FollowerInput {}
 

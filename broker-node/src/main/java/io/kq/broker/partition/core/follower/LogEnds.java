@@ -7,8 +7,19 @@ package io.kq.broker.partition.core.follower;
  * @param endOffset offset of the next record
  * @param durableEndOffset all below is on the disk
  * @param lastEpoch of the last batch, -1: there is none
+ * @param durableStartOffset the start that survives a crash; behind while a deletion is under way
  */
-public record LogEnds(long startOffset, long endOffset, long durableEndOffset, int lastEpoch) {
+public record LogEnds(
+        long startOffset,
+        long endOffset,
+        long durableEndOffset,
+        int lastEpoch,
+        long durableStartOffset) {
+
+    /** A log with no deletion under way. */
+    public LogEnds(long startOffset, long endOffset, long durableEndOffset, int lastEpoch) {
+        this(startOffset, endOffset, durableEndOffset, lastEpoch, startOffset);
+    }
 
     /** Whether there is no record that could go. */
     boolean isEmpty() {
@@ -16,7 +27,7 @@ public record LogEnds(long startOffset, long endOffset, long durableEndOffset, i
     }
 
     LogEnds appended(long end, int epoch) {
-        return new LogEnds(startOffset, end, durableEndOffset, epoch);
+        return new LogEnds(startOffset, end, durableEndOffset, epoch, durableStartOffset);
     }
 
     LogEnds durable(long end) {
@@ -24,10 +35,20 @@ public record LogEnds(long startOffset, long endOffset, long durableEndOffset, i
                 startOffset,
                 endOffset,
                 Math.max(durableEndOffset, Math.min(end, endOffset)),
-                lastEpoch);
+                lastEpoch,
+                durableStartOffset);
     }
 
     LogEnds startingAt(long offset) {
-        return new LogEnds(offset, endOffset, durableEndOffset, lastEpoch);
+        return new LogEnds(
+                Math.max(startOffset, offset),
+                endOffset,
+                durableEndOffset,
+                lastEpoch,
+                durableStartOffset);
+    }
+
+    LogEnds durablyStartingAt(long offset) {
+        return new LogEnds(startOffset, endOffset, durableEndOffset, lastEpoch, offset);
     }
 }

@@ -7,6 +7,7 @@ package io.kq.broker.partition.core.leader;
  * @param generation of its newest subscription, 0 before the first
  * @param endOffset how far it acknowledged in this epoch and generation, {@link #NO_END} before
  *     that. Invariant: never falls within a generation
+ * @param logStartOffset the durable log start that it reported with {@code endOffset}
  * @param caughtUpNanos a time at which it had all that the leader had then, at the latest
  * @param markOffset the leader's log end at {@code markNanos}: once it is reached, the follower had
  *     caught up with that time
@@ -18,6 +19,7 @@ public record FollowerProgress(
         long brokerEpoch,
         long generation,
         long endOffset,
+        long logStartOffset,
         long caughtUpNanos,
         long markOffset,
         long markNanos,
@@ -30,7 +32,7 @@ public record FollowerProgress(
     /** A follower that has not been heard of; its lag counts from now. */
     static FollowerProgress unheard(int replica, long brokerEpoch, long logEnd, long nowNanos) {
         return new FollowerProgress(
-                replica, brokerEpoch, 0, NO_END, nowNanos, logEnd, nowNanos, false, false);
+                replica, brokerEpoch, 0, NO_END, 0, nowNanos, logEnd, nowNanos, false, false);
     }
 
     public boolean hasAcknowledged() {
@@ -44,6 +46,7 @@ public record FollowerProgress(
                 brokerEpoch,
                 newGeneration,
                 NO_END,
+                0,
                 caughtUpNanos,
                 markOffset,
                 markNanos,
@@ -58,6 +61,7 @@ public record FollowerProgress(
                 brokerEpoch,
                 generation,
                 endOffset,
+                logStartOffset,
                 caughtUpNanos,
                 markOffset,
                 markNanos,
@@ -80,12 +84,29 @@ public record FollowerProgress(
         return at(endOffset, nowNanos, logEnd, nowNanos);
     }
 
+    FollowerProgress startingAt(long offset) {
+        return offset <= logStartOffset
+                ? this
+                : new FollowerProgress(
+                        replica,
+                        brokerEpoch,
+                        generation,
+                        endOffset,
+                        offset,
+                        caughtUpNanos,
+                        markOffset,
+                        markNanos,
+                        subscribed,
+                        failed);
+    }
+
     FollowerProgress withFailure() {
         return new FollowerProgress(
                 replica,
                 brokerEpoch,
                 generation,
                 endOffset,
+                logStartOffset,
                 caughtUpNanos,
                 markOffset,
                 markNanos,
@@ -99,6 +120,7 @@ public record FollowerProgress(
                 brokerEpoch,
                 generation,
                 end,
+                logStartOffset,
                 caughtUp,
                 nextMark,
                 nextMarkNanos,

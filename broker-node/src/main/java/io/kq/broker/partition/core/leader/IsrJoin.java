@@ -9,12 +9,14 @@ public interface IsrJoin {
 
     /**
      * It acknowledged in this epoch, by the registered incarnation (R12), and its end is at or
-     * above both the high watermark and the start of the epoch (R13).
+     * above both the high watermark and the start of the epoch (R13). It has deleted what the
+     * leader has (R18).
      */
     IsrJoin CAUGHT_UP_IN_EPOCH =
             (progress, view, state) ->
                     progress.hasAcknowledged()
                             && progress.brokerEpoch() == view.brokerEpoch()
+                            && progress.logStartOffset() >= state.logStartOffset()
                             && progress.endOffset() >= state.highWatermark()
                             && progress.endOffset() >= state.term().epochStartOffset();
 }

@@ -15,6 +15,7 @@ import io.kq.broker.partition.core.leader.LeaderInput.ControllerReach;
 import io.kq.broker.partition.core.leader.LeaderInput.FlushChanged;
 import io.kq.broker.partition.core.leader.LeaderInput.ProposalAnswered;
 import io.kq.broker.partition.core.leader.LeaderInput.Resigned;
+import io.kq.broker.partition.core.leader.LeaderInput.StartAdvanced;
 import io.kq.broker.partition.core.leader.LeaderInput.StorageHealth;
 import io.kq.broker.partition.core.leader.LeaderInput.Subscribed;
 import io.kq.broker.partition.core.leader.LeaderInput.Ticked;
@@ -87,6 +88,9 @@ public final class LeaderCore {
         if (input instanceof BecameDurable durable) {
             return advanced(state, state.withDurableEnd(durable.endOffset()));
         }
+        if (input instanceof StartAdvanced advanced) {
+            return new Step(state.withLogStart(advanced.logStartOffset()), List.of());
+        }
         if (input instanceof FlushChanged flush) {
             return advanced(state, state.withFsync(flush.fsync()));
         }
@@ -144,7 +148,8 @@ public final class LeaderCore {
             return new Step(state, List.of());
         }
         FollowerProgress next =
-                progress.acknowledged(input.endOffset(), state.logEndOffset(), nowNanos);
+                progress.acknowledged(input.endOffset(), state.logEndOffset(), nowNanos)
+                        .startingAt(input.logStartOffset());
         return proposing(
                 state, state.withFollower(input.failed() ? next.withFailure() : next), nowNanos);
     }
@@ -155,7 +160,9 @@ public final class LeaderCore {
             return refused(state, input, refusal);
         }
         FollowerProgress progress = Objects.requireNonNull(state.follower(input.replica()));
-        LeaderState next = state.withFollower(progress.subscribed(input.generation()));
+        LeaderState next =
+                state.withFollower(progress.subscribed(input.generation()))
+                        .withLogStart(input.logStartOffset());
         LeaderEffect effect =
                 rules.match().contains(input, state)
                         ? new Push(

@@ -11,6 +11,9 @@ public sealed interface LeaderInput {
     /** The leader's log is on the disk up to {@code endOffset}. */
     record BecameDurable(long endOffset) implements LeaderInput {}
 
+    /** The leader has durably deleted its records before {@code logStartOffset}. */
+    record StartAdvanced(long logStartOffset) implements LeaderInput {}
+
     /** Whether a record counts only when it is on the disk, from now on. */
     record FlushChanged(boolean fsync) implements LeaderInput {}
 
@@ -52,6 +55,7 @@ public sealed interface LeaderInput {
      * @param brokerEpoch of the follower's incarnation
      * @param generation of its subscription
      * @param leaderEpoch the epoch in which it says so
+     * @param logStartOffset it has durably deleted everything before this
      * @param failed its disk takes no more writes
      */
     record Acknowledged(
@@ -60,8 +64,15 @@ public sealed interface LeaderInput {
             long generation,
             int leaderEpoch,
             long endOffset,
+            long logStartOffset,
             boolean failed)
-            implements LeaderInput {}
+            implements LeaderInput {
+
+        /**
+         * From a 0.1.0 follower. It holds nothing back, or deletions would fail during an upgrade.
+         */
+        public static final long START_NOT_REPORTED = Long.MAX_VALUE;
+    }
 
     /** The metadata image changed the partition, or a broker that has a replica of it. */
     record ViewChanged(IsrView isr) implements LeaderInput {}

@@ -2,11 +2,16 @@ package io.kq.broker.partition.core.leader;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a leader knows in one leader epoch. Immutable; the next epoch starts with a new one.
  *
+ * @param logStartOffset the log start as of the last deletion or subscription; every follower that
+ *     joins the ISR must have reached it (rule 11)
  * @param logEndOffset offset that the next record gets
  * @param ownEndOffset end of what counts as this node's copy: the log end, or with {@code
  *     flush=fsync} the durable end. Invariant: {@code ownEndOffset <= logEndOffset}
@@ -21,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record LeaderState(
         LeaderTerm term,
+        long logStartOffset,
         long logEndOffset,
         long ownEndOffset,
         long highWatermark,
@@ -55,6 +61,7 @@ public record LeaderState(
         long own = term.fsync() ? Math.min(durableEndOffset, end) : end;
         return new LeaderState(
                 term,
+                0,
                 end,
                 own,
                 Math.min(knownHighWatermark, own),
@@ -113,6 +120,50 @@ public record LeaderState(
                 || isProposed(replica);
     }
 
+    /**
+     * The offset before which every replica that may lead has durably deleted its records. Empty
+     * below {@code min.insync.replicas}, when eligible replicas outside the ISR may lead too.
+     */
+    public OptionalLong lowWatermark() {
+        if (!isr.isEnough()) {
+            return OptionalLong.empty();
+        }
+        long least = logStartOffset;
+        for (FollowerProgress follower : followers) {
+            if (isr.committed().contains(follower.replica()) || isProposed(follower.replica())) {
+                least = Math.min(least, follower.logStartOffset());
+            }
+        }
+        return OptionalLong.of(least);
+    }
+
+    /**
+     * By follower, how many records of a log that begins at {@code start} it has not acknowledged.
+     */
+    public Map<Integer, Long> lags(long start) {
+        Map<Integer, Long> lags = new TreeMap<>();
+        for (FollowerProgress follower : followers) {
+            long end = follower.hasAcknowledged() ? follower.endOffset() : start;
+            lags.put(follower.replica(), Math.max(0, logEndOffset - end));
+        }
+        return lags;
+    }
+
+    LeaderState withLogStart(long offset) {
+        return new LeaderState(
+                term,
+                Math.max(logStartOffset, offset),
+                logEndOffset,
+                ownEndOffset,
+                highWatermark,
+                isr,
+                followers,
+                pending,
+                storageFailed,
+                controllerLost,
+                resigned);
+    }
+
     LeaderState withLogEnd(long end, List<FollowerProgress> progress) {
         long own = term.fsync() ? ownEndOffset : end;
         return with(end, own, highWatermark, isr, progress, pending);
@@ -128,6 +179,7 @@ public record LeaderState(
     LeaderState withFsync(boolean fsync) {
         return new LeaderState(
                 new LeaderTerm(term.nodeId(), term.leaderEpoch(), term.epochStartOffset(), fsync),
+                logStartOffset,
                 logEndOffset,
                 fsync ? ownEndOffset : logEndOffset,
                 highWatermark,
@@ -178,6 +230,7 @@ public record LeaderState(
             PendingIsr proposals) {
         return new LeaderState(
                 term,
+                logStartOffset,
                 logEnd,
                 ownEnd,
                 watermark,
@@ -192,6 +245,7 @@ public record LeaderState(
     private LeaderState with(boolean failed, boolean lost, boolean over) {
         return new LeaderState(
                 term,
+                logStartOffset,
                 logEndOffset,
                 ownEndOffset,
                 highWatermark,

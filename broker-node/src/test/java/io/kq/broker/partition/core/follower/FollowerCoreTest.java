@@ -74,7 +74,13 @@ class FollowerCoreTest {
     }
 
     private Acknowledge acknowledged(long endOffset) {
-        return new Acknowledge(LEADER, state.generation(), EPOCH, endOffset, false);
+        return new Acknowledge(
+                LEADER,
+                state.generation(),
+                EPOCH,
+                endOffset,
+                state.log().durableStartOffset(),
+                false);
     }
 
     /** Rule 1. */
@@ -402,7 +408,9 @@ class FollowerCoreTest {
         step(new StorageHealth(true));
         assertThat(effects)
                 .containsExactly(
-                        new Acknowledge(LEADER, 1, EPOCH, 100, true), new Unsubscribe(LEADER, 1));
+                        new Acknowledge(
+                                LEADER, 1, EPOCH, 100, state.log().durableStartOffset(), true),
+                        new Unsubscribe(LEADER, 1));
         step(new StorageHealth(false));
         assertThat(effects).containsExactly(new Subscribe(LEADER, 2, EPOCH, 100, 5));
     }
@@ -415,7 +423,9 @@ class FollowerCoreTest {
         push(100, 50);
         assertThat(effects)
                 .containsExactly(
-                        new Acknowledge(LEADER, 1, EPOCH, 100, true), new Unsubscribe(LEADER, 1));
+                        new Acknowledge(
+                                LEADER, 1, EPOCH, 100, state.log().durableStartOffset(), true),
+                        new Unsubscribe(LEADER, 1));
         assertThat(state.phase()).isEqualTo(Phase.IDLE);
     }
 

@@ -150,13 +150,13 @@ class IsrProposalTest {
     void aMemberWhoseDiskFailedIsProposedToLeaveAtOnceAndDoesNotComeBack() {
         leader.state = elected(0, 0, isr(1, 1, 2, 3), false);
         leader.subscribe(3, 0);
-        leader.step(new Acknowledged(3, 13, 1, EPOCH, 0, true));
+        leader.step(new Acknowledged(3, 13, 1, EPOCH, 0, 0, true));
         assertThat(leader.proposedMembers()).isEqualTo(members(1, 2));
         leader.step(new ViewChanged(isr(2, 1, 2)));
         leader.step(new Ticked());
         assertThat(leader.proposedMembers()).isEmpty();
         leader.subscribe(3, 2, 0, -1);
-        leader.step(new Acknowledged(3, 13, 2, EPOCH, 0, false));
+        leader.step(new Acknowledged(3, 13, 2, EPOCH, 0, 0, false));
         assertThat(leader.proposedMembers()).isEqualTo(members(1, 2, 3));
     }
 

@@ -76,7 +76,8 @@ class LeaderCoreSimulationTest {
                         case 7 -> new LeaderInput.Ticked();
                         case 12 -> unsubscribed(follower);
                         case 13 -> new LeaderInput.FlushChanged(random.nextInt(2) == 0);
-                        case 8 -> new Acknowledged(follower, follower, 1, EPOCH - 1, 1_000, false);
+                        case 8 ->
+                                new Acknowledged(follower, follower, 1, EPOCH - 1, 1_000, 0, false);
                         default -> acknowledged(follower);
                     };
             long before = state.highWatermark();
@@ -124,7 +125,7 @@ class LeaderCoreSimulationTest {
             long end = Math.min(state.logEndOffset(), copies.getOrDefault(follower, 0L) + 2);
             copies.put(follower, end);
             long generation = generations.getOrDefault(follower, 0L);
-            return new Acknowledged(follower, follower, generation, EPOCH, end, false);
+            return new Acknowledged(follower, follower, generation, EPOCH, end, 0, false);
         }
 
         private void checkMove() {

@@ -123,14 +123,14 @@ class LeaderCoreTest {
         leader.state = elected(0, 0, isr(1, 1, 2), false);
         leader.subscribe(2, 0);
         leader.step(new Appended(10));
-        leader.step(new Acknowledged(2, 12, 1, EPOCH - 1, 10, false));
-        leader.step(new Acknowledged(2, 12, 1, EPOCH + 1, 10, false));
-        leader.step(new Acknowledged(2, 11, 1, EPOCH, 10, false));
-        leader.step(new Acknowledged(2, 12, 0, EPOCH, 10, false));
-        leader.step(new Acknowledged(2, 12, 2, EPOCH, 10, false));
-        leader.step(new Acknowledged(2, 12, 1, EPOCH, 11, false));
+        leader.step(new Acknowledged(2, 12, 1, EPOCH - 1, 10, 0, false));
+        leader.step(new Acknowledged(2, 12, 1, EPOCH + 1, 10, 0, false));
+        leader.step(new Acknowledged(2, 11, 1, EPOCH, 10, 0, false));
+        leader.step(new Acknowledged(2, 12, 0, EPOCH, 10, 0, false));
+        leader.step(new Acknowledged(2, 12, 2, EPOCH, 10, 0, false));
+        leader.step(new Acknowledged(2, 12, 1, EPOCH, 11, 0, false));
         assertThat(leader.state.highWatermark()).isZero();
-        leader.step(new Acknowledged(2, 12, 1, EPOCH, 10, false));
+        leader.step(new Acknowledged(2, 12, 1, EPOCH, 10, 0, false));
         assertThat(leader.state.highWatermark()).isEqualTo(10);
     }
 
@@ -145,7 +145,7 @@ class LeaderCoreTest {
         leader.step(new Appended(20));
         leader.acknowledge(2, 20);
         assertThat(leader.state.highWatermark()).isEqualTo(10);
-        leader.step(new Acknowledged(2, 12, 2, EPOCH, 20, false));
+        leader.step(new Acknowledged(2, 12, 2, EPOCH, 20, 0, false));
         assertThat(leader.state.highWatermark()).isEqualTo(20);
     }
 
@@ -293,7 +293,7 @@ class LeaderCoreTest {
         leader.subscribe(2, 5, 100, 6);
         leader.subscribe(2, 4, 90, 6);
         assertThat(leader.effects).containsExactly(new Refuse(2, 4, Refusal.OLDER_GENERATION));
-        leader.step(new Acknowledged(2, 12, 5, EPOCH, 100, false));
+        leader.step(new Acknowledged(2, 12, 5, EPOCH, 100, 0, false));
         assertThat(leader.state.highWatermark()).isEqualTo(100);
     }
 

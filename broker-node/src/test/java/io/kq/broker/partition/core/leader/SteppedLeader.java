@@ -71,7 +71,7 @@ final class SteppedLeader {
     }
 
     void acknowledge(int replica, long endOffset) {
-        step(new Acknowledged(replica, 10 + replica, 1, EPOCH, endOffset, false));
+        step(new Acknowledged(replica, 10 + replica, 1, EPOCH, endOffset, 0, false));
     }
 
     List<Member> proposedMembers() {

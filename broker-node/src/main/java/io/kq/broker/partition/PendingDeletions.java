@@ -1,0 +1,95 @@
+package io.kq.broker.partition;
+
+import io.kq.broker.partition.core.leader.LeaderState;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicPartition;
+import io.kq.runtime.EventLoop;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * DeleteRecords requests that the leader has applied to its own log. Each completes once the low
+ * watermark reaches it, so that it holds whichever replica leads next (R18). Thread-safe.
+ */
+final class PendingDeletions {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private record Deletion(long logStartOffset, CompletableFuture<Long> result) {}
+
+    private final TopicPartition partition;
+    private final EventLoop timers;
+    private final List<Deletion> waiting = new CopyOnWriteArrayList<>();
+
+    PendingDeletions(TopicPartition partition, EventLoop timers) {
+        this.partition = partition;
+        this.timers = timers;
+    }
+
+    /** The result; it fails with an unknown outcome unless {@link #settle} completes it in time. */
+    CompletableFuture<Long> add(long logStartOffset) {
+        Deletion deletion = new Deletion(logStartOffset, new CompletableFuture<>());
+        waiting.add(deletion);
+        EventLoop.Cancellable timer =
+                timers.schedule(
+                        TIMEOUT,
+                        () ->
+                                fail(
+                                        deletion,
+                                        "not every in-sync replica confirmed it within "
+                                                + TIMEOUT.toSeconds()
+                                                + " s"));
+        return deletion.result()
+                .whenComplete(
+                        (start, failure) -> {
+                            timer.cancel();
+                            waiting.remove(deletion);
+                        });
+    }
+
+    /** Completes, when the turn ends, the requests that {@code state} decides. */
+    void settle(LeaderState state, Turn turn) {
+        if (waiting.isEmpty()) {
+            return;
+        }
+        OptionalLong lowWatermark = state.lowWatermark();
+        for (Deletion deletion : waiting) {
+            if (state.resigned()) {
+                turn.then(
+                        () ->
+                                fail(
+                                        deletion,
+                                        "the leader changed before its followers confirmed it"));
+            } else if (lowWatermark.isEmpty()) {
+                turn.then(
+                        () ->
+                                fail(
+                                        deletion,
+                                        "there are fewer in-sync replicas than"
+                                                + " min.insync.replicas"));
+            } else if (lowWatermark.getAsLong() >= deletion.logStartOffset()) {
+                turn.then(() -> deletion.result().complete(deletion.logStartOffset()));
+            }
+        }
+    }
+
+    private void fail(Deletion deletion, String cause) {
+        deletion.result()
+                .completeExceptionally(
+                        new RejectedException(
+                                        ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
+                                        "the leader of "
+                                                + partition
+                                                + " deleted the records before offset "
+                                                + deletion.logStartOffset()
+                                                + ", but "
+                                                + cause
+                                                + ", so they may reappear after a failover; repeat"
+                                                + " the deletion")
+                                .indefinite());
+    }
+}
