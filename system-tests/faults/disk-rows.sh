@@ -168,9 +168,7 @@ power_on() {
   of_node "$1" unmount_disk && of_node "$1" mount_disk || return 1
   # Unless a sync of the node's own took it along: with flush=fsync there are many.
   [[ ! -s "$work/disk-$1/unsynced" ]] && bit "what was not synced on node $1 is gone"
-  jvm_more="-Dkq.boot.id=$(cat /proc/sys/kernel/random/uuid)"
   start_node_of "$1"
-  jvm_more=""
 }
 
 row power-cut "the power of a leader is cut (flush=os): what it had not synced is gone"

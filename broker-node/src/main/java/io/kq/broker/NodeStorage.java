@@ -45,7 +45,6 @@ record NodeStorage(LogStore store, long previousBrokerEpoch) implements DiskUse 
             Clock clock,
             NodeHealth health,
             FaultHandler bugs) {
-
         try {
             LogStore store =
                     LogStore.open(

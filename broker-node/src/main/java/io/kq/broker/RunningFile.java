@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.kq.runtime.io.DurableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -17,6 +19,8 @@ final class RunningFile {
 
     static final String NAME = "running.properties";
 
+    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+
     private final Path file;
 
     private final Map<String, String> facts = new TreeMap<>();
@@ -25,6 +29,8 @@ final class RunningFile {
         this.file = directory.resolve(NAME);
 
         facts.put("pid", Long.toString(ProcessHandle.current().pid()));
+        // Lets kq doctor tell this process from one that got the same pid after a reboot.
+        bootId().ifPresent(id -> facts.put("boot.id", id));
     }
 
     /** Adds a fact and writes all. Durable when it returns. */
@@ -41,5 +47,13 @@ final class RunningFile {
 
     void delete() throws IOException {
         DurableFile.delete(file);
+    }
+
+    private static Optional<String> bootId() {
+        try {
+            return Optional.of(Files.readString(BOOT_ID, UTF_8).strip());
+        } catch (IOException notLinux) {
+            return Optional.empty();
+        }
     }
 }

@@ -162,6 +162,16 @@ final class PartitionTruth {
                                         + disks.log(replica, partition));
             }
         }
+        // A deletion is lost with the replicas that had it, if only another one has all records.
+        long deleted = 0;
+        for (int replica : before.replicas()) {
+            ReplicaLog log = disks.log(replica, partition);
+            boolean present = replica == now.leader() || !committedWhenFenced.containsKey(replica);
+            if (log != null && present && committedPrefixOn(replica) >= kept) {
+                deleted = Math.max(deleted, log.start());
+            }
+        }
+        acknowledgedDeletion = Math.min(acknowledgedDeletion, deleted);
         if (kept < committed.end() || resetting) {
             uncleanEpoch = now.leaderEpoch();
             resetting = true;
