@@ -113,6 +113,11 @@ public final class NodeServer implements AutoCloseable {
         nodeServices.add(bound(List.of(internalService)), true);
     }
 
+    /** The same before {@link #serve}: what is not served yet still gets NOT_READY. */
+    public void serveNodesEarly(BindableService internalService) {
+        nodeServices.add(bound(List.of(internalService)), false);
+    }
+
     /** What the health service says of {@code name}, one of {@link HealthNames}. */
     public void setHealth(String name, boolean serving) {
         health.setStatus(name, serving ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
