@@ -57,6 +57,7 @@ record NodeMetadata(
             NodeEnvironment environment,
             MetadataEnvironment outside,
             StopSequence stop) {
+        NodeContinuity continuity = NodeContinuity.await(config, born, environment, stop);
         EventLoop loop = EventLoop.start("kq-quorum", environment.faults());
         stop.add(Stage.REST, "quorum loop", loop);
         MetadataRelay relay = new MetadataRelay(environment.faults());
@@ -81,6 +82,7 @@ record NodeMetadata(
                         loop,
                         environment.clock(),
                         environment.random());
+        continuity.watch(member);
         try {
             member.begin();
         } catch (IOException e) {

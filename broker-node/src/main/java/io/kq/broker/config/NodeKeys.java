@@ -98,6 +98,14 @@ public final class NodeKeys {
                     "A voter that hears nothing from the leader for this long, up to twice as long,"
                             + " stands for election. Longer where pauses are common.");
 
+    public static final ConfigKey<Boolean> METADATA_ALLOW_ROLLBACK =
+            ConfigKey.of(
+                    "metadata.allow.rollback",
+                    ConfigType.flag(),
+                    "false",
+                    "Lets a voter vote from an older copy of its volume when no intact majority is"
+                            + " left. Can lose metadata and group offsets; set it for one start.");
+
     public static final ConfigKey<Integer> COORDINATION_SHARDS =
             ConfigKey.of(
                     "coordination.shards",
@@ -411,6 +419,7 @@ public final class NodeKeys {
                     METADATA_LISTENER,
                     METADATA_PEERS,
                     METADATA_ELECTION_TIMEOUT,
+                    METADATA_ALLOW_ROLLBACK,
                     COORDINATION_SHARDS,
                     NETWORK_THREADS,
                     OFFSETS_RETENTION,

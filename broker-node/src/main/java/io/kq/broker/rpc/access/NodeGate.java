@@ -12,6 +12,7 @@ import io.kq.internal.v1.FollowRequest;
 import io.kq.internal.v1.FoundRequest;
 import io.kq.internal.v1.ReplicateRequest;
 import io.kq.internal.v1.SessionRequest;
+import io.kq.internal.v1.VoterMarks;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.tls.PeerCertificate;
@@ -90,6 +91,9 @@ public final class NodeGate implements ServerInterceptor {
         }
         if (message instanceof AllocateProducerIdsRequest ids) {
             return OptionalInt.of(ids.getBrokerId());
+        }
+        if (message instanceof VoterMarks marks) {
+            return OptionalInt.of(marks.getNodeId());
         }
         if (message instanceof FollowRequest feed) {
             return OptionalInt.of(feed.getNodeId());
