@@ -43,7 +43,7 @@ final class CompletionCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (name == null || !(name.equals("bash") || name.equals("zsh"))) {
-            throw CommandFailure.usage("which shell? kq completion bash, or kq completion zsh");
+            throw CommandFailure.usage("specify a shell: kq completion bash, or kq completion zsh");
         }
         try (Session session = Session.open(shell, global, OutputFormat.TABLE)) {
             session.terminal().print(CompletionScript.of(name, shell));

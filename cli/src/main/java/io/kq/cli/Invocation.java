@@ -46,7 +46,7 @@ record Invocation(CommandTable.Entry entry, List<String> arguments) {
     private static void requireText(String argument) {
         if (argument.indexOf(UNREADABLE) >= 0) {
             throw CommandFailure.usage(
-                            "'" + argument + "' is not text in the characters of this locale")
+                            "'" + argument + "' is not valid text in this locale's character set")
                     .next("run it in a UTF-8 locale: LC_ALL=C.UTF-8 kq ...");
         }
     }
@@ -68,7 +68,7 @@ record Invocation(CommandTable.Entry entry, List<String> arguments) {
         int index = indexOfWord(rest);
         if (index < 0) {
             throw CommandFailure.usage(
-                            "kq " + first + " needs one of: " + String.join(", ", words(first)))
+                            "kq " + first + " requires one of: " + String.join(", ", words(first)))
                     .next("kq " + first + " --help");
         }
         return rest.remove(index);

@@ -86,9 +86,9 @@ public final class KqCommand {
             failure = CommandFailure.local("IO_ERROR", FileProblem.of(e), e);
         } catch (OutOfMemoryError e) {
             failure =
-                    CommandFailure.local("OUT_OF_MEMORY", "the command's heap is too small", e)
+                    CommandFailure.local("OUT_OF_MEMORY", "the command ran out of heap memory", e)
                             .withDetail(String.valueOf(e.getMessage()))
-                            .next("give it more: KQ_CLI_OPTS=-Xmx1g kq ...");
+                            .next("increase the heap: KQ_CLI_OPTS=-Xmx1g kq ...");
         } catch (Throwable e) {
             failure = bug(e);
         }
@@ -106,8 +106,8 @@ public final class KqCommand {
     }
 
     private static CommandFailure bug(Throwable e) {
-        return CommandFailure.local("INTERNAL", "this is a bug of kq: " + e, e)
-                .next("run it again with -v and report what it prints");
+        return CommandFailure.local("INTERNAL", "internal error (a bug in kq): " + e, e)
+                .next("run it again with -v and report the output");
     }
 
     private int dispatch(List<String> typed) throws Exception {

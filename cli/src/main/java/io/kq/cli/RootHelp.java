@@ -64,7 +64,7 @@ final class RootHelp {
         String first = CommandTable.under(word).get(0).name();
         return text.append("\nExample:\n  kq ")
                 .append(first)
-                .append("\n\nHelp on one of them: kq ")
+                .append("\n\nHelp on one command: kq ")
                 .append(first)
                 .append(" --help\n")
                 .toString();

@@ -84,11 +84,12 @@ final class ToolNames {
         if (plain.startsWith("zookeeper")) {
             return Optional.of(
                     CommandFailure.usage("kq has no ZooKeeper; there is nothing to start")
-                            .next("kq dev (starts a node that needs nothing else)"));
+                            .next("kq dev (starts a self-contained node)"));
         }
         if (plain.equals("storage")) {
             return Optional.of(
-                    CommandFailure.usage("kq needs no format step; a node makes its own directory")
+                    CommandFailure.usage(
+                                    "kq needs no format step; a node initializes its own directory")
                             .next("kq dev, or kq server start --config kq.properties"));
         }
         if (plain.equals("dump-log")) {
@@ -98,15 +99,17 @@ final class ToolNames {
         }
         if (plain.equals("features")) {
             return Optional.of(
-                    CommandFailure.usage("kq has one feature with versions: the cluster's metadata")
-                            .next("kq cluster upgrade --dry-run (shows what each node can read)"));
+                    CommandFailure.usage("kq has only one versioned feature: the metadata version")
+                            .next(
+                                    "kq cluster upgrade --dry-run (shows the version each node"
+                                            + " supports)"));
         }
         return Optional.ofNullable(LATER.get(plain))
                 .map(
                         name ->
                                 CommandFailure.of(
                                                 ErrorCode.UNSUPPORTED,
-                                                name + " is not in this version.")
-                                        .next("kq --help (shows what this version can do)"));
+                                                name + " is not supported in this version.")
+                                        .next("kq --help (lists the supported commands)"));
     }
 }

@@ -46,7 +46,7 @@ class KqCommandTest {
         for (String time : List.of("106752d", "99999999999999d", "999999999999999")) {
             CommandRun run = run("topics --list --request-timeout " + time);
             assertThat(run.exitCode()).as(time).isEqualTo(2);
-            assertThat(run.err()).contains("'" + time + "' is not a time such as 10s");
+            assertThat(run.err()).contains("'" + time + "' is not a duration such as 10s");
         }
     }
 
@@ -68,8 +68,8 @@ class KqCommandTest {
         CommandRun run = CommandRun.against(cluster).input(huge).run("produce -t a");
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.err())
-                .startsWith("error: the command's heap is too small [OUT_OF_MEMORY]  Java heap")
-                .contains("  next: give it more: KQ_CLI_OPTS=-Xmx1g")
+                .startsWith("error: the command ran out of heap memory [OUT_OF_MEMORY]  Java heap")
+                .contains("  next: increase the heap: KQ_CLI_OPTS=-Xmx1g")
                 .doesNotContain("\tat ");
     }
 
@@ -144,9 +144,9 @@ class KqCommandTest {
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.err())
                 .isEqualTo(
-                        "error: kafka-transactions is not in this version."
+                        "error: kafka-transactions is not supported in this version."
                                 + " [UNSUPPORTED]\n"
-                                + "  next: kq --help (shows what this version can do)\n");
+                                + "  next: kq --help (lists the supported commands)\n");
     }
 
     @Test
@@ -246,7 +246,8 @@ class KqCommandTest {
             cluster.goDown(new RejectedException(code, "nobody is known"));
             assertThat(run("topics --list").err())
                     .startsWith(
-                            "error: nobody is known: the metadata quorum seems to be lost. ["
+                            "error: nobody is known: the metadata quorum appears to be unavailable."
+                                    + " ["
                                     + code
                                     + "]\n  next: kq cluster quorum ");
         }

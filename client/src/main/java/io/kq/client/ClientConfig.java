@@ -34,11 +34,12 @@ public record ClientConfig(
     public ClientConfig {
         bootstrapServers = List.copyOf(bootstrapServers);
         if (bootstrapServers.isEmpty()) {
-            throw new IllegalArgumentException("bootstrapServers is empty; name one as host:port");
+            throw new IllegalArgumentException(
+                    "bootstrapServers is empty; specify at least one host:port");
         }
         requestTimeout = Waits.bounded("requestTimeout", requestTimeout);
         if (requestTimeout.isZero()) {
-            throw new IllegalArgumentException("requestTimeout is 0; no call could be answered");
+            throw new IllegalArgumentException("requestTimeout is 0; it must be positive");
         }
         if (traceParent.isPresent() && !isTraceParent(traceParent.get())) {
             throw new IllegalArgumentException(

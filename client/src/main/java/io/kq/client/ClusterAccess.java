@@ -136,8 +136,9 @@ final class ClusterAccess {
     void requireOtherThread() {
         if (loop.isCurrent()) {
             throw new IllegalStateException(
-                    "it would wait for the thread that calls it: what a kq client calls, or does at"
-                            + " the end of a future, must go on elsewhere (whenCompleteAsync)");
+                    "this blocking call would deadlock the client's own thread: call it from"
+                            + " another thread, not from a callback or future completion (use"
+                            + " whenCompleteAsync)");
         }
     }
 

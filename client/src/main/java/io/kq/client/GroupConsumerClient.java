@@ -315,9 +315,9 @@ final class GroupConsumerClient implements KqGroupConsumer {
                                     ErrorCode.OFFSET_OUT_OF_RANGE,
                                     "group '"
                                             + group.groupId()
-                                            + "' has no offset of "
+                                            + "' has no committed offset for "
                                             + partition
-                                            + ", and no reset policy says where to begin")
+                                            + ", and no offset reset policy is set")
                             .with("partition", partition.toString());
         };
     }
@@ -354,7 +354,8 @@ final class GroupConsumerClient implements KqGroupConsumer {
                                     (done, failure) -> {
                                         if (failure != null) {
                                             LOG.warn(
-                                                    "Did not commit group={} offsets={} cause={}",
+                                                    "Offset commit failed group={} offsets={}"
+                                                            + " cause={}",
                                                     group.groupId(),
                                                     offsets,
                                                     failure.getMessage());

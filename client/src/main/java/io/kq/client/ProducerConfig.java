@@ -32,7 +32,7 @@ public record ProducerConfig(
 
     public ProducerConfig {
         if (idempotent && acks != Acks.ALL) {
-            throw new IllegalArgumentException("an idempotent producer needs acks=all");
+            throw new IllegalArgumentException("an idempotent producer requires acks=all");
         }
         linger = Waits.bounded("linger", linger);
         blockMax = Waits.bounded("blockMax", blockMax);

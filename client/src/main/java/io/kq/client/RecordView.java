@@ -98,7 +98,7 @@ public final class RecordView {
     private RecordBytes bytes() {
         if (!valid.getAsBoolean()) {
             throw new IllegalStateException(
-                    "a view ends with the next poll: copy() the records that are to be kept");
+                    "a record view is valid only until the next poll: copy() records to keep them");
         }
         return bytes;
     }

@@ -150,7 +150,7 @@ class ClientIT {
                         }
                     });
             assertThatThrownBy(flushed::join)
-                    .hasMessageContaining("wait for the thread that calls it");
+                    .hasMessageContaining("would deadlock the client's own thread");
         }
     }
 

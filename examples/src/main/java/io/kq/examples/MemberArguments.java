@@ -34,7 +34,7 @@ record MemberArguments(String bootstrap, String topic, String group, long quietP
             System.err.println(
                     notSeconds
                             ? "error: '" + arguments[3] + "' is not a number of seconds"
-                            : "error: an address, a topic and a group are needed");
+                            : "error: an address, a topic and a group are required");
             System.err.println("  next: " + example + " 127.0.0.1:9092 TOPIC GROUP [IDLE_SECONDS]");
             System.exit(2);
         }

@@ -144,7 +144,9 @@ class ClosedClusterIT {
         Ran hidden = withToken("eve").run("kq consume --topic payroll --from-beginning");
         assertThat(hidden.exitCode()).as(hidden.toString()).isEqualTo(3);
         assertThat(hidden.err())
-                .contains("or User:eve may not see it", "kq topics --list (shows those that")
+                .contains(
+                        "or User:eve may not see it",
+                        "kq topics --list (lists the topics visible to")
                 .doesNotContain("--create");
     }
 

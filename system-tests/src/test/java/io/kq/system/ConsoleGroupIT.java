@@ -107,7 +107,7 @@ class ConsoleGroupIT {
                 .contains("grün", "grßn");
         Ran latin = shell.run("kq consume --topic names --group $(printf 'gr\\374n')");
         assertThat(latin.exitCode()).isEqualTo(2);
-        assertThat(latin.err()).contains("not text in the characters of this locale");
+        assertThat(latin.err()).contains("not valid text in this locale's character set");
     }
 
     @Test

@@ -147,7 +147,7 @@ class OperatorIT {
     private void drainAndUndrain() {
         ok("kq leaders --elect --election-type preferred --all-topic-partitions");
         assertThat(described().get(0).leader()).isEqualTo("3");
-        assertThat(ok("kq node drain 3")).isEqualTo("Node 3 is drained: it leads nothing.\n");
+        assertThat(ok("kq node drain 3")).isEqualTo("Node 3 is drained: it leads no partitions.\n");
         assertThat(described()).noneMatch(p -> p.leader().equals("3"));
         assertThat(ok("kq cluster brokers")).containsPattern("(?m)^3 .* DRAINING ");
         ok("kq node undrain 3");

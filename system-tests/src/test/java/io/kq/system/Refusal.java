@@ -17,7 +17,9 @@ final class Refusal {
     static void check(Ran ran, int exitCode) {
         List<String> lines = ran.errLines();
         assertThat(ran.err()).as(ran.line()).startsWith("error: ").contains("\n  next: ");
-        assertThat(ran.err()).as(ran.line()).doesNotContain("\tat ", "Exception", "this is a bug");
+        assertThat(ran.err())
+                .as(ran.line())
+                .doesNotContain("\tat ", "Exception", "this is a bug", "a bug in kq");
         assertThat(lines).as(ran.line()).hasSizeLessThanOrEqualTo(LINES_MAX);
         assertThat(lines.subList(1, lines.size()))
                 .as(ran.line())

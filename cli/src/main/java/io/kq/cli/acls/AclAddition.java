@@ -50,7 +50,7 @@ final class AclAddition {
         created.warnings().forEach(warning -> session.notice("WARNING: " + warning));
         noticeUnknownTopics(missing);
         if (dryRun) {
-            session.notice("Dry run: nothing changed. Leave --dry-run out to add them.");
+            session.notice("Dry run: nothing changed. Omit --dry-run to add them.");
         }
     }
 
@@ -88,11 +88,11 @@ final class AclAddition {
                     .ifPresent(
                             near ->
                                     session.notice(
-                                            "WARNING: There is no topic '"
+                                            "WARNING: Topic '"
                                                     + name
-                                                    + "', but one named '"
+                                                    + "' does not exist; did you mean '"
                                                     + near
-                                                    + "'."));
+                                                    + "'?"));
         }
     }
 }

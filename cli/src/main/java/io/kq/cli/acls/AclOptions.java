@@ -75,9 +75,8 @@ final class AclOptions {
         if (hosts.stream().anyMatch(host -> !host.strip().equals("*"))) {
             throw CommandFailure.of(
                             ErrorCode.UNSUPPORTED,
-                            "ACLs of kq hold for all hosts: an address proves nothing about who"
-                                    + " calls.")
-                    .next("leave --allow-host and --deny-host out; firewalls know hosts");
+                            "Host-based ACLs are not supported: ACLs in kq apply to all hosts.")
+                    .next("omit --allow-host and --deny-host; use a firewall to restrict hosts");
         }
         List<Party> parties = new ArrayList<>();
         for (String typed : allowed) {
@@ -115,7 +114,7 @@ final class AclOptions {
 
     private static CommandFailure unknown(String operation) {
         List<String> names = KafkaWords.operationNames();
-        return CommandFailure.usage("--operation: there is no operation '" + operation + "'")
+        return CommandFailure.usage("--operation: unknown operation '" + operation + "'")
                 .didYouMean(DidYouMean.among(names, operation))
                 .next("one of " + String.join(", ", names));
     }

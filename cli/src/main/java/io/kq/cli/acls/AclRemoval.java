@@ -24,7 +24,7 @@ final class AclRemoval {
     void run(List<AclFilter> filters, boolean force, boolean dryRun) {
         List<AclBinding> meant = delete(filters, true);
         if (meant.isEmpty()) {
-            session.notice("There is no such ACL: nothing to remove.");
+            session.notice("No matching ACLs: nothing to remove.");
             noticeOthers(filters);
         } else if (!force && !dryRun) {
             Confirmation.require(session, question(meant), "Nothing was removed.");
@@ -32,7 +32,7 @@ final class AclRemoval {
         List<AclBinding> removed = dryRun || meant.isEmpty() ? meant : delete(filters, false);
         new AclPrinter(session).print("Removed ACLs for resource", "removed", removed);
         if (dryRun && !meant.isEmpty()) {
-            session.notice("Dry run: nothing changed. Leave --dry-run out to remove them.");
+            session.notice("Dry run: nothing changed. Omit --dry-run to remove them.");
         }
     }
 
@@ -88,7 +88,7 @@ final class AclRemoval {
                         .map(operation -> "--operation " + KafkaWords.name(operation))
                         .collect(Collectors.joining(" "));
         if (!operations.isEmpty()) {
-            session.notice("  there are others, which would go with: " + operations);
+            session.notice("  to remove the other ACLs, use: " + operations);
         }
     }
 }

@@ -48,7 +48,7 @@ final class AclSelection {
     SortedSet<AclBinding> bindings() {
         List<Party> parties = acls.parties();
         if (parties.isEmpty()) {
-            throw CommandFailure.usage("--add needs --allow-principal or --deny-principal");
+            throw CommandFailure.usage("--add requires --allow-principal or --deny-principal");
         }
         List<Use> uses = uses(Set.of(AclOperation.ALL));
         if (uses.isEmpty()) {
@@ -89,9 +89,9 @@ final class AclSelection {
         CommandFailure refusal = CommandFailure.usage(problem);
         return name.length() > 1 && name.indexOf('*') == name.length() - 1
                 ? refusal.next(
-                        "'"
+                        "to match a prefix, use '"
                                 + name.substring(0, name.length() - 1)
-                                + "' with --resource-pattern-type prefixed: all that begin so")
+                                + "' with --resource-pattern-type prefixed")
                 : refusal;
     }
 
@@ -115,7 +115,7 @@ final class AclSelection {
 
     private static CommandFailure noResource(String verb) {
         return CommandFailure.usage(
-                verb + " needs a resource: --topic, --group, --transactional-id or --cluster");
+                verb + " requires a resource: --topic, --group, --transactional-id or --cluster");
     }
 
     private List<Use> uses(Set<AclOperation> otherwise) {
@@ -166,14 +166,14 @@ final class AclSelection {
     private void checkRole(List<Resource> all) {
         if (!acls.operations.isEmpty() || !acls.denied.isEmpty()) {
             throw CommandFailure.usage(
-                    "--producer and --consumer say what is allowed: --operation and"
-                            + " --deny-principal go without them");
+                    "--producer and --consumer cannot be combined with --operation or"
+                            + " --deny-principal");
         }
         if (resources.topics.isEmpty() || (acls.consumer && resources.groups.isEmpty())) {
             throw CommandFailure.usage(
                     acls.consumer
-                            ? "--consumer needs --topic and --group"
-                            : "--producer needs --topic");
+                            ? "--consumer requires --topic and --group"
+                            : "--producer requires --topic");
         }
         for (Resource resource : all) {
             boolean used =
@@ -182,13 +182,12 @@ final class AclSelection {
             if (!used) {
                 throw CommandFailure.usage(
                         switch (resource.type()) {
-                            case GROUP -> "--group goes with --consumer, not with --producer alone";
+                            case GROUP -> "--group with --producer also requires --consumer";
                             case TRANSACTIONAL_ID ->
-                                    "--transactional-id goes with --producer, not with --consumer"
-                                            + " alone";
+                                    "--transactional-id with --consumer also requires --producer";
                             case CLUSTER, TOPIC ->
-                                    "--cluster goes without --producer and --consumer;"
-                                            + " --idempotent is what a producer may need of it";
+                                    "--cluster cannot be combined with --producer or --consumer;"
+                                        + " use --idempotent for a producer's cluster permission";
                         });
             }
         }

@@ -22,13 +22,11 @@ import picocli.CommandLine.Option;
         customSynopsis = "kq acls --list|--add|--remove [RESOURCE] [WHO] [--operation OP] [...]",
         description = {
             "",
-            "Say who may do what. What no ACL allows is denied, and a denial is stronger",
-            "than whatever allows. (kafka-acls)"
-        },
-        footer = {
+            "Manage ACLs. Access is denied unless an ACL allows it, and a deny rule",
+            "overrides an allow rule. (kafka-acls)",
             "",
-            "Read, Write, Delete and Alter allow Describe too, AlterConfigs DescribeConfigs.",
-            "At a terminal you are asked before something is removed.",
+            "Read, Write, Delete and Alter imply Describe; AlterConfigs, DescribeConfigs.",
+            "On a terminal, --remove asks for confirmation.",
             "",
             "Examples:",
             "  kq acls --add --allow-principal User:alice --producer --topic orders",
@@ -41,13 +39,13 @@ public final class AclsCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @ArgGroup(validate = false, heading = "%nWhat to do, one of:%n", order = 1)
+    @ArgGroup(validate = false, heading = "%nActions (choose one):%n", order = 1)
     private Action action = new Action();
 
     @ArgGroup(validate = false, heading = "%nResources:%n", order = 2)
     private ResourceOptions resources = new ResourceOptions();
 
-    @ArgGroup(validate = false, heading = "%nWho, and what:%n", order = 3)
+    @ArgGroup(validate = false, heading = "%nPrincipals and operations:%n", order = 3)
     private AclOptions acls = new AclOptions();
 
     @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)
@@ -55,7 +53,7 @@ public final class AclsCommand implements Callable<Integer> {
 
     /** The verbs. */
     static final class Action {
-        @Option(names = "--list", description = "Show ACLs: all, or those of the resources.")
+        @Option(names = "--list", description = "List all ACLs, or those of the given resources.")
         boolean list;
 
         @Option(names = "--add", description = "Add ACLs.")
@@ -64,7 +62,7 @@ public final class AclsCommand implements Callable<Integer> {
         @Option(names = "--remove", description = "Remove ACLs.")
         boolean remove;
 
-        @Option(names = "--force", description = "With --remove: do not ask.")
+        @Option(names = "--force", description = "With --remove: skip the confirmation.")
         boolean force;
 
         @Option(names = "--dry-run", description = "Only show what would change.")
@@ -78,7 +76,7 @@ public final class AclsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if ((action.list ? 1 : 0) + (action.add ? 1 : 0) + (action.remove ? 1 : 0) != 1) {
-            throw CommandFailure.usage("exactly one of --list, --add, --remove is needed");
+            throw CommandFailure.usage("exactly one of --list, --add, --remove is required");
         }
         check();
         // What was typed is read whole before anything is asked.
@@ -104,24 +102,23 @@ public final class AclsCommand implements Callable<Integer> {
         boolean parties = !acls.allowed.isEmpty() || !acls.denied.isEmpty();
         if (action.list && (parties || acls.hasRole() || action.dryRun)) {
             throw CommandFailure.usage(
-                            "--list shows what is there: --allow-principal, --deny-principal,"
-                                    + " --producer, --consumer and --dry-run go without it")
+                            "--list cannot be combined with --allow-principal, --deny-principal,"
+                                    + " --producer, --consumer or --dry-run")
                     .next("kq acls --list --principal User:alice");
         }
         if (action.add && !acls.principals.isEmpty()) {
-            throw CommandFailure.usage("--principal goes with --list and --remove only")
-                    .next("--allow-principal or --deny-principal says who may, or may not");
+            throw CommandFailure.usage("--principal requires --list or --remove")
+                    .next("use --allow-principal or --deny-principal");
         }
         if (parties && !acls.principals.isEmpty()) {
             throw CommandFailure.usage(
-                    "--principal means all ACLs of somebody: it goes without --allow-principal and"
-                            + " --deny-principal");
+                    "--principal cannot be combined with --allow-principal or --deny-principal");
         }
         if (acls.idempotent && !acls.producer) {
-            throw CommandFailure.usage("--idempotent goes with --producer only");
+            throw CommandFailure.usage("--idempotent requires --producer");
         }
         if (action.force && !action.remove) {
-            throw CommandFailure.usage("--force goes with --remove only: nothing else asks");
+            throw CommandFailure.usage("--force requires --remove");
         }
     }
 
@@ -154,7 +151,7 @@ public final class AclsCommand implements Callable<Integer> {
             }
         }
         if (found.isEmpty()) {
-            session.notice("There is no such ACL.");
+            session.notice("No matching ACLs.");
         }
     }
 }

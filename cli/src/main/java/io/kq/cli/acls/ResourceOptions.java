@@ -59,7 +59,7 @@ final class ResourceOptions {
         if (unknownToKq != null) {
             throw CommandFailure.of(
                             ErrorCode.UNSUPPORTED,
-                            "kq has no delegation tokens, and no ACLs on users.")
+                            "kq does not support delegation tokens or ACLs on users.")
                     .next("--topic, --group, --transactional-id or --cluster");
         }
         List<Resource> all = new ArrayList<>();
@@ -76,7 +76,7 @@ final class ResourceOptions {
             List<Resource> all, ResourceType type, List<String> names, String option) {
         for (String name : names) {
             if (name.isBlank()) {
-                throw CommandFailure.usage(option + ": the name is empty; '*' stands for all");
+                throw CommandFailure.usage(option + ": the name is empty; use '*' to match all");
             }
             all.add(new Resource(type, name.strip()));
         }
@@ -89,7 +89,7 @@ final class ResourceOptions {
             case PREFIXED -> PatternType.PREFIXED;
             case ANY, MATCH ->
                     throw CommandFailure.usage(
-                            "--resource-pattern-type: with --add it is literal or prefixed");
+                            "--resource-pattern-type must be literal or prefixed with --add");
         };
     }
 

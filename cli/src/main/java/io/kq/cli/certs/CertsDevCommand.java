@@ -84,7 +84,7 @@ public final class CertsDevCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (wishes.nodes < 0 || wishes.nodes > 1000) {
-            throw CommandFailure.usage("--nodes is 0 to 1000, not " + wishes.nodes);
+            throw CommandFailure.usage("--nodes must be 0 to 1000, not " + wishes.nodes);
         }
         TestAuthority authority = TestAuthority.in(Path.of(wishes.directory));
         List<Path> written = new ArrayList<>();
@@ -102,7 +102,7 @@ public final class CertsDevCommand implements Callable<Integer> {
         Terminal terminal = shell.terminal();
         written.forEach(file -> terminal.println(file.toString()));
         if (written.isEmpty()) {
-            terminal.errorLine("All of them were there.");
+            terminal.errorLine("All files already exist.");
         }
         terminal.errorLine(
                 "  next: in each node's kq.properties: tls.ca="

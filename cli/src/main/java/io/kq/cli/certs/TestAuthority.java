@@ -123,7 +123,7 @@ final class TestAuthority {
                 }
             }
         } catch (CertificateException e) {
-            throw new IOException(file + " is no certificate: " + e.getMessage(), e);
+            throw new IOException(file + " is not a valid certificate: " + e.getMessage(), e);
         }
         return hosts;
     }
@@ -132,7 +132,7 @@ final class TestAuthority {
     static void requireName(String option, String name) {
         if (!CLIENT.matcher(name).matches()) {
             throw CommandFailure.usage(
-                    option + ": '" + name + "' is no name: letters, digits, ._-");
+                    option + ": '" + name + "' is not a valid name; use letters, digits and ._-");
         }
     }
 
@@ -178,7 +178,7 @@ final class TestAuthority {
         try {
             if (keytool.waitFor() != 0) {
                 throw CommandFailure.local(
-                        "KEYTOOL_FAILED", "Java's keytool made no certificate: " + said, null);
+                        "KEYTOOL_FAILED", "keytool failed to create a certificate: " + said, null);
             }
         } catch (InterruptedException e) {
             keytool.destroy();

@@ -17,8 +17,8 @@ import picocli.CommandLine.Command;
         customSynopsis = "kq cluster brokers [OPTIONS]",
         description = {
             "",
-            "List the brokers of the cluster, and what each stores; with -o wide also their",
-            "data directories: whether they take writes, and how full their disks are."
+            "List the brokers and how much each stores. With -o wide, also list their data",
+            "directories with write status and disk usage."
         },
         footer = {
             "",

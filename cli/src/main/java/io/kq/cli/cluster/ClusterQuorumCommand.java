@@ -83,11 +83,11 @@ public final class ClusterQuorumCommand implements Callable<Integer> {
                 + up
                 + " of "
                 + quorum.voters().size()
-                + " voters can be reached, and it takes "
+                + " voters are reachable, and a majority is "
                 + needed
-                + ". Nothing can be changed until then.\n  next: "
+                + ". Metadata cannot be changed until a leader is elected.\n  next: "
                 + (up < needed
                         ? "start the nodes that are DOWN"
-                        : "run it again in some seconds: an election may be under way");
+                        : "retry in a few seconds: an election may be in progress");
     }
 }

@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
         description = {
             "",
             "Show the cluster: health, metadata quorum, brokers, partitions.",
-            "The exit code is 0 whatever it shows; kq cluster health is for scripts."
+            "Exits 0 even if the cluster is unhealthy; use kq cluster health in scripts."
         },
         footer = {
             "",

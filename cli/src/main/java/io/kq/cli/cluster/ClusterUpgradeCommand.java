@@ -66,7 +66,7 @@ public final class ClusterUpgradeCommand implements Callable<Integer> {
                         session,
                         "Upgrade the metadata to version "
                                 + upgrade.after()
-                                + "? Nodes of an older kq will not start any more.",
+                                + "? Older versions of kq will no longer start.",
                         "Nothing was changed.");
                 upgrade = session.await(session.admin().upgradeMetadata(false));
             }
@@ -120,8 +120,8 @@ public final class ClusterUpgradeCommand implements Callable<Integer> {
                 upgrade.readers().stream()
                         .anyMatch(reader -> reader.metadataVersionMax() > upgrade.before());
         return newerThere
-                ? present + ". Start these with the new kq first: node " + old + "."
-                : present + ", the highest that its nodes can read.";
+                ? present + ". Upgrade these nodes first: node " + old + "."
+                : present + ", the highest that all nodes support.";
     }
 
     private String json(MetadataUpgrade upgrade) {

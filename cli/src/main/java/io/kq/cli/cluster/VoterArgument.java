@@ -18,14 +18,14 @@ final class VoterArgument {
     int number() {
         String name = id;
         if (name == null) {
-            throw CommandFailure.usage("which node? It is named by its number")
-                    .next("kq cluster brokers (shows their numbers)");
+            throw CommandFailure.usage("a node id is required")
+                    .next("kq cluster brokers (lists the node ids)");
         }
         try {
             return Integer.parseUnsignedInt(name);
         } catch (NumberFormatException e) {
-            throw CommandFailure.usage("a node is named by its number, not '" + name + "'")
-                    .next("kq cluster brokers (shows their numbers)");
+            throw CommandFailure.usage("'" + name + "' is not a valid node id")
+                    .next("kq cluster brokers (lists the node ids)");
         }
     }
 }

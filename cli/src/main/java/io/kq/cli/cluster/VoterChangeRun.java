@@ -66,9 +66,9 @@ final class VoterChangeRun {
                     .errorLine(
                             "note: "
                                     + voters.size()
-                                    + " voters bear the loss of no more than "
+                                    + " voters tolerate no more failures than "
                                     + (voters.size() - 1)
-                                    + " do; 3 or 5 are better");
+                                    + "; use 3 or 5");
         }
     }
 }

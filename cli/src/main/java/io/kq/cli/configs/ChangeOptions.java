@@ -56,12 +56,12 @@ final class ChangeOptions {
             for (String key : list.split(",", -1)) {
                 if (changes.put(key.strip(), Optional.empty()) != null) {
                     throw CommandFailure.usage(
-                            "'" + key.strip() + "' is named twice, to be set and to be deleted");
+                            "'" + key.strip() + "' cannot be both set and deleted");
                 }
             }
         }
         if (changes.isEmpty()) {
-            throw CommandFailure.usage("--alter needs --add-config or --delete-config");
+            throw CommandFailure.usage("--alter requires --add-config or --delete-config");
         }
         return changes;
     }
@@ -80,7 +80,7 @@ final class ChangeOptions {
             }
         }
         if (depth != 0) {
-            throw CommandFailure.usage("--add-config: '" + list + "' has brackets without an end");
+            throw CommandFailure.usage("--add-config: '" + list + "' has an unclosed bracket");
         }
         pairs.add(list.substring(start));
         return pairs;

@@ -34,7 +34,7 @@ final class ConfigAlteration {
         warnings.forEach(warning -> session.notice("WARNING: " + warning));
         print(resource, changes, warnings);
         if (options.dryRun) {
-            session.notice("Dry run: nothing changed. Leave --dry-run out to change it.");
+            session.notice("Dry run: nothing changed. Omit --dry-run to apply.");
         }
     }
 
@@ -53,7 +53,7 @@ final class ConfigAlteration {
                     .next(
                             "kq configs --describe --entity-type brokers "
                                     + which
-                                    + " --all (shows what it runs with)");
+                                    + " --all (shows the effective settings)");
         }
         return Explanation.of(e);
     }

@@ -22,18 +22,12 @@ import picocli.CommandLine.Spec;
         customSynopsis = "kq configs --describe|--alter --entity-type TYPE [--entity-name X] [...]",
         description = {
             "",
-            "Show and change the configs of topics, the settings of brokers and the quotas of"
-                    + " clients.",
-            "Some settings can be changed while brokers run; others need their files and a"
-                    + " restart.",
-            "(kafka-configs)"
-        },
-        footer = {
-            "",
+            "Describe and alter topic configs, broker settings and client quotas.",
+            "Dynamic broker settings apply at once; the others need a change to the config",
+            "file and a restart.",
             "Values may have units: retention.ms=7d, segment.bytes=64MiB.",
-            "",
-            "Quotas are producer_byte_rate and consumer_byte_rate, in bytes a second on each node.",
-            "Clients over one are slowed down, and get no errors.",
+            "Quotas are producer_byte_rate and consumer_byte_rate, in bytes/s per node.",
+            "Clients that exceed a quota are throttled and get no errors.",
             "",
             "Examples:",
             "  kq configs --describe --topic first_topic --all",
@@ -51,13 +45,13 @@ public final class ConfigsCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @ArgGroup(validate = false, heading = "%nWhat to do, one of:%n", order = 1)
+    @ArgGroup(validate = false, heading = "%nActions (choose one):%n", order = 1)
     private Action action = new Action();
 
-    @ArgGroup(validate = false, heading = "%nOf what:%n", order = 2)
+    @ArgGroup(validate = false, heading = "%nEntity:%n", order = 2)
     private EntityOptions entity = new EntityOptions();
 
-    @ArgGroup(validate = false, heading = "%nOf whom, for quotas:%n", order = 3)
+    @ArgGroup(validate = false, heading = "%nQuota entity:%n", order = 3)
     private QuotaOptions quotas = new QuotaOptions();
 
     @ArgGroup(validate = false, heading = "%nWith --alter:%n", order = 4)
@@ -70,13 +64,13 @@ public final class ConfigsCommand implements Callable<Integer> {
 
     /** The verbs. */
     static final class Action {
-        @Option(names = "--describe", description = "Show what was set.")
+        @Option(names = "--describe", description = "Show the configs that are set.")
         boolean describe;
 
         @Option(names = "--all", description = "With --describe: the defaults too.")
         boolean all;
 
-        @Option(names = "--alter", description = "Change configs; what is not named stays.")
+        @Option(names = "--alter", description = "Change the given configs and keep the others.")
         boolean alter;
     }
 
@@ -87,15 +81,15 @@ public final class ConfigsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (action.describe == action.alter) {
-            throw CommandFailure.usage("exactly one of --describe, --alter is needed");
+            throw CommandFailure.usage("exactly one of --describe, --alter is required");
         }
         if (action.alter && action.all) {
-            throw CommandFailure.usage("--all goes with --describe only");
+            throw CommandFailure.usage("--all requires --describe");
         }
         if (action.describe && changes.isUsed()) {
             throw CommandFailure.usage(
-                    "--add-config, --add-config-file, --delete-config and --dry-run go with --alter"
-                            + " only");
+                    "--add-config, --add-config-file, --delete-config and --dry-run require"
+                            + " --alter");
         }
         Optional<QuotaChoice> clients = quotas.choice().or(() -> entity.quotas(isDefaultFirst()));
         if (clients.isPresent()) {

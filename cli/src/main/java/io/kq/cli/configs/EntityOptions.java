@@ -78,7 +78,8 @@ final class EntityOptions {
             return Optional.empty();
         }
         if (isUser.size() < typeNames.size() || topic != null || broker != null) {
-            throw CommandFailure.usage("quotas and other configs are asked for one by one");
+            throw CommandFailure.usage(
+                    "quotas and other configs cannot be combined in one command");
         }
         List<String> typed = new ArrayList<>(names);
         defaults.forEach(each -> typed.add(defaultFirst ? 0 : typed.size(), QuotaEntity.DEFAULT));
@@ -92,7 +93,7 @@ final class EntityOptions {
         int ways = (typeName == null ? 0 : 1) + (topic == null ? 0 : 1) + (broker == null ? 0 : 1);
         if (ways != 1 || (typeName == null && (name != null || entityDefault))) {
             throw CommandFailure.usage(
-                    "one of --entity-type with --entity-name, --topic, --broker is needed");
+                    "one of --entity-type with --entity-name, --topic, --broker is required");
         }
         if (topic != null) {
             name = topic;
@@ -105,7 +106,7 @@ final class EntityOptions {
         ConfigResource.Type type = named(String.valueOf(typeName).toLowerCase(Locale.ROOT));
         if (entityDefault && (type != ConfigResource.Type.BROKER || name != null)) {
             throw CommandFailure.usage(
-                    "--entity-default goes with --entity-type brokers, in place of --entity-name");
+                    "--entity-default requires --entity-type brokers and replaces --entity-name");
         }
         return type;
     }
@@ -113,7 +114,9 @@ final class EntityOptions {
     private static @Nullable String one(String option, List<String> typed) {
         if (typed.size() > 1) {
             throw CommandFailure.usage(option + " is given more than once")
-                    .next("it may be with --entity-type users and clients, for quotas");
+                    .next(
+                            "it can be repeated only for quotas, with --entity-type users and"
+                                    + " clients");
         }
         return typed.isEmpty() ? null : typed.get(0);
     }
@@ -125,13 +128,14 @@ final class EntityOptions {
             default -> {
                 if (KAFKA_ONLY.contains(typeName)) {
                     throw CommandFailure.of(
-                                    ErrorCode.UNSUPPORTED, "kq has no configs of " + typeName + ".")
+                                    ErrorCode.UNSUPPORTED,
+                                    "kq does not support configs for " + typeName + ".")
                             .next("--entity-type topics, brokers, users or clients");
                 }
                 throw CommandFailure.usage(
                         "--entity-type: '"
                                 + typeName
-                                + "' is none of topics, brokers, users, clients");
+                                + "' is not one of: topics, brokers, users, clients");
             }
         };
     }
@@ -143,7 +147,7 @@ final class EntityOptions {
         }
         String named = name;
         if (named == null) {
-            throw CommandFailure.usage("--alter needs --entity-name: one at a time")
+            throw CommandFailure.usage("--alter requires --entity-name")
                     .next("--entity-type brokers --entity-default changes all brokers");
         }
         return resource(type, named);
@@ -188,7 +192,9 @@ final class EntityOptions {
     }
 
     private static String down(int broker) {
-        return "Broker " + broker + " is down, and only a broker itself knows its settings.";
+        return "Broker "
+                + broker
+                + " is down; its settings are available only while it is running.";
     }
 
     /** A node is not asked for what it cannot tell: that would take until the deadline. */
@@ -196,7 +202,7 @@ final class EntityOptions {
         int id = Integer.parseInt(resource.name());
         if (brokers(session).stream().anyMatch(broker -> broker.id() == id && !broker.up())) {
             throw CommandFailure.of(ErrorCode.UNREACHABLE, down(id))
-                    .next("start it, or look at its settings file");
+                    .next("start it, or read its config file");
         }
     }
 
@@ -207,8 +213,8 @@ final class EntityOptions {
         try {
             return ConfigResource.broker(Integer.parseInt(name));
         } catch (NumberFormatException e) {
-            throw CommandFailure.usage("a broker is named by its id, not '" + name + "'")
-                    .next("kq cluster brokers (shows their ids)");
+            throw CommandFailure.usage("'" + name + "' is not a valid broker id")
+                    .next("kq cluster brokers (lists the broker ids)");
         }
     }
 }

@@ -46,7 +46,7 @@ final class QuotaAlteration {
             }
         }
         if (options.dryRun) {
-            session.notice("Dry run: nothing changed. Leave --dry-run out to change it.");
+            session.notice("Dry run: nothing changed. Omit --dry-run to apply.");
         }
     }
 

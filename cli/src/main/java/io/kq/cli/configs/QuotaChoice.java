@@ -29,7 +29,8 @@ record QuotaChoice(List<Part> parts) {
     QuotaChoice {
         if (parts.size() > 2
                 || parts.stream().map(Part::isUser).distinct().count() < parts.size()) {
-            throw CommandFailure.usage("a quota is one user's, one client id's, or both's");
+            throw CommandFailure.usage(
+                    "a quota applies to one user, one client id, or one of each");
         }
     }
 
@@ -40,7 +41,7 @@ record QuotaChoice(List<Part> parts) {
      */
     static QuotaChoice of(List<Boolean> isUser, List<String> names) {
         if (names.size() > isUser.size()) {
-            throw CommandFailure.usage("more names than --entity-type")
+            throw CommandFailure.usage("more entity names than --entity-type options")
                     .next(
                             "kq configs --entity-type users --entity-name U --entity-type clients"
                                     + " --entity-name C");
@@ -60,7 +61,8 @@ record QuotaChoice(List<Part> parts) {
     /** The one that is to be changed. */
     QuotaEntity entity() {
         if (parts.stream().anyMatch(part -> part.name() == null)) {
-            throw CommandFailure.usage("--alter needs --entity-name or --entity-default for each");
+            throw CommandFailure.usage(
+                    "--alter requires --entity-name or --entity-default for each entity type");
         }
         return new QuotaEntity(name(true), name(false));
     }

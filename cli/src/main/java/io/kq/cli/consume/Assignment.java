@@ -118,7 +118,7 @@ final class Assignment implements ReadPartitions {
                             ErrorCode.PARTITION_NOT_FOUND,
                             "Topic '" + topic + "' has no partition " + only + ".")
                     .withDetail("partitions 0 to " + (all.size() - 1) + " exist")
-                    .next("leave --partition out to read all of them");
+                    .next("omit --partition to read all partitions");
         }
         return List.of(partition);
     }

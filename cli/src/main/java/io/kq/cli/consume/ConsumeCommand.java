@@ -193,16 +193,17 @@ public final class ConsumeCommand implements Callable<Integer> {
     private @Nullable Pattern pattern() {
         String include = source.include;
         if ((source.topic == null) == (include == null)) {
-            throw CommandFailure.usage("one of --topic and --include is needed")
+            throw CommandFailure.usage("one of --topic and --include is required")
                     .next("kq consume --help");
         }
         if (include != null && start.partition != null) {
-            throw CommandFailure.usage("--partition goes with --topic");
+            throw CommandFailure.usage("--partition requires --topic");
         }
         try {
             return include == null ? null : Pattern.compile(include.replace(',', '|'));
         } catch (PatternSyntaxException e) {
-            throw CommandFailure.usage("--include: '" + include + "' is no regular expression");
+            throw CommandFailure.usage(
+                    "--include: '" + include + "' is not a valid regular expression");
         }
     }
 
@@ -210,13 +211,13 @@ public final class ConsumeCommand implements Callable<Integer> {
         boolean plain = printing.properties.isEmpty() && printing.format == null;
         if (format.isJson()) {
             if (!plain) {
-                throw CommandFailure.usage("-o json goes without -f and --property");
+                throw CommandFailure.usage("-o json cannot be combined with -f or --property");
             }
             return new JsonRecords(format == OutputFormat.JSON);
         }
         if (printing.format != null) {
             if (!printing.properties.isEmpty()) {
-                throw CommandFailure.usage("-f goes without --property");
+                throw CommandFailure.usage("-f cannot be combined with --property");
             }
             return new FormatString(printing.format);
         }

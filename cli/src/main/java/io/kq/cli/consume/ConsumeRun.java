@@ -91,7 +91,7 @@ final class ConsumeRun {
 
     private CommandFailure topicGone(RejectedException e) {
         String topic = e.metadata().getOrDefault("name", source.topic().orElse(""));
-        return CommandFailure.from(e, "Topic '" + topic + "' does not exist any more.")
+        return CommandFailure.from(e, "Topic '" + topic + "' no longer exists.")
                 .didYouMean("")
                 .next("kq topics --list");
     }
@@ -260,7 +260,7 @@ final class ConsumeRun {
                                 jump.partition())
                         : String.format(
                                 Locale.ROOT,
-                                "WARNING: records of %s were lost: goes on at offset %d instead of"
+                                "WARNING: records of %s were lost: resuming at offset %d instead of"
                                         + " %d.",
                                 jump.partition(),
                                 jump.to(),
@@ -273,13 +273,13 @@ final class ConsumeRun {
         long nanos = clock.nanoTime();
         if (now.isEmpty()) {
             if (troubleTold) {
-                session.notice("The group is joined again.");
+                session.notice("Rejoined the group.");
             }
             troubleTold = false;
             troubleSinceNanos = nanos;
         } else if (!troubleTold && nanos - troubleSinceNanos >= TROUBLE_AFTER.toNanos()) {
             troubleTold = true;
-            session.notice("WARNING: not in the group now, trying on: " + now.get());
+            session.notice("WARNING: disconnected from the group, retrying: " + now.get());
         }
     }
 

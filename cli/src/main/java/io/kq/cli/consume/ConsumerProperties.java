@@ -53,7 +53,7 @@ public final class ConsumerProperties {
     public static ConsumerConfig config(Session session, Reset reset) {
         ConsumerProperties known = of(session);
         if (known.properties.containsKey("group.id")) {
-            throw CommandFailure.usage("this command reads without a group: leave group.id out");
+            throw CommandFailure.usage("this command does not use a consumer group: omit group.id");
         }
         return known.config(reset);
     }
@@ -76,11 +76,11 @@ public final class ConsumerProperties {
         String set = properties.getOrDefault("group.id", "");
         if (typed != null && !set.isEmpty() && !set.equals(typed)) {
             throw CommandFailure.usage(
-                    "--group says '" + typed + "' and group.id '" + set + "': which is it?");
+                    "--group '" + typed + "' conflicts with group.id '" + set + "'");
         }
         String id = typed == null ? set : typed;
         if (typed != null && typed.isEmpty()) {
-            throw CommandFailure.usage("--group needs a name");
+            throw CommandFailure.usage("--group must not be empty");
         }
         return id.isEmpty() ? Optional.empty() : Optional.of(group(id, GroupConfig.of(id)));
     }
@@ -137,9 +137,8 @@ public final class ConsumerProperties {
     void requireNoOtherStart() {
         if (!properties.getOrDefault("auto.offset.reset", "earliest").equals("earliest")) {
             throw CommandFailure.usage(
-                    "--from-beginning and auto.offset.reset="
-                            + properties.get("auto.offset.reset")
-                            + ": which is it?");
+                    "--from-beginning conflicts with auto.offset.reset="
+                            + properties.get("auto.offset.reset"));
         }
     }
 

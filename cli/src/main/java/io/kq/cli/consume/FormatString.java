@@ -30,7 +30,8 @@ final class FormatString implements RecordWriter {
             boolean last = i + 1 == format.length();
             if (c == '%') {
                 if (last) {
-                    throw CommandFailure.usage("-f: a % ends the format; write %% for a percent");
+                    throw CommandFailure.usage(
+                            "-f: the format ends with a single %; write %% for a percent sign");
                 }
                 field(format.charAt(i + 1));
                 i += 2;

@@ -85,8 +85,8 @@ final class GroupShare implements ReadPartitions {
         @Override
         public void onLost(Set<TopicPartition> partitions) {
             session.notice(
-                    "WARNING: the group took this consumer for dead and gave its partitions away;"
-                            + " what it printed last may come again.");
+                    "WARNING: this consumer was evicted from the group and its partitions were"
+                            + " reassigned; the last records may be delivered again.");
         }
     }
 

@@ -68,7 +68,7 @@ final class KafkaLines implements RecordWriter {
                             || value.endsWith(".ByteArrayDeserializer");
             if (!bytesAsTheyAre) {
                 throw CommandFailure.usage(
-                        property + ": kq prints bytes as they are; " + value + " is not known");
+                        property + ": " + value + " is not supported; kq prints raw bytes");
             }
         } else if (!KNOWN.contains(property)) {
             throw CommandFailure.usage("unknown property '" + property + "' of --property")

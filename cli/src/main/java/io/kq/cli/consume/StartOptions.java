@@ -54,11 +54,11 @@ final class StartOptions {
             throw CommandFailure.usage("--partition must be at least 0");
         }
         if (offset != null && partition == null) {
-            throw CommandFailure.usage("--offset needs --partition");
+            throw CommandFailure.usage("--offset requires --partition");
         }
         int starts = (fromBeginning ? 1 : 0) + (offset != null ? 1 : 0) + (since != null ? 1 : 0);
         if (starts > 1) {
-            throw CommandFailure.usage("only one of --from-beginning, --offset, --since");
+            throw CommandFailure.usage("specify only one of --from-beginning, --offset, --since");
         }
         if (maxMessages != null && maxMessages < 0) {
             throw CommandFailure.usage("--max-messages must be at least 0");
@@ -72,11 +72,13 @@ final class StartOptions {
     void checkForGroup() {
         if (partition != null) {
             throw CommandFailure.usage(
-                    "--partition goes without --group: a group shares the partitions itself");
+                    "--partition cannot be combined with --group: the group assigns the"
+                            + " partitions");
         }
         if (since != null) {
             throw CommandFailure.usage(
-                            "--since goes without --group: a group goes on where it has come to")
+                            "--since cannot be combined with --group: a group resumes from its"
+                                    + " committed offsets")
                     .next("kq groups --reset-offsets --group G --topic T --to-datetime TIME");
         }
     }

@@ -131,7 +131,8 @@ final class DevCluster {
         try {
             for (NodeProcess process : all) {
                 if (!process.waitForEnd(deadline - clock.nanoTime())) {
-                    say.accept("kq dev: node " + process.node().id() + " does not stop; killed");
+                    say.accept(
+                            "kq dev: node " + process.node().id() + " did not stop and was killed");
                     process.kill();
                 }
             }
@@ -148,7 +149,7 @@ final class DevCluster {
         if (event instanceof NodeProcess.Ended ended) {
             id = ended.node().id();
             reason = "NODE_ENDED";
-            what = "did not start: it ended (" + ending(ended) + ")";
+            what = "did not start: it exited (" + ending(ended) + ")";
         }
         NodeProcess process = processOf(id);
         for (String line : process.lastWords()) {
@@ -165,7 +166,7 @@ final class DevCluster {
         }
         DevNode node = ended.node();
         say.accept(
-                "kq dev: node " + node.id() + " ended (" + ending(ended) + "); " + left(running));
+                "kq dev: node " + node.id() + " exited (" + ending(ended) + "); " + left(running));
         for (String line : processOf(node.id()).fatalError()) {
             say.accept("node " + node.id() + "| " + line);
         }
@@ -178,9 +179,9 @@ final class DevCluster {
 
     private static String left(int running) {
         return switch (running) {
-            case 0 -> "none is left";
-            case 1 -> "the other goes on";
-            default -> "the other " + running + " go on";
+            case 0 -> "no nodes are running";
+            case 1 -> "1 node is still running";
+            default -> running + " nodes are still running";
         };
     }
 

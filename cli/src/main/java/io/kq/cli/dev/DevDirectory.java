@@ -60,13 +60,13 @@ final class DevDirectory implements AutoCloseable {
         if (!isOurs(directory)) {
             throw refused(
                             "FOREIGN_DIRECTORY",
-                            directory + " holds something else: it has no " + MARK + ".")
+                            directory + " is not a kq dev directory: it has no " + MARK + ".")
                     .next("choose a new or empty directory with --data DIR");
         }
         Optional<DirectoryLock> lock = DirectoryLock.tryTake(directory);
         if (lock.isEmpty()) {
-            throw refused("ALREADY_RUNNING", "Another kq dev runs on " + directory + ".")
-                    .next("use that one, or stop it with Ctrl-C where it runs")
+            throw refused("ALREADY_RUNNING", "Another kq dev is running in " + directory + ".")
+                    .next("use that cluster, or stop it with Ctrl-C in its terminal")
                     .next("for a second cluster: kq dev --data DIR --port-base PORT");
         }
         return new DevDirectory(directory, lock.get());
@@ -191,7 +191,12 @@ final class DevDirectory implements AutoCloseable {
         } catch (NumberFormatException e) {
             throw refused(
                             "DAMAGED_DIRECTORY",
-                            directory.resolve(MARK) + ": " + key + " is no number: '" + text + "'.")
+                            directory.resolve(MARK)
+                                    + ": "
+                                    + key
+                                    + " is not a number: '"
+                                    + text
+                                    + "'.")
                     .next("restore the line, or choose another directory with --data DIR");
         }
     }

@@ -32,11 +32,15 @@ record DevState(int brokers, int voters, int portBase) {
         if (wanted < brokers) {
             throw CommandFailure.local(
                             "FEWER_BROKERS",
-                            "The data is of " + brokers + " brokers, more than " + wanted + ".",
+                            "The data belongs to a cluster of "
+                                    + brokers
+                                    + " brokers, more than "
+                                    + wanted
+                                    + ".",
                             null)
                     .withExitCode(ExitCode.PRECONDITION)
                     .next("kq dev --brokers " + brokers)
-                    .next("to throw the data away: kq dev --brokers " + wanted + " --fresh");
+                    .next("to delete the data: kq dev --brokers " + wanted + " --fresh");
         }
         return new DevState(checkedBrokers(wanted), voters, portBase);
     }
@@ -49,15 +53,15 @@ record DevState(int brokers, int voters, int portBase) {
         if (wanted != portBase && voters > 1) {
             throw CommandFailure.local(
                             "PORTS_ARE_FIXED",
-                            "The data is of "
+                            "The data belongs to a quorum of "
                                     + voters
-                                    + " voters that know each other by the ports from "
+                                    + " voters with port base "
                                     + portBase
-                                    + " on.",
+                                    + ".",
                             null)
                     .withExitCode(ExitCode.PRECONDITION)
                     .next("kq dev --port-base " + portBase)
-                    .next("to throw the data away: kq dev --port-base " + wanted + " --fresh");
+                    .next("to delete the data: kq dev --port-base " + wanted + " --fresh");
         }
         return new DevState(brokers, voters, checkedPortBase(wanted));
     }

@@ -44,12 +44,12 @@ final class FreePorts {
                         "PORT_IN_USE",
                         String.format(
                                 Locale.ROOT,
-                                "Port %d is taken; node %d needs it for %s.",
+                                "Port %d is already in use; node %d needs it for %s.",
                                 port,
                                 node.id(),
                                 setting),
                         null)
-                .next("stop what listens on it")
+                .next("stop the process that listens on it")
                 .next("or choose other ports: kq dev --port-base " + otherBase(node));
     }
 

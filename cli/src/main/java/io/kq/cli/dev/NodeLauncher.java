@@ -46,9 +46,7 @@ final class NodeLauncher {
         Path launcher = Path.of(home, "bin", windows ? "kq.bat" : "kq");
         if (home.isEmpty() || !Files.isRegularFile(launcher)) {
             throw CommandFailure.local(
-                            "NO_DISTRIBUTION",
-                            "Nodes are started by the launcher of a distribution; this is none.",
-                            null)
+                            "NO_DISTRIBUTION", "Starting nodes requires the kq launcher.", null)
                     .next("run bin/kq of a distribution, or ./kq in a source checkout");
         }
         return new NodeLauncher(List.of(launcher.toString()));

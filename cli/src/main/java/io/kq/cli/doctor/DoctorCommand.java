@@ -99,7 +99,7 @@ public final class DoctorCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (options.bundle == null && !options.logs.isEmpty()) {
-            throw CommandFailure.usage("--logs goes with --bundle FILE");
+            throw CommandFailure.usage("--logs requires --bundle FILE");
         }
         global.requestTimeoutUnlessGiven(TIME);
         try (Session session =

@@ -80,10 +80,10 @@ final class ListFile {
                 | EOFException
                 | IllegalStateException
                 | NumberFormatException e) {
-            throw refused("it is no JSON of this form");
+            throw refused("it is not JSON in the expected format");
         }
         if (count == 0) {
-            throw refused("it names no " + form.item());
+            throw refused("it lists no " + form.item());
         }
     }
 
@@ -108,7 +108,7 @@ final class ListFile {
                 }
                 json.endArray();
             } else {
-                throw refused("\"" + field + "\" is no field of it");
+                throw refused("unknown field \"" + field + "\"");
             }
         }
         json.endObject();
@@ -116,7 +116,7 @@ final class ListFile {
             throw refused("\"" + form.list() + "\" is missing");
         }
         if (json.peek() != JsonToken.END_DOCUMENT) {
-            throw refused("something follows its JSON object");
+            throw refused("unexpected content after the JSON object");
         }
         return count;
     }
@@ -144,14 +144,14 @@ final class ListFile {
     int partition(@Nullable Integer value) {
         int partition = require(value, "partition");
         if (partition < 0) {
-            throw refused("the partition " + partition + " is below 0");
+            throw refused("partition " + partition + " is negative");
         }
         return partition;
     }
 
     /** What an item has is not known. */
     CommandFailure unknown(String field) {
-        return refused("\"" + field + "\" is no field of a " + form.item());
+        return refused("unknown field \"" + field + "\" in a " + form.item());
     }
 
     /** The file is not as it should be, at the line where the reader is. */
@@ -160,6 +160,6 @@ final class ListFile {
         String place = line.find() ? " line " + line.group(1) : "";
         return CommandFailure.local("UNREADABLE_FILE", file + place + ": " + problem, null)
                 .withExitCode(ExitCode.USAGE)
-                .next("write it like this: " + form.example());
+                .next("expected format: " + form.example());
     }
 }

@@ -53,10 +53,10 @@ public final class OffsetFile {
                 new TopicPartition(file.require(topic, "topic"), file.partition(partition));
         long before = file.require(offset, "offset");
         if (before < -1) {
-            throw file.refused("the offset " + before + " is neither an offset nor -1");
+            throw file.refused("offset " + before + " is invalid; it must be at least 0, or -1");
         }
         if (offsets.putIfAbsent(key, before) != null) {
-            throw file.refused(key + " is in it twice");
+            throw file.refused(key + " is listed twice");
         }
     }
 }

@@ -35,10 +35,10 @@ public record OffsetLines(SortedMap<TopicPartition, Long> offsets) {
         try {
             lines = Files.readAllLines(file);
         } catch (NoSuchFileException e) {
-            throw CommandFailure.local("FILE_NOT_FOUND", "there is no file " + file, e)
-                    .next("kq groups --reset-offsets ... --export prints such lines");
+            throw CommandFailure.local("FILE_NOT_FOUND", "file " + file + " does not exist", e)
+                    .next("kq groups --reset-offsets ... --export prints this format");
         } catch (MalformedInputException e) {
-            throw CommandFailure.local("FILE_UNREADABLE", file + " is no text in UTF-8", e);
+            throw CommandFailure.local("FILE_UNREADABLE", file + " is not valid UTF-8", e);
         } catch (IOException e) {
             throw CommandFailure.local(
                     "FILE_UNREADABLE", "cannot read " + file + ": " + e.getMessage(), e);
@@ -50,7 +50,7 @@ public record OffsetLines(SortedMap<TopicPartition, Long> offsets) {
             }
         }
         if (offsets.isEmpty()) {
-            throw CommandFailure.local("FILE_EMPTY", file + " has no lines", null);
+            throw CommandFailure.local("FILE_EMPTY", file + " is empty", null);
         }
         return new OffsetLines(offsets);
     }
@@ -84,8 +84,8 @@ public record OffsetLines(SortedMap<TopicPartition, Long> offsets) {
                                 + number
                                 + ": '"
                                 + line
-                                + "' is not topic,partition,offset, each partition once",
+                                + "' is not topic,partition,offset or repeats a partition",
                         null)
-                .next("kq groups --reset-offsets ... --export prints such lines");
+                .next("kq groups --reset-offsets ... --export prints this format");
     }
 }

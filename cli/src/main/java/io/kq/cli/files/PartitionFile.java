@@ -50,7 +50,7 @@ public final class PartitionFile {
         TopicPartition key =
                 new TopicPartition(file.require(topic, "topic"), file.partition(partition));
         if (!partitions.add(key)) {
-            throw file.refused(key + " is in it twice");
+            throw file.refused(key + " is listed twice");
         }
     }
 }

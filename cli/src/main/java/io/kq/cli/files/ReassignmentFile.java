@@ -59,10 +59,10 @@ public final class ReassignmentFile {
                 new TopicPartition(file.require(topic, "topic"), file.partition(partition));
         List<Integer> target = file.require(replicas, "replicas");
         if (target.isEmpty() || target.stream().distinct().count() != target.size()) {
-            throw file.refused("the replicas of " + key + " are none, or one of them twice");
+            throw file.refused("the replica list of " + key + " is empty or has duplicates");
         }
         if (all.putIfAbsent(key, target) != null) {
-            throw file.refused(key + " is in it twice");
+            throw file.refused(key + " is listed twice");
         }
     }
 
@@ -73,7 +73,9 @@ public final class ReassignmentFile {
             String directory = json.nextString();
             if (!directory.equals("any")) {
                 throw file.refused(
-                        "\"log_dirs\" says " + directory + "; a node chooses it: write any");
+                        "\"log_dirs\" must be any, not "
+                                + directory
+                                + ": the node chooses the directory");
             }
         }
         json.endArray();

@@ -91,7 +91,7 @@ final class GroupDeletion {
 
     void offsets(String group, TopicScope scope) {
         if (!scope.isUsed()) {
-            throw CommandFailure.usage("--delete-offsets needs --topic or --all-topics");
+            throw CommandFailure.usage("--delete-offsets requires --topic or --all-topics");
         }
         SortedSet<TopicPartition> partitions = new TreeSet<>(scope.resolve(session));
         Set<TopicPartition> deleted;

@@ -98,7 +98,8 @@ final class GroupLags {
                 try {
                     known.putAll(ask(session, List.of(partition), which));
                 } catch (RejectedException one) {
-                    session.trace("no offset of " + partition + ": " + one.getMessage());
+                    session.trace(
+                            "cannot get the offset of " + partition + ": " + one.getMessage());
                 }
             }
             return known;

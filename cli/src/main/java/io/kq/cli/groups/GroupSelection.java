@@ -30,20 +30,20 @@ final class GroupSelection {
     /** Refuses a verb without groups. */
     void require(String verb) {
         if (groups.contains("")) {
-            throw CommandFailure.usage("--group: a group has a name");
+            throw CommandFailure.usage("--group must not be empty");
         }
         if (isEmpty()) {
-            throw CommandFailure.usage(verb + " needs --group or --all-groups");
+            throw CommandFailure.usage(verb + " requires --group or --all-groups");
         }
         if (all && !groups.isEmpty()) {
-            throw CommandFailure.usage("--group goes without --all-groups");
+            throw CommandFailure.usage("--group cannot be combined with --all-groups");
         }
     }
 
     /** The one group of a verb that has one. */
     String one(String verb) {
         if (all || groups.size() != 1) {
-            throw CommandFailure.usage(verb + " needs one --group");
+            throw CommandFailure.usage(verb + " requires exactly one --group");
         }
         return groups.get(0);
     }
@@ -96,8 +96,8 @@ final class GroupSelection {
     static CommandFailure notEmpty(RejectedException why, String name) {
         return CommandFailure.from(why)
                 .next(
-                        "stop its consumers first (a static one counts until its session timeout);"
-                                + " kq groups --describe --group "
+                        "stop its consumers first (a static member remains until its session times"
+                                + " out); kq groups --describe --group "
                                 + name
                                 + " --members shows them");
     }

@@ -163,17 +163,18 @@ public final class GroupsCommand implements Callable<Integer> {
         if (action.count() != 1) {
             throw CommandFailure.usage(
                             "exactly one of --list, --describe, --reset-offsets, --delete,"
-                                    + " --delete-offsets is needed")
+                                    + " --delete-offsets is required")
                     .next("kq groups --help");
         }
         if (action.list && (!selection.isEmpty() || view.members || view.offsets)) {
-            throw CommandFailure.usage("--list goes without --group, --members and --offsets");
+            throw CommandFailure.usage(
+                    "--list cannot be combined with --group, --members or --offsets");
         }
         if (action.describe || action.delete) {
             selection.require(action.describe ? "--describe" : "--delete");
         }
         if (view.count() > 1) {
-            throw CommandFailure.usage("one of --offsets, --members, --state");
+            throw CommandFailure.usage("specify only one of --offsets, --members, --state");
         }
         if (view.watch != null) {
             checkWatch(Quantity.duration("--watch", view.watch));
@@ -186,10 +187,10 @@ public final class GroupsCommand implements Callable<Integer> {
 
     private void checkWatch(Duration pause) {
         if (!action.describe) {
-            throw CommandFailure.usage("--watch goes with --describe");
+            throw CommandFailure.usage("--watch requires --describe");
         }
         if (pause.compareTo(WATCH_MIN) < 0) {
-            throw CommandFailure.usage("--watch: at least " + WATCH_MIN.toMillis() + "ms");
+            throw CommandFailure.usage("--watch must be at least " + WATCH_MIN.toMillis() + "ms");
         }
     }
 
@@ -197,14 +198,15 @@ public final class GroupsCommand implements Callable<Integer> {
         if (action.resetOffsets) {
             reset.check();
         } else if (reset.isUsed()) {
-            throw CommandFailure.usage("targets of a reset go with --reset-offsets");
+            throw CommandFailure.usage("reset options require --reset-offsets");
         }
         if (scope.isUsed() && !action.resetOffsets && !action.deleteOffsets) {
             throw CommandFailure.usage(
-                    "--topic and --all-topics go with --reset-offsets and --delete-offsets");
+                    "--topic and --all-topics require --reset-offsets or --delete-offsets");
         }
         if (scope.isUsed() && reset.fromFile != null) {
-            throw CommandFailure.usage("--from-file names the topics itself");
+            throw CommandFailure.usage(
+                    "--from-file cannot be combined with --topic or --all-topics");
         }
     }
 

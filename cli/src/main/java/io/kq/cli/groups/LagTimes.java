@@ -59,7 +59,7 @@ final class LagTimes {
                 }
             }
         } catch (RejectedException e) {
-            session.trace("no ages of records: " + e.getMessage());
+            session.trace("cannot get record timestamps: " + e.getMessage());
         }
     }
 }

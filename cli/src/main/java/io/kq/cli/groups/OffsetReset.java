@@ -34,7 +34,7 @@ final class OffsetReset {
 
     void run(TopicScope scope) {
         if (options.export && session.format().isJson()) {
-            throw CommandFailure.usage("--export writes lines for --from-file: it goes without -o");
+            throw CommandFailure.usage("--export cannot be combined with -o");
         }
         Optional<GroupDescription> known = describe();
         SortedMap<TopicPartition, Long> plan = plan(scope, known);
@@ -79,7 +79,7 @@ final class OffsetReset {
     private SortedSet<TopicPartition> partitions(
             TopicScope scope, Optional<GroupDescription> known) {
         if (!scope.isUsed()) {
-            throw CommandFailure.usage("--reset-offsets needs --topic or --all-topics");
+            throw CommandFailure.usage("--reset-offsets requires --topic or --all-topics");
         }
         SortedSet<TopicPartition> partitions = new TreeSet<>(scope.resolve(session));
         if (scope.all) {
@@ -94,7 +94,7 @@ final class OffsetReset {
         }
         if (partitions.isEmpty()) {
             throw CommandFailure.usage(
-                    "group '" + group + "' has no offsets: name topics with --topic");
+                    "group '" + group + "' has no committed offsets: specify topics with --topic");
         }
         return partitions;
     }

@@ -84,13 +84,13 @@ final class ResetOptions {
         if (targets.size() != 1) {
             throw CommandFailure.usage(
                     targets.isEmpty()
-                            ? "--reset-offsets needs to know where to: --to-earliest, --to-latest,"
+                            ? "--reset-offsets requires a target: --to-earliest, --to-latest,"
                                     + " --to-offset, --shift-by, --to-datetime, --by-duration,"
                                     + " --to-current or --from-file"
-                            : "only one of " + String.join(", ", targets));
+                            : "specify only one of " + String.join(", ", targets));
         }
         if (dryRun && execute) {
-            throw CommandFailure.usage("--dry-run or --execute, not both");
+            throw CommandFailure.usage("--dry-run cannot be combined with --execute");
         }
         if (toOffset != null && toOffset < 0) {
             throw CommandFailure.usage("--to-offset must be at least 0");

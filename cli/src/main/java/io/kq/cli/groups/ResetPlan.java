@@ -79,8 +79,7 @@ final class ResetPlan {
     private static Duration duration(@Nullable String text) {
         Duration ago = parsed(String.valueOf(text));
         if (ago.isNegative()) {
-            throw CommandFailure.usage(
-                    "--by-duration: '" + text + "' is to come: it says how long ago");
+            throw CommandFailure.usage("--by-duration: '" + text + "' must not be negative");
         }
         return ago;
     }
@@ -91,7 +90,8 @@ final class ResetPlan {
             try {
                 return Duration.parse(typed);
             } catch (DateTimeParseException e) {
-                throw CommandFailure.usage("--by-duration: '" + typed + "' is not like P1DT2H3M4S");
+                throw CommandFailure.usage(
+                        "--by-duration: '" + typed + "' is not a duration such as P1DT2H3M4S");
             }
         }
         return Quantity.duration("--by-duration", typed);
@@ -128,8 +128,9 @@ final class ResetPlan {
         for (TopicPartition partition : partitions) {
             Long at = committed.get(partition);
             if (at == null) {
-                throw CommandFailure.usage("--shift-by: the group has no offset of " + partition)
-                        .next("choose where it begins: --to-earliest, --to-latest, --to-offset N");
+                throw CommandFailure.usage(
+                                "--shift-by: the group has no committed offset for " + partition)
+                        .next("choose a start offset: --to-earliest, --to-latest, --to-offset N");
             }
             wanted.put(partition, saturated(at, shift));
         }

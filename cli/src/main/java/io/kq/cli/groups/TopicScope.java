@@ -64,7 +64,7 @@ final class TopicScope {
         try {
             index = Integer.parseInt(number.strip());
         } catch (NumberFormatException e) {
-            throw CommandFailure.usage("--topic: '" + typed + "' is not like T or T:0,1,2");
+            throw CommandFailure.usage("--topic: '" + typed + "' is not in the form T or T:0,1,2");
         }
         if (index < 0 || index >= count) {
             throw CommandFailure.of(

@@ -86,15 +86,16 @@ public final class InspectCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (directory == null) {
-            throw CommandFailure.usage("which data directory? Its path is data.dirs of the node")
+            throw CommandFailure.usage("a data directory is required (one of the node's data.dirs)")
                     .next("kq inspect --help");
         }
         if (options.topic == null
                 && (options.segment != null || options.records || options.index)) {
-            throw CommandFailure.usage("--segment, --records and --index need --topic");
+            throw CommandFailure.usage("--segment, --records and --index require --topic");
         }
         if (options.verify && (options.records || options.index || options.segment != null)) {
-            throw CommandFailure.usage("--verify goes without --records, --index and --segment");
+            throw CommandFailure.usage(
+                    "--verify cannot be combined with --records, --index or --segment");
         }
         try (Session session =
                 Session.open(

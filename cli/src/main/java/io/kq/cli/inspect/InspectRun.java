@@ -45,7 +45,7 @@ final class InspectRun {
             Path directory, InspectCommand.Options options) {
         if (!Files.isDirectory(directory)) {
             throw CommandFailure.local(
-                            "NO_SUCH_DIRECTORY", "'" + directory + "' is no directory", null)
+                            "NO_SUCH_DIRECTORY", "'" + directory + "' is not a directory", null)
                     .withExitCode(ExitCode.NOT_FOUND)
                     .next("give the data directory of a node, such as kq-data/node-0");
         }

@@ -85,7 +85,7 @@ final class Decommission {
                 + PartitionLookup.count(partitions)
                 + " off node "
                 + node
-                + ", and have the cluster forget it?";
+                + " and unregister it?";
     }
 
     private boolean isStopped() {
@@ -103,7 +103,7 @@ final class Decommission {
             throw CommandFailure.from(e)
                     .next("add a node first")
                     .next(
-                            "or have fewer replicas: kq reassign --execute --topic T"
+                            "or lower the replication factor: kq reassign --execute --topic T"
                                     + " --replication-factor N");
         }
     }
@@ -116,16 +116,16 @@ final class Decommission {
         if (!stuck.isEmpty()) {
             throw CommandFailure.of(
                             ErrorCode.NO_LEADER,
-                            "Nobody leads "
+                            "No leader for "
                                     + PartitionLookup.names(stuck.keySet())
-                                    + ": there is nobody to copy from. Nothing was moved.")
+                                    + ": there is no replica to copy from. Nothing was moved.")
                     .withExitCode(ExitCode.PRECONDITION)
                     .next(
                             "start the brokers that have them (kq topics --describe"
                                     + " --unavailable-partitions -o wide)")
                     .next(
-                            "or give up what is on them: kq leaders --elect --election-type"
-                                    + " unclean, kq topics --delete");
+                            "or accept data loss: kq leaders --elect --election-type unclean, kq"
+                                    + " topics --delete");
         }
     }
 
@@ -209,12 +209,12 @@ final class Decommission {
                         () ->
                                 CommandFailure.of(
                                         ErrorCode.BROKER_NOT_FOUND,
-                                        "Somebody else had node " + node + " forgotten."));
+                                        "Node " + node + " was unregistered by another client."));
     }
 
     private void finish() {
         if (options.waitStop && broker().up()) {
-            session.notice("Node " + node + " holds nothing any more: stop its process now.");
+            session.notice("Node " + node + " has no replicas left: stop its process now.");
             while (!isStopped() && broker().up()) {
                 session.terminal().interrupts().pause(LOOK_EVERY);
             }
@@ -235,7 +235,7 @@ final class Decommission {
             json.name("unregistered").value(unregistered);
             session.terminal().println(json.endObject().toString());
         } else if (unregistered) {
-            session.terminal().println("Node " + node + " is empty, and forgotten.");
+            session.terminal().println("Node " + node + " is empty and unregistered.");
         } else {
             session.terminal()
                     .println(

@@ -37,7 +37,7 @@ final class NodeArgument {
     BrokerDescription of(Session session, ClusterDescription cluster) {
         String name = id == null ? option : id;
         if (name == null || (id != null && option != null)) {
-            throw CommandFailure.usage("which node? It is named by its number, once");
+            throw CommandFailure.usage("exactly one node id is required");
         }
         int number = name.equals(SELF) ? self(session, cluster) : number(name);
         return cluster.brokers().stream()
@@ -48,16 +48,12 @@ final class NodeArgument {
                                 CommandFailure.of(
                                                 ErrorCode.BROKER_NOT_FOUND,
                                                 "No broker has the id " + number + ".")
-                                        .next(
-                                                "kq cluster brokers (shows which brokers there"
-                                                        + " are)"));
+                                        .next("kq cluster brokers (lists the brokers)"));
     }
 
     private static int self(Session session, ClusterDescription cluster) {
         if (session.settings().client().bootstrapServers().size() != 1) {
-            throw CommandFailure.usage(
-                    "self is the node at the address of --bootstrap-server, of which there are"
-                            + " several");
+            throw CommandFailure.usage("self requires a single address in --bootstrap-server");
         }
         return cluster.answeredBy();
     }
@@ -66,8 +62,8 @@ final class NodeArgument {
         try {
             return Integer.parseUnsignedInt(name);
         } catch (NumberFormatException e) {
-            throw CommandFailure.usage("a node is named by its number, not '" + name + "'")
-                    .next("kq cluster brokers (shows their numbers)");
+            throw CommandFailure.usage("'" + name + "' is not a valid node id")
+                    .next("kq cluster brokers (lists the node ids)");
         }
     }
 
@@ -84,15 +80,16 @@ final class NodeArgument {
                 ? Optional.of(
                         "WARNING: node "
                                 + node
-                                + " votes on the metadata, and stays one of the "
+                                + " remains one of the "
                                 + voters
-                                + " voters when it is gone. Of the others "
+                                + " metadata voters after it is unregistered. The quorum then needs"
+                                + " "
                                 + (voters / 2 + 1)
-                                + " must be up then; now "
+                                + " of the other voters up; currently up: "
                                 + others
-                                + " are. (kq cluster remove-voter "
+                                + ". (kq cluster remove-voter "
                                 + node
-                                + " takes its vote.)")
+                                + " removes it from the quorum.)")
                 : Optional.empty();
     }
 }

@@ -103,7 +103,7 @@ public final class NodeDrainCommand implements Callable<Integer> {
         if (allThere) {
             failure.next("kq topics --describe (shows which replicas are in sync)");
         }
-        return failure.next("kq node drain " + id + " --force (if writes may stop)");
+        return failure.next("kq node drain " + id + " --force (if rejected writes are acceptable)");
     }
 
     private static void print(Session session, int id, int left) {
@@ -113,16 +113,16 @@ public final class NodeDrainCommand implements Callable<Integer> {
             json.name("remainingLeaderCount").value(left);
             session.terminal().println(json.endObject().toString());
         } else if (left == 0) {
-            session.terminal().println("Node " + id + " is drained: it leads nothing.");
+            session.terminal().println("Node " + id + " is drained: it leads no partitions.");
         } else {
             session.terminal()
                     .println(
                             "Node "
                                     + id
-                                    + " leads on in "
+                                    + " still leads "
                                     + left
                                     + (left == 1 ? " partition" : " partitions")
-                                    + ", which nobody else can lead.");
+                                    + ", which no other replica can lead.");
         }
     }
 }

@@ -38,7 +38,7 @@ public final class NodeStatusCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @ArgGroup(validate = false, heading = "%nWhich node:%n", order = 1)
+    @ArgGroup(validate = false, heading = "%nNode:%n", order = 1)
     private NodeArgument node = new NodeArgument();
 
     @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)

@@ -52,7 +52,7 @@ public final class NodeUndrainCommand implements Callable<Integer> {
                     .println(
                             session.format().isJson()
                                     ? json.toString()
-                                    : "Node " + id + " takes part again.");
+                                    : "Node " + id + " is no longer drained.");
         }
         return ExitCode.OK;
     }

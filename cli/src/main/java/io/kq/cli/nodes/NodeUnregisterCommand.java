@@ -82,7 +82,9 @@ public final class NodeUnregisterCommand implements Callable<Integer> {
             throw CommandFailure.from(e)
                     .next(
                             e.metadata().containsKey("replicas")
-                                    ? "kq node decommission " + id + " (moves them to others)"
+                                    ? "kq node decommission "
+                                            + id
+                                            + " (moves its replicas to other nodes)"
                                     : "stop its process, and try again");
         }
     }

@@ -19,11 +19,11 @@ public final class BrokerIds {
             try {
                 ids.add(Integer.parseUnsignedInt(id.strip()));
             } catch (NumberFormatException e) {
-                throw CommandFailure.usage(option + ": '" + text + "' is not like 0,1,2");
+                throw CommandFailure.usage(option + ": '" + text + "' is not a list such as 0,1,2");
             }
         }
         if (ids.stream().distinct().count() != ids.size()) {
-            throw CommandFailure.usage(option + ": '" + text + "' names a broker twice");
+            throw CommandFailure.usage(option + ": '" + text + "' lists a broker twice");
         }
         return ids;
     }

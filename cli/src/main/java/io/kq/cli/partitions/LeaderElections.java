@@ -63,17 +63,16 @@ final class LeaderElections {
                                 : PartitionLookup.describe(session, partitions));
         leaderless.values().removeIf(partition -> partition.leader() >= 0);
         if (leaderless.isEmpty()) {
-            session.notice(
-                    "Each of these partitions has a leader: there is nothing to elect uncleanly.");
+            session.notice("All of these partitions have a leader: no unclean election is needed.");
             report("UNCLEAN", List.of());
             return;
         }
         announce(leaderless);
         Confirmation.require(
                 session,
-                "Elect leaders uncleanly for "
+                "Run an unclean leader election for "
                         + PartitionLookup.names(leaderless.keySet())
-                        + ", and lose those records?",
+                        + " and lose those records?",
                 "No leader was elected.");
         report(
                 "UNCLEAN",
@@ -83,8 +82,8 @@ final class LeaderElections {
 
     private void announce(SortedMap<TopicPartition, PartitionDescription> leaderless) {
         warn(
-                "An unclean election makes a replica leader that may lack acknowledged records."
-                        + " What it lacks is lost for good.");
+                "An unclean election chooses a leader that may lack acknowledged records. Those"
+                        + " records are lost permanently.");
         leaderless.forEach(
                 (id, partition) -> warn(id + " has no leader; " + alternative(partition)));
     }
@@ -143,14 +142,14 @@ final class LeaderElections {
                 + outcome.leader()
                 + ", whose log ends at offset "
                 + loss.logEndOffset()
-                + ": what was acknowledged from there on is lost."
+                + ": acknowledged records from that offset on are lost."
                 + (others.isEmpty()
                         ? ""
-                        : " What is beyond that on "
+                        : " Later records on "
                                 + others.stream()
                                         .map(id -> "broker " + id)
                                         .collect(Collectors.joining(", "))
-                                + " is cut off when it starts.");
+                                + " are truncated when it starts.");
     }
 
     private void print(String type, List<ElectionOutcome> outcomes) {
@@ -206,7 +205,7 @@ final class LeaderElections {
                                 refused.size()
                                         + " of "
                                         + asked
-                                        + " partitions were not done ("
+                                        + " partitions failed ("
                                         + PartitionLookup.names(
                                                 refused.stream()
                                                         .map(ElectionOutcome::partition)
@@ -217,10 +216,8 @@ final class LeaderElections {
                 || why.code() == ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE) {
             String topic = refused.get(0).partition().topic();
             return failure.next(
-                            "kq topics --describe --topic "
-                                    + topic
-                                    + " -o wide (shows who is in sync)")
-                    .next("kq cluster brokers (shows who is down), start them, and try again");
+                            "kq topics --describe --topic " + topic + " -o wide (shows the ISR)")
+                    .next("kq cluster brokers (shows which are down), start them, and try again");
         }
         return failure.next(Explanation.of(why).nextSteps().get(0));
     }

@@ -106,19 +106,19 @@ public final class LeadersCommand implements Callable<Integer> {
 
     private boolean check() {
         if (!options.elect) {
-            throw CommandFailure.usage("--elect is needed");
+            throw CommandFailure.usage("--elect is required");
         }
         int ways = (options.topic == null ? 0 : 1) + (options.file == null ? 0 : 1);
         if (ways + (options.all ? 1 : 0) != 1) {
             throw CommandFailure.usage(
-                    "one of --topic, --all-topic-partitions, --path-to-json-file is needed");
+                    "one of --topic, --all-topic-partitions, --path-to-json-file is required");
         }
         if (options.partition != null && (options.topic == null || options.partition < 0)) {
-            throw CommandFailure.usage("--partition is a number from 0 on and goes with --topic");
+            throw CommandFailure.usage("--partition must be at least 0 and requires --topic");
         }
         String type = options.type;
         if (type == null) {
-            throw CommandFailure.usage("--election-type is needed: preferred or unclean");
+            throw CommandFailure.usage("--election-type is required: preferred or unclean");
         }
         return switch (type.toLowerCase(Locale.ROOT)) {
             case "preferred" -> false;

@@ -61,8 +61,8 @@ public final class MoveWatch {
                 .onInterrupt(
                         () ->
                                 session.notice(
-                                        "Stopped waiting. What was begun goes on (kq reassign"
-                                                + " --list shows it)."));
+                                        "Stopped waiting. Started reassignments continue (see kq"
+                                                + " reassign --list)."));
         changedNanos = session.terminal().clock().nanoTime();
         answeredNanos = changedNanos;
         while (!session.terminal().interrupts().requested() && isMoving(targets)) {
@@ -117,8 +117,8 @@ public final class MoveWatch {
                                 "Broker "
                                         + broker
                                         + (drained.contains(broker)
-                                                ? " is drained, and not in sync before kq node"
-                                                        + " undrain "
+                                                ? " is drained and cannot join the ISR until kq"
+                                                        + " node undrain "
                                                         + broker
                                                         + ": "
                                                 : " is not in sync yet: ")
@@ -154,7 +154,8 @@ public final class MoveWatch {
             throw CommandFailure.of(
                             ErrorCode.FAILED_PRECONDITION,
                             PartitionLookup.names(others)
-                                    + ": changed by somebody else, or cancelled, meanwhile.")
+                                    + ": the reassignment was changed or cancelled by another"
+                                    + " client.")
                     .next("kq topics --describe -o wide (shows the replicas)");
         }
     }

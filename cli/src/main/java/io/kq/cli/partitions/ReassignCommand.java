@@ -22,14 +22,11 @@ import picocli.CommandLine.Option;
         customSynopsis = "kq reassign --generate|--execute|--verify|--cancel|--list [OPTIONS]",
         description = {
             "",
-            "Give partitions other replicas: another number of them, or on other brokers.",
-            "(kafka-reassign-partitions)"
-        },
-        footer = {
+            "Move partition replicas to other brokers, or change the replication factor.",
             "",
-            "New replicas are copied first; the old ones go when all that stay are in sync.",
-            "That is agreed on by the cluster: it goes on by itself, whatever becomes of",
-            "this command or of nodes, until it is done or cancelled.",
+            "New replicas are copied first; old ones are removed when all target replicas",
+            "are in sync. The cluster continues a reassignment until it completes or is",
+            "cancelled, even if this command exits or nodes restart.",
             "",
             "Examples:",
             "  kq reassign --execute --topic t --replication-factor 3 --wait",
@@ -43,15 +40,15 @@ public final class ReassignCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @ArgGroup(validate = false, heading = "%nWhat to do, one of:%n", order = 1)
+    @ArgGroup(validate = false, heading = "%nActions (choose one):%n", order = 1)
     private Action action = new Action();
 
-    @ArgGroup(validate = false, heading = "%nWhich replicas, by hand:%n", order = 2)
+    @ArgGroup(validate = false, heading = "%nManual assignment:%n", order = 2)
     private TargetOptions target = new TargetOptions();
 
     @ArgGroup(
             validate = false,
-            heading = "%nOr planned by the cluster, with --generate and --execute:%n",
+            heading = "%nAutomatic assignment, with --generate and --execute:%n",
             order = 3)
     private WishOptions wish = new WishOptions();
 
@@ -65,38 +62,34 @@ public final class ReassignCommand implements Callable<Integer> {
     static final class Action {
         @Option(
                 names = {"--generate", "--plan"},
-                description = "Say where replicas could go. Changes nothing.")
+                description = "Propose an assignment. Changes nothing.")
         boolean generate;
 
         @Option(names = "--execute", description = "Begin.")
         boolean execute;
 
-        @Option(
-                names = "--verify",
-                description = "Say how far it is: exit 0 when all is done, else 10.")
+        @Option(names = "--verify", description = "Show progress: exit 0 if complete, 10 if not.")
         boolean verify;
 
-        @Option(names = "--cancel", description = "Back to the replicas from before.")
+        @Option(names = "--cancel", description = "Cancel and restore the original replicas.")
         boolean cancel;
 
-        @Option(names = "--list", description = "Show what is under way.")
+        @Option(names = "--list", description = "List reassignments in progress.")
         boolean list;
 
-        @Option(names = "--all", description = "With --cancel: all that are under way.")
+        @Option(names = "--all", description = "With --cancel: all reassignments in progress.")
         boolean all;
     }
 
     /** How it is begun. */
     static final class ExecuteOptions {
-        @Option(
-                names = "--additional",
-                description = "Change reassignments that are under way, too.")
+        @Option(names = "--additional", description = "Also change reassignments in progress.")
         boolean additional;
 
-        @Option(names = "--dry-run", description = "Check everything, change nothing.")
+        @Option(names = "--dry-run", description = "Validate without changing anything.")
         boolean dryRun;
 
-        @Option(names = "--wait", description = "Wait until all is done, and say how far it is.")
+        @Option(names = "--wait", description = "Wait for completion and show progress.")
         boolean wait;
 
         @Option(names = "--throttle", hidden = true)
@@ -168,33 +161,34 @@ public final class ReassignCommand implements Callable<Integer> {
                         .count();
         if (verbs != 1) {
             throw CommandFailure.usage(
-                    "exactly one of --generate, --execute, --verify, --cancel, --list is needed");
+                    "exactly one of --generate, --execute, --verify, --cancel, --list is required");
         }
         Long throttle = execute.throttle;
         if (throttle != null && throttle != -1) {
             throw CommandFailure.of(
                             ErrorCode.UNSUPPORTED,
-                            "A reassignment has no throttle of its own: each node has one for all.")
-                    .next("leave it out, and set replication.catchup.rate of the nodes");
+                            "Per-reassignment throttles are not supported: each node has one"
+                                    + " throttle for all.")
+                    .next("omit the option, and set replication.catchup.rate on the nodes");
         }
         if (!action.execute && execute.isUsed()) {
-            throw CommandFailure.usage("--additional, --dry-run and --wait go with --execute only");
+            throw CommandFailure.usage("--additional, --dry-run and --wait require --execute");
         }
         if (!(action.execute || action.generate) && wish.isUsed()) {
             throw CommandFailure.usage(
-                    "--broker-list, --exclude, --replication-factor and"
-                            + " --topics-to-move-json-file go with --generate and --execute only");
+                    "--broker-list, --exclude, --replication-factor and --topics-to-move-json-file"
+                            + " require --generate or --execute");
         }
         if (action.generate && target.isByHand()) {
-            throw CommandFailure.usage("--generate says which replicas, and is not told");
+            throw CommandFailure.usage("--generate cannot be combined with a manual assignment");
         }
         if (wish.isUsed() && target.isByHand()) {
             throw CommandFailure.usage(
-                    "replicas are given by hand (--replicas, --reassignment-json-file), or"
-                            + " planned");
+                    "a manual assignment (--replicas, --reassignment-json-file) cannot be combined"
+                            + " with an automatic one");
         }
         if (action.all && !action.cancel) {
-            throw CommandFailure.usage("--all goes with --cancel only");
+            throw CommandFailure.usage("--all requires --cancel");
         }
     }
 }

@@ -166,7 +166,8 @@ final class ReassignmentStatus {
     void cancel(TargetOptions named, boolean all) {
         boolean byFile = named.file != null;
         if ((all ? 1 : 0) + (byFile ? 1 : 0) + (named.topics.isEmpty() ? 0 : 1) != 1) {
-            throw CommandFailure.usage("one of --reassignment-json-file, --topic, --all is needed");
+            throw CommandFailure.usage(
+                    "one of --reassignment-json-file, --topic, --all is required");
         }
         if (named.replicas != null || (named.partition != null && named.topics.size() != 1)) {
             throw CommandFailure.usage("--cancel takes --topic T, or --topic T --partition N");

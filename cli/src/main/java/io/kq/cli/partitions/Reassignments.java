@@ -81,7 +81,7 @@ public final class Reassignments {
             terminal.println(ReassignmentFile.write(plan));
         }
         if (plan.isEmpty()) {
-            session.notice("All replicas are where they should be: nothing would change.");
+            session.notice("The assignment already matches the target: nothing would change.");
         }
     }
 
@@ -104,9 +104,9 @@ public final class Reassignments {
         begin(changes, options.dryRun);
         print(now, changes, options.dryRun);
         if (changes.isEmpty()) {
-            session.notice("All replicas are where they shall be: nothing to do.");
+            session.notice("The assignment already matches the target: nothing to do.");
         } else if (options.dryRun) {
-            session.notice("Dry run: nothing changed. Leave --dry-run out to begin.");
+            session.notice("Dry run: nothing changed. Omit --dry-run to start the reassignment.");
         }
         return changes;
     }
@@ -142,8 +142,13 @@ public final class Reassignments {
     private static CommandFailure begunInPart(int begun, int all, RejectedException why) {
         return CommandFailure.of(
                         ErrorCode.FAILED_PRECONDITION,
-                        "Only " + begun + " of " + all + " moves were begun: " + why.getMessage())
-                .next("kq reassign --list (shows them); once they are done, the same again");
+                        "Only "
+                                + begun
+                                + " of "
+                                + all
+                                + " reassignments were started: "
+                                + why.getMessage())
+                .next("kq reassign --list (shows them); run the command again when they complete");
     }
 
     private static boolean isDone(
@@ -176,7 +181,7 @@ public final class Reassignments {
                             ErrorCode.FAILED_PRECONDITION,
                             "A reassignment of "
                                     + PartitionLookup.names(busy)
-                                    + " is under way: nothing was begun.")
+                                    + " is in progress: nothing was started.")
                     .next(
                             "kq reassign --list (shows it), and wait; or add --additional to change"
                                     + " it");
@@ -197,8 +202,9 @@ public final class Reassignments {
                         "WARNING: broker "
                                 + broker.id()
                                 + (broker.up()
-                                        ? " is drained; what it gets waits until it is undrained: "
-                                        : " is down; what it gets waits until it is back: ")
+                                        ? " is drained; these reassignments wait until it is"
+                                                + " undrained: "
+                                        : " is down; these reassignments wait until it returns: ")
                                 + PartitionLookup.names(waiting));
             }
         }
@@ -222,7 +228,7 @@ public final class Reassignments {
                                         + minIsr.number(set)
                                         + ": with "
                                         + replicas
-                                        + " replica(s) all writes are refused.");
+                                        + " replica(s) all writes are rejected.");
                     }
                 });
     }

@@ -48,14 +48,15 @@ final class TargetOptions {
         if (path != null) {
             if (!topics.isEmpty() || partition != null || replicas != null) {
                 throw CommandFailure.usage(
-                        "--reassignment-json-file names topics, partitions and replicas itself");
+                        "--reassignment-json-file cannot be combined with --topic, --partition or"
+                                + " --replicas");
             }
             return ReassignmentFile.read(path);
         }
         Integer number = partition;
         if (topics.size() != 1 || number == null || number < 0 || replicas == null) {
             throw CommandFailure.usage(
-                    "--reassignment-json-file is needed, or --topic T --partition N --replicas"
+                    "--reassignment-json-file is required, or --topic T --partition N --replicas"
                             + " 0,1,2");
         }
         return new TreeMap<>(

@@ -48,21 +48,22 @@ final class WishOptions {
     SortedMap<TopicPartition, List<Integer>> plan(Session session, List<String> topics) {
         Path path = file;
         if (path != null && !topics.isEmpty()) {
-            throw CommandFailure.usage("--topic and --topics-to-move-json-file: one of them");
+            throw CommandFailure.usage(
+                    "--topic cannot be combined with --topics-to-move-json-file");
         }
         if (brokers == null && excluded == null && replicationFactor == null) {
             throw CommandFailure.usage(
-                    "one of --broker-list, --exclude, --replication-factor is needed");
+                    "one of --broker-list, --exclude, --replication-factor is required");
         }
         if (brokers != null && excluded != null) {
-            throw CommandFailure.usage("--broker-list and --exclude: one of them");
+            throw CommandFailure.usage("--broker-list cannot be combined with --exclude");
         }
         Integer factor = replicationFactor;
         if (factor != null && factor < 1) {
             throw CommandFailure.usage("--replication-factor must be at least 1");
         }
         if (factor != null && path == null && topics.isEmpty()) {
-            throw CommandFailure.usage("--replication-factor needs --topic");
+            throw CommandFailure.usage("--replication-factor requires --topic");
         }
         List<String> names = path == null ? topics : TopicFile.read(path);
         names.forEach(name -> PartitionLookup.topic(session, name));

@@ -87,7 +87,7 @@ final class AckTimer {
                 failed()
                         + " of "
                         + sent
-                        + " record(s) were not acknowledged; the first: "
+                        + " record(s) were not acknowledged; first error: "
                         + failure.getMessage();
         throw Explanation.of(new RejectedException(failure.code(), message))
                 .withExitCode(ExitCode.FAILED);

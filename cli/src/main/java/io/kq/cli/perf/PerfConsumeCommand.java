@@ -123,7 +123,7 @@ public final class PerfConsumeCommand implements Callable<Integer> {
 
     private ConsumeLoad.Plan plan() {
         if (options.topic == null || options.recordCount == null) {
-            throw CommandFailure.usage("--topic and --num-records are needed")
+            throw CommandFailure.usage("--topic and --num-records are required")
                     .next("kq perf consume --help");
         }
         if (options.recordCount < 1 || options.timeoutMillis < 1) {
@@ -164,11 +164,13 @@ public final class PerfConsumeCommand implements Callable<Integer> {
                                     + report.recordCount()
                                     + " of "
                                     + plan.recordCount()
-                                    + " record(s) came; then none for "
+                                    + " record(s) arrived; timed out after "
                                     + plan.timeout().toMillis()
                                     + " ms (--timeout).",
                             null)
-                    .next("kq offsets --topic T shows how many there are; or a longer --timeout");
+                    .next(
+                            "check the record count with kq offsets --topic T, or increase"
+                                    + " --timeout");
         }
     }
 }

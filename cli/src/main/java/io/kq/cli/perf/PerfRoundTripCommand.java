@@ -77,7 +77,9 @@ public final class PerfRoundTripCommand implements Callable<Integer> {
                         OutputFormat.JSONL)) {
             ProducerConfig config = ProducerProperties.config(session);
             if (config.acks() == Acks.NONE) {
-                throw CommandFailure.usage("acks=0: what nobody acknowledges cannot be timed")
+                throw CommandFailure.usage(
+                                "acks=0 is not supported: latency cannot be measured without"
+                                        + " acknowledgements")
                         .next("--producer-acks 1, or all");
             }
             RoundTripReport report = run(session, config, plan, timeout);

@@ -89,7 +89,7 @@ record RoundTripReport(
                                     + latencies.count()
                                     + " of "
                                     + sent
-                                    + " record(s) came back; then none for "
+                                    + " record(s) were consumed; timed out after "
                                     + timeout.toMillis()
                                     + " ms (--timeout).",
                             null)

@@ -70,7 +70,7 @@ final class SendOptions {
      */
     ProduceLoad.Plan plan(String command, int recordBytesMin) {
         if (topic == null || recordCount == null) {
-            throw CommandFailure.usage("--topic and --num-records are needed")
+            throw CommandFailure.usage("--topic and --num-records are required")
                     .next(command + " --help");
         }
         if (recordCount < 1) {
@@ -97,7 +97,7 @@ final class SendOptions {
                     : Explanation.of(e);
         }
         if (plan.isPaced()) {
-            session.notice("Latency counts from the intended send time of each record.");
+            session.notice("Latency is measured from the scheduled send time of each record.");
         }
     }
 }

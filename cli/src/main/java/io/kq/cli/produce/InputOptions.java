@@ -65,7 +65,8 @@ final class InputOptions {
         return switch (inputFormat) {
             case "jsonl" -> {
                 if (!asked.isEmpty() || keySeparator != null) {
-                    throw CommandFailure.usage("--property and --key-separator are for lines");
+                    throw CommandFailure.usage(
+                            "--property and --key-separator require --input-format lines");
                 }
                 yield new JsonLines(topic, partition, key);
             }
@@ -80,7 +81,7 @@ final class InputOptions {
             String topic, int partition, byte @Nullable [] key, Map<String, String> asked) {
         boolean parseKey = flag(asked, "parse.key") || keySeparator != null;
         if (parseKey && key != null) {
-            throw CommandFailure.usage("--key goes without parse.key");
+            throw CommandFailure.usage("--key cannot be combined with parse.key");
         }
         String separator =
                 keySeparator != null ? keySeparator : asked.getOrDefault("key.separator", "\t");

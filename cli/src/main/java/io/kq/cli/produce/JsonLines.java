@@ -64,13 +64,13 @@ final class JsonLines implements RecordFormat {
             }
             json.endObject();
             if (json.peek() != JsonToken.END_DOCUMENT) {
-                throw new UnreadableLineException("something follows its JSON object");
+                throw new UnreadableLineException("unexpected content after the JSON object");
             }
         } catch (IOException | IllegalStateException | IllegalArgumentException e) {
-            throw new UnreadableLineException("it is no JSON object of a record: " + reason(e));
+            throw new UnreadableLineException("not a valid JSON record: " + reason(e));
         }
         if (!fields.hasValue) {
-            throw new UnreadableLineException("its JSON object has no \"value\"");
+            throw new UnreadableLineException("the JSON object has no \"value\"");
         }
         return RecordFormat.record(
                 topic, partition, fields.key, fields.value, fields.headers, fields.timestampMillis);
@@ -98,7 +98,7 @@ final class JsonLines implements RecordFormat {
             case "timestampMs" -> fields.timestampMillis = json.nextLong();
             default -> {
                 if (!SKIPPED.contains(name)) {
-                    throw new UnreadableLineException("\"" + name + "\" is no field of a record");
+                    throw new UnreadableLineException("unknown record field \"" + name + "\"");
                 }
                 json.skipValue();
             }
@@ -121,7 +121,7 @@ final class JsonLines implements RecordFormat {
                     case "valueBase64" -> value = Base64.getDecoder().decode(json.nextString());
                     default ->
                             throw new UnreadableLineException(
-                                    "\"" + field + "\" is no field of a header");
+                                    "unknown header field \"" + field + "\"");
                 }
             }
             json.endObject();

@@ -142,7 +142,7 @@ public final class ProduceCommand implements Callable<Integer> {
     public Integer call() {
         String topic = target.topic;
         if (topic == null) {
-            throw CommandFailure.usage("--topic is needed").next("kq produce --help");
+            throw CommandFailure.usage("--topic is required").next("kq produce --help");
         }
         if (target.partition != null && target.partition < 0) {
             throw CommandFailure.usage("--partition must be at least 0");

@@ -151,7 +151,7 @@ final class ProduceRun {
                                     + plan.partition()
                                     + ".")
                     .withDetail("partitions 0 to " + (count - 1) + " exist")
-                    .next("leave --partition out: then the key, or each in turn, decides");
+                    .next("omit --partition to partition by key, or round-robin without a key");
         }
     }
 
@@ -165,7 +165,7 @@ final class ProduceRun {
                 .next(
                         all
                                 ? "correct it and send the rest: tail -n +" + line + " FILE"
-                                : "correct it; those that were not acknowledged may be missing");
+                                : "correct it; unacknowledged lines may be missing");
     }
 
     private void requireAllAcknowledged() {

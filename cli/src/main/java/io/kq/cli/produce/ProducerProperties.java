@@ -68,7 +68,7 @@ public final class ProducerProperties {
             throw CommandFailure.usage("enable.idempotence: '" + asked + "' is not true or false");
         }
         if (asked.equals("true") && acks != Acks.ALL) {
-            throw CommandFailure.usage("enable.idempotence=true needs acks=all");
+            throw CommandFailure.usage("enable.idempotence=true requires acks=all");
         }
         return asked.equals("true");
     }

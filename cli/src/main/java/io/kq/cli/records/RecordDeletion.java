@@ -40,7 +40,7 @@ final class RecordDeletion {
         List<PlannedDeletion> plan = plan();
         if (dryRun) {
             print(plan);
-            session.notice("Dry run: nothing changed. Leave --dry-run out to delete.");
+            session.notice("Dry run: nothing changed. Omit --dry-run to delete.");
             return;
         }
         if (plan.size() > 1) {
@@ -108,8 +108,14 @@ final class RecordDeletion {
     private static CommandFailure outOfRange(TopicPartition partition, long before, long end) {
         return CommandFailure.of(
                         ErrorCode.OFFSET_OUT_OF_RANGE,
-                        partition + " has no offset " + before + " yet: it ends at " + end + ".")
-                .next("offset -1 deletes all that there is; nothing was deleted");
+                        "Offset "
+                                + before
+                                + " is out of range for "
+                                + partition
+                                + ": the end offset is "
+                                + end
+                                + ".")
+                .next("use offset -1 to delete all records; nothing was deleted");
     }
 
     private static String question(List<PlannedDeletion> plan) {
@@ -149,7 +155,7 @@ final class RecordDeletion {
         RejectedException why =
                 (outcome == null
                                 ? DeletionOutcome.refused(
-                                        new RejectedException(ErrorCode.INTERNAL, "no outcome"))
+                                        new RejectedException(ErrorCode.INTERNAL, "no result"))
                                 : outcome)
                         .refusal()
                         .orElseThrow();
@@ -164,7 +170,7 @@ final class RecordDeletion {
                         refused.size()
                                 + " of "
                                 + planned
-                                + " partitions were not done ("
+                                + " partitions failed ("
                                 + names
                                 + "): "
                                 + why.getMessage(),

@@ -71,11 +71,11 @@ public final class RecordsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!options.delete) {
-            throw CommandFailure.usage("--delete is needed");
+            throw CommandFailure.usage("--delete is required");
         }
         Path file = options.file;
         if (file == null) {
-            throw CommandFailure.usage("--offset-json-file is needed");
+            throw CommandFailure.usage("--offset-json-file is required");
         }
         Map<TopicPartition, Long> offsets = OffsetFile.read(file);
         try (Session session =

@@ -63,7 +63,7 @@ public record ClientSettings(ClientConfig client, String origin, Map<String, Str
                         ? DEFAULT_TIMEOUT
                         : Quantity.duration("--request-timeout", timeout);
         if (requestTimeout.isZero()) {
-            throw CommandFailure.usage("--request-timeout must be more than 0");
+            throw CommandFailure.usage("--request-timeout must be greater than 0");
         }
         String clientId = settings.getOrDefault("client.id", "kq-cli");
         settings.keySet().removeAll(List.of(SERVERS, "client.id", "request.timeout.ms", TOKEN));

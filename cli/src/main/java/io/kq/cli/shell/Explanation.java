@@ -45,40 +45,39 @@ public final class Explanation {
                             + " --add-config max.message.bytes=2MiB";
             case TOPIC_NOT_FOUND -> "kq topics --list";
             case LIMIT_EXCEEDED -> "see docs/reference/limits.md";
-            case PARTITION_NOT_FOUND -> "kq topics --describe (shows which partitions there are)";
+            case PARTITION_NOT_FOUND -> "kq topics --describe (lists the partitions)";
             case BROKER_NOT_FOUND,
                     INSUFFICIENT_BROKERS,
                     INVALID_REPLICATION_FACTOR,
                     INVALID_REPLICA_ASSIGNMENT ->
-                    "kq cluster brokers (shows which brokers there are)";
+                    "kq cluster brokers (lists the brokers)";
             case UPGRADE_NEEDED ->
                     "once all nodes run the new version: kq cluster upgrade (--dry-run shows it)";
             case UPGRADE_BLOCKED ->
                     "start the node; if it will never come back: kq node unregister ID";
             case VOTER_NOT_ELIGIBLE ->
-                    "kq cluster quorum (shows who votes); kq cluster brokers (shows who is up)";
-            case QUORUM_TOO_SMALL -> "bring back the voters that are down first: kq cluster quorum";
+                    "kq cluster quorum (lists the voters); kq cluster brokers (shows which are up)";
+            case QUORUM_TOO_SMALL -> "restart the voters that are down first: kq cluster quorum";
             case QUORUM_CHANGE_IN_PROGRESS ->
                     "kq cluster quorum, and run the command again when that change is done";
             case QUORUM_CHANGE_FAILED ->
-                    "see that the voters reach the node's metadata.listener, then run it again";
+                    "check that the voters can reach the node's metadata.listener, then retry";
             case TOPIC_NAME_COLLISION ->
-                    "choose another name, or use the topic that is there: kq topics --list";
+                    "choose another name, or use the existing topic: kq topics --list";
             case INVALID_CONFIG -> configDefault(rejected);
-            case UNKNOWN_CONFIG -> "correct the name; there are " + configs();
-            case UNSUPPORTED -> "kq --help (shows what this version can do)";
+            case UNKNOWN_CONFIG -> "correct the name; valid configs: " + configs();
+            case UNSUPPORTED -> "kq --help (lists the supported commands)";
             case DISK_FULL ->
-                    "free space on the disk of the node (kq records --delete does, as retention"
-                            + " does); it writes again by itself";
-            case FENCED_MEMBER_EPOCH ->
-                    "give each consumer that runs at a time its own group.instance.id";
+                    "free disk space on the node (kq records --delete, or lower the retention);"
+                            + " writes resume automatically";
+            case FENCED_MEMBER_EPOCH -> "give each running consumer a unique group.instance.id";
             case UNAUTHENTICATED, TOKEN_EXPIRED ->
-                    "name your token's file with KQ_TOKEN_FILE, or your certificate with"
-                            + " KQ_TLS_CERT and KQ_TLS_KEY";
-            case INTERNAL -> "this is a bug of kq: the nodes' logs say where";
+                    "set KQ_TOKEN_FILE to your token file, or KQ_TLS_CERT and KQ_TLS_KEY to your"
+                            + " certificate and key";
+            case INTERNAL -> "this is a bug in kq: see the nodes' logs for details";
             default ->
                     rejected.code().retry() == ErrorCode.Retry.NEVER
-                            ? "correct what was asked for; kq COMMAND --help has examples"
+                            ? "correct the request; kq COMMAND --help has examples"
                             : "kq cluster status (shows which brokers and partitions are down)";
         };
     }
@@ -89,9 +88,10 @@ public final class Explanation {
      */
     private static CommandFailure quorumLost(RejectedException rejected) {
         String what = rejected.getMessage().replaceFirst("\\.$", "");
-        return CommandFailure.from(rejected, what + ": the metadata quorum seems to be lost.")
+        return CommandFailure.from(
+                        rejected, what + ": the metadata quorum appears to be unavailable.")
                 .next("kq cluster quorum (shows which voters are down)")
-                .next("start them; once a majority of the voters is up, all goes on");
+                .next("start them; the cluster recovers once a majority of the voters is up");
     }
 
     /** A shard is a Raft group of its own: it can fail while the metadata quorum is healthy. */
@@ -107,7 +107,7 @@ public final class Explanation {
         failure.next(whoMayAllow(facts));
         return facts.containsKey("principal")
                 ? failure.next(
-                        "if an ACL denies it, that one has to go first: kq acls --list (look for"
+                        "if an ACL denies it, remove that ACL first: kq acls --list (look for"
                                 + " DENY)")
                 : failure;
     }
@@ -127,8 +127,8 @@ public final class Explanation {
                     default -> "";
                 };
         return resource.isEmpty()
-                ? "ask whoever runs the cluster"
-                : "whoever runs the cluster can allow it: kq acls --add --allow-principal '"
+                ? "ask the cluster administrator"
+                : "an administrator can allow it: kq acls --add --allow-principal '"
                         + facts.getOrDefault("principal", "")
                         + "' --operation "
                         + facts.getOrDefault("operation", "")
@@ -166,12 +166,13 @@ public final class Explanation {
                 CommandFailure.from(rejected, "no broker answered.").withDetail(tried);
         if (tried.contains("another host")) {
             return failure.next(
-                    "dial a name that the certificate has, or issue one with this name");
+                    "connect with a host name that is in the certificate, or issue one for this"
+                            + " name");
         }
         if (tried.contains("TLS") || tried.contains("closes the connection")) {
             return failure.next(
-                    "where nodes speak TLS: KQ_TLS_CA=FILE, the certificate of their authority;"
-                            + " KQ_TLS_CERT and KQ_TLS_KEY where they ask for yours");
+                    "if the nodes use TLS, set KQ_TLS_CA=FILE to their CA certificate; for mutual"
+                            + " TLS also set KQ_TLS_CERT and KQ_TLS_KEY");
         }
         return failure.next(
                 "kq dev (local), kubectl port-forward svc/kq 9092 (cluster),"
@@ -188,14 +189,16 @@ public final class Explanation {
                 .next("kq cluster brokers -o wide (shows which data directories have a problem)")
                 .next(
                         "kq inspect DATA_DIRECTORY --verify (on its node: shows what is damaged;"
-                                + " --records shows what is whole)");
+                                + " --records shows the intact records)");
     }
 
     /** Found by the reader, or in what a client sent. */
     private static CommandFailure corrupt(RejectedException rejected, CommandFailure failure) {
         return rejected.metadata().containsKey("partition")
                 ? storageFault(rejected)
-                        .next("--offset N reads on behind the batch; whole replicas may have it")
+                        .next(
+                                "use --offset N to skip the batch; another replica may have an"
+                                        + " intact copy")
                 : failure.next(next(rejected));
     }
 
@@ -207,7 +210,7 @@ public final class Explanation {
         }
         if (facts.containsKey("diverged_at")) {
             return failure.next(
-                    "without auto.offset.reset=none it goes on at offset "
+                    "without auto.offset.reset=none the consumer resumes at offset "
                             + facts.get("diverged_at"));
         }
         return failure.next("use --from-beginning, or see kq offsets --time earliest");
@@ -233,8 +236,8 @@ public final class Explanation {
         // There are topics that this caller may not see: to make it anew would be no help.
         return CommandFailure.from(rejected)
                 .didYouMean(suggestion)
-                .next("kq topics --list (shows those that " + caller + " may see)")
-                .next("if it exists, whoever runs the cluster can allow its use: kq acls --help");
+                .next("kq topics --list (lists the topics visible to " + caller + ")")
+                .next("if it exists, an administrator can grant access: kq acls --help");
     }
 
     /** The same, found by looking at the list. */

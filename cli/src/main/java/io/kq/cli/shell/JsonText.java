@@ -37,7 +37,7 @@ public final class JsonText {
         try {
             step.run();
         } catch (IOException e) {
-            throw new UncheckedIOException("a string refused text", e);
+            throw new UncheckedIOException("cannot write JSON to a string", e);
         }
         return this;
     }

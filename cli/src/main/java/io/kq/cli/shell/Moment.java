@@ -47,6 +47,6 @@ public final class Moment {
 
     private static CommandFailure notATime(String option, String text) {
         return CommandFailure.usage(
-                option + ": '" + text + "' is no time such as 2026-11-22T10:00:00Z");
+                option + ": '" + text + "' is not a timestamp such as 2026-11-22T10:00:00Z");
     }
 }

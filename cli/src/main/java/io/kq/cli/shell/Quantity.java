@@ -51,7 +51,7 @@ public final class Quantity {
                 .orElseThrow(
                         () ->
                                 CommandFailure.usage(
-                                        option + ": '" + text + "' is not a time such as 10s"));
+                                        option + ": '" + text + "' is not a duration such as 10s"));
     }
 
     /** {@code 512B}, {@code 1.2GiB}; {@code -} if not known (negative). */

@@ -247,7 +247,7 @@ public final class Session implements AutoCloseable {
             if (e.getCause() instanceof RejectedException rejected) {
                 throw rejected;
             }
-            throw new IllegalStateException("a call failed in an unforeseen way", e.getCause());
+            throw new IllegalStateException("a request failed unexpectedly", e.getCause());
         } catch (InterruptedException e) {
             throw CommandFailure.local("INTERRUPTED", "interrupted", e);
         }

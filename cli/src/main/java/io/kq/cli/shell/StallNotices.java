@@ -40,13 +40,13 @@ public final class StallNotices {
     /** For who waits for records. */
     public static StallNotices ofReading(Session session) {
         return new StallNotices(
-                session, "WARNING: cannot read %s now, waiting: %s", "%s is read again.");
+                session, "WARNING: cannot read %s, retrying: %s", "Resumed reading %s.");
     }
 
     /** For who waits for acknowledgements. */
     public static StallNotices ofWriting(Session session) {
         return new StallNotices(
-                session, "WARNING: cannot write %s now, trying on: %s", "%s is written again.");
+                session, "WARNING: cannot write %s, retrying: %s", "Resumed writing %s.");
     }
 
     /**
@@ -83,7 +83,7 @@ public final class StallNotices {
         } else {
             session.notice(
                     line.apply(alike.get(0))
-                            + " Likewise "
+                            + " The same applies to "
                             + (alike.size() - 1)
                             + " more partitions.");
         }

@@ -119,7 +119,7 @@ final class Sampler {
                             .completeOnTimeout(
                                     Optional.empty(), LATE.toMillis(), TimeUnit.MILLISECONDS));
         } catch (RejectedException e) {
-            session.trace("left out: " + e.getMessage());
+            session.trace("omitted: " + e.getMessage());
             return Optional.empty();
         }
     }

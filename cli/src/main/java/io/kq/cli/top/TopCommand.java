@@ -77,10 +77,10 @@ public final class TopCommand implements Callable<Integer> {
     public Integer call() {
         Duration delay = Quantity.duration("--delay", options.delay);
         if (delay.compareTo(DELAY_MIN) < 0) {
-            throw CommandFailure.usage("--delay: at least " + DELAY_MIN.toMillis() + "ms");
+            throw CommandFailure.usage("--delay must be at least " + DELAY_MIN.toMillis() + "ms");
         }
         if (options.iterations != null && options.iterations < 1) {
-            throw CommandFailure.usage("--iterations: at least 1");
+            throw CommandFailure.usage("--iterations must be at least 1");
         }
         Order order =
                 Order.named(options.sort)

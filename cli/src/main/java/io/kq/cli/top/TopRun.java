@@ -58,7 +58,7 @@ final class TopRun {
                 print(Frame.between(before, after));
                 before = after;
             } catch (RejectedException e) {
-                session.notice("WARNING: no news, trying on: " + e.getMessage());
+                session.notice("WARNING: refresh failed, retrying: " + e.getMessage());
             }
         }
     }
@@ -92,7 +92,7 @@ final class TopRun {
                 before = after;
                 problem = "";
             } catch (RejectedException e) {
-                problem = "no news, trying on: " + e.getMessage();
+                problem = "refresh failed, retrying: " + e.getMessage();
             }
         }
         draw(screen, frame, problem);

@@ -119,7 +119,8 @@ public final class OffsetsCommand implements Callable<Integer> {
             try {
                 partitions.add(Integer.parseInt(part.strip()));
             } catch (NumberFormatException e) {
-                throw CommandFailure.usage("--partitions: '" + list + "' is not like 0,1,2");
+                throw CommandFailure.usage(
+                        "--partitions: '" + list + "' is not a list such as 0,1,2");
             }
         }
         return partitions;

@@ -39,7 +39,7 @@ final class PartitionOptions {
                     brokers.add(Integer.parseInt(broker.strip()));
                 } catch (NumberFormatException e) {
                     throw CommandFailure.usage(
-                            "--replica-assignment: '" + text + "' is not like 0:1,1:2");
+                            "--replica-assignment: '" + text + "' is not in the form 0:1,1:2");
                 }
             }
             partitions.add(brokers);

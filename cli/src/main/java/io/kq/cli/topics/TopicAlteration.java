@@ -57,7 +57,9 @@ final class TopicAlteration {
             String problem =
                     wanted == present
                             ? "' has " + count(present) + " already."
-                            : "' has " + count(present) + ", and partitions cannot be taken away.";
+                            : "' has "
+                                    + count(present)
+                                    + ", and the partition count cannot be reduced.";
             throw CommandFailure.of(
                             ErrorCode.INVALID_PARTITIONS, "Topic '" + topic.name() + problem)
                     .withExitCode(ExitCode.PRECONDITION)
@@ -66,9 +68,9 @@ final class TopicAlteration {
                                     ? "kq topics --describe --topic " + topic.name()
                                     : "create a topic with "
                                             + wanted
-                                            + " and copy what is needed; or --partitions "
+                                            + " and copy the records, or use --partitions "
                                             + (present + 1)
-                                            + " and more");
+                                            + " or more");
         }
         return new NewPartitions(topic.name(), wanted, ofNew(topic, present), false);
     }
@@ -99,7 +101,7 @@ final class TopicAlteration {
                                         + topic.name()
                                         + "' is on "
                                         + partition.replicas()
-                                        + "; --alter moves nothing")
+                                        + "; --alter does not move replicas")
                         .next("kq reassign --help (moves replicas)");
             }
         }

@@ -62,7 +62,7 @@ final class TopicCreation {
                 if (created.created()) {
                     session.terminal().println("Created topic " + name + ".");
                 } else {
-                    session.notice("Topic " + name + " exists already.");
+                    session.notice("Topic " + name + " already exists.");
                 }
             }
         }
@@ -74,13 +74,14 @@ final class TopicCreation {
                         problem -> {
                             throw CommandFailure.of(
                                             ErrorCode.INVALID_TOPIC_NAME,
-                                            "Bad --topic: " + problem + ".")
+                                            "Invalid --topic: " + problem + ".")
                                     .next("choose a name such as " + legal(name));
                         });
         List<List<Integer>> assignments = partitions.assignments();
         if (!assignments.isEmpty() && (partitions.count != null || replicationFactor != null)) {
             throw CommandFailure.usage(
-                    "--replica-assignment goes without --partitions and --replication-factor");
+                    "--replica-assignment cannot be combined with --partitions or"
+                            + " --replication-factor");
         }
         return new NewTopic(
                 name,
@@ -111,8 +112,8 @@ final class TopicCreation {
                     CommandFailure.from(e)
                             .next(
                                     factorToUse(session)
-                                            + ", or start more brokers"
-                                            + " (kq cluster brokers shows who is in)");
+                                            + ", or start more brokers (kq cluster brokers lists"
+                                            + " them)");
             default -> Explanation.of(e);
         };
     }

@@ -89,7 +89,9 @@ final class TopicSelection {
             return Pattern.compile(expression.strip().replace(',', '|'));
         } catch (PatternSyntaxException e) {
             throw CommandFailure.usage(
-                    "--topic: '" + expression + "' is no topic name and no regular expression");
+                    "--topic: '"
+                            + expression
+                            + "' is neither a valid topic name nor a valid regular expression");
         }
     }
 }

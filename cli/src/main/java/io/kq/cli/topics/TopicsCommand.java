@@ -32,10 +32,10 @@ public final class TopicsCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @ArgGroup(validate = false, heading = "%nWhat to do, one of:%n", order = 1)
+    @ArgGroup(validate = false, heading = "%nActions (choose one):%n", order = 1)
     private Action action = new Action();
 
-    @ArgGroup(validate = false, heading = "%nWhich topics:%n", order = 2)
+    @ArgGroup(validate = false, heading = "%nTopics:%n", order = 2)
     private TopicSelection selection = new TopicSelection();
 
     @ArgGroup(validate = false, heading = "%nWith --create and --alter:%n", order = 3)
@@ -44,7 +44,7 @@ public final class TopicsCommand implements Callable<Integer> {
     @ArgGroup(validate = false, heading = "%nWith --create:%n", order = 4)
     private TopicCreation creation = new TopicCreation();
 
-    @ArgGroup(validate = false, heading = "%nWith --describe, only what is:%n", order = 5)
+    @ArgGroup(validate = false, heading = "%nFilters for --describe:%n", order = 5)
     private DescribeFilter filter = new DescribeFilter();
 
     @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)
@@ -106,7 +106,7 @@ public final class TopicsCommand implements Callable<Integer> {
         if (action.count() != 1) {
             throw CommandFailure.usage(
                             "exactly one of --create, --list, --describe, --alter, --delete is"
-                                    + " needed")
+                                    + " required")
                     .next("kq topics --help");
         }
         if (action.alter) {
@@ -114,10 +114,10 @@ public final class TopicsCommand implements Callable<Integer> {
         } else if (!action.create && (partitions.isUsed() || creation.isUsed())) {
             throw CommandFailure.usage(
                     "--partitions, --replication-factor, --replica-assignment, --config and"
-                            + " --if-not-exists go with --create only");
+                            + " --if-not-exists require --create");
         }
         if (!action.describe && filter.isUsed()) {
-            throw CommandFailure.usage("filters of partitions go with --describe only");
+            throw CommandFailure.usage("partition filters require --describe");
         }
     }
 
@@ -133,14 +133,14 @@ public final class TopicsCommand implements Callable<Integer> {
                     .next("kq reassign --help");
         }
         if (creation.ifNotExists || partitions.count == null) {
-            throw CommandFailure.usage("--alter needs --partitions N, the number it has then");
+            throw CommandFailure.usage("--alter requires --partitions N, the new total");
         }
     }
 
     private String topicFor(String verb) {
         @Nullable String topic = selection.topic;
         if (topic == null) {
-            throw CommandFailure.usage(verb + " needs --topic");
+            throw CommandFailure.usage(verb + " requires --topic");
         }
         return topic;
     }

@@ -94,7 +94,7 @@ class AclsCommandTest {
         run("acls --add --allow-principal User:b --group orders");
 
         assertThat(run("acls --list --topic orders -q").out()).isEmpty();
-        assertThat(run("acls --list --topic orders").err()).isEqualTo("There is no such ACL.\n");
+        assertThat(run("acls --list --topic orders").err()).isEqualTo("No matching ACLs.\n");
         String matching = " --resource-pattern-type match";
         assertThat(run("acls --list --topic orders -o jsonl" + matching).out().lines()).hasSize(2);
         assertThat(run("acls --list --operation Read -o json").out())
@@ -145,9 +145,9 @@ class AclsCommandTest {
         assertThat(run.out()).isEmpty();
         assertThat(run.err())
                 .isEqualTo(
-                        "There is no such ACL: nothing to remove.\n"
-                                + "  there are others, which would go with: --operation Read"
-                                + " --operation Write\n");
+                        "No matching ACLs: nothing to remove.\n"
+                                + "  to remove the other ACLs, use: --operation Read --operation"
+                                + " Write\n");
     }
 
     @Test
@@ -179,7 +179,7 @@ class AclsCommandTest {
         String line = "acls --add --allow-principal User:a --topic ";
 
         assertThat(run(line + "odrers").err())
-                .isEqualTo("WARNING: There is no topic 'odrers', but one named 'orders'.\n");
+                .isEqualTo("WARNING: Topic 'odrers' does not exist; did you mean 'orders'?\n");
         assertThat(run(line + "payments --topic orders --topic '*'").err()).isEmpty();
     }
 
@@ -188,13 +188,13 @@ class AclsCommandTest {
             delimiter = '|',
             quoteCharacter = '"',
             value = {
-                "acls | exactly one of --list, --add, --remove is needed",
-                "acls --list --add | exactly one of --list, --add, --remove is needed",
-                "acls --add --topic t | --add needs --allow-principal or --deny-principal",
-                "acls --add --allow-principal User:a | --add needs a resource",
-                "acls --remove --allow-principal User:a | --remove needs a resource",
-                "acls --list --allow-principal User:a | --list shows what is there",
-                "acls --add --principal User:a --topic t | --principal goes with --list",
+                "acls | exactly one of --list, --add, --remove is required",
+                "acls --list --add | exactly one of --list, --add, --remove is required",
+                "acls --add --topic t | --add requires --allow-principal or --deny-principal",
+                "acls --add --allow-principal User:a | --add requires a resource",
+                "acls --remove --allow-principal User:a | --remove requires a resource",
+                "acls --list --allow-principal User:a | --list cannot be combined with",
+                "acls --add --principal User:a --topic t | --principal requires --list",
                 "acls --add --allow-principal alice --topic t | did you mean: User:alice",
                 "acls --add --allow-principal User:a --topic t --operation Raed | did you mean:"
                         + " Read",
@@ -207,19 +207,20 @@ class AclsCommandTest {
                 "acls --add --allow-principal User:a --topic t --resource-pattern-type any |"
                         + " literal or prefixed",
                 "acls --list --topic t --resource-pattern-type prefix | did you mean: prefixed",
-                "acls --add --allow-principal User:a --topic t --allow-host 10.0.0.1 | hold for all"
+                "acls --add --allow-principal User:a --topic t --allow-host 10.0.0.1 | apply to all"
                         + " hosts",
-                "acls --add --allow-principal User:a --user-principal b | no ACLs on users",
-                "acls --add --allow-principal User:a --producer | --producer needs --topic",
-                "acls --add --allow-principal User:a --producer --topic t --group g | goes with"
+                "acls --add --allow-principal User:a --user-principal b | or ACLs on users",
+                "acls --add --allow-principal User:a --producer | --producer requires --topic",
+                "acls --add --allow-principal User:a --producer --topic t --group g | also requires"
                         + " --consumer",
-                "acls --add --allow-principal User:a --consumer --topic t | needs --topic and"
+                "acls --add --allow-principal User:a --consumer --topic t | requires --topic and"
                         + " --group",
                 "acls --add --allow-principal User:a --consumer --topic t --group g --cluster |"
-                        + " --cluster goes without",
-                "acls --add --deny-principal User:a --producer --topic t | go without them",
-                "acls --add --allow-principal User:a --topic t --idempotent | --idempotent goes"
-                        + " with --producer",
+                        + " --cluster cannot be combined",
+                "acls --add --deny-principal User:a --producer --topic t | cannot be combined with"
+                        + " --operation",
+                "acls --add --allow-principal User:a --topic t --idempotent | --idempotent requires"
+                        + " --producer",
             })
     void refusesWhatMakesNoSense(String line, String problem) {
         CommandRun run = run(line);

@@ -145,7 +145,7 @@ class ClusterCommandsTest {
     void secondWordIsNeededAndSuggested() {
         assertThat(run("cluster").err())
                 .startsWith(
-                        "error: kq cluster needs one of: status, health, brokers, quorum,"
+                        "error: kq cluster requires one of: status, health, brokers, quorum,"
                                 + " add-voter, remove-voter, replace-voter, upgrade, id, backup\n");
         assertThat(run("cluster stauts").err()).contains("did you mean: cluster status");
         assertThat(run("cluster --help").out()).contains("cluster status");
@@ -158,7 +158,7 @@ class ClusterCommandsTest {
         CommandRun removed = run("cluster remove-voter 2");
         assertThat(removed.exitCode()).isZero();
         assertThat(removed.out()).isEqualTo("Node 2 is no voter. Voters: 0, 1.\n");
-        assertThat(removed.err()).startsWith("note: 2 voters bear the loss of no more than 1 do");
+        assertThat(removed.err()).startsWith("note: 2 voters tolerate no more failures than 1");
         assertThat(run("cluster remove-voter 2").out())
                 .isEqualTo("Node 2 is no voter: nothing was changed. Voters: 0, 1.\n");
         assertThat(run("cluster add-voter 2").out())
@@ -174,7 +174,7 @@ class ClusterCommandsTest {
             assertThat(run("cluster " + verb).exitCode()).isEqualTo(2);
             CommandRun named = run("cluster " + verb + " two");
             assertThat(named.exitCode()).isEqualTo(2);
-            assertThat(named.err()).contains("not 'two'").contains("  next: ");
+            assertThat(named.err()).contains("'two' is not a valid node id").contains("  next: ");
             assertThat(run("cluster " + verb + " 9").exitCode()).isEqualTo(3);
         }
     }
@@ -183,11 +183,11 @@ class ClusterCommandsTest {
     void anUpgradeIsShownBeforeItIsDone() {
         assertThat(run("cluster upgrade").out())
                 .isEqualTo(
-                        "Nothing to upgrade: the metadata is at version 1, the highest that its"
-                                + " nodes can read.\n");
+                        "Nothing to upgrade: the metadata is at version 1, the highest that all"
+                                + " nodes support.\n");
         List<Reader> half = List.of(new Reader(0, "0.2.0", 2), new Reader(1, "0.1.0", 1));
         assertThat(ClusterUpgradeCommand.nothingTo(new MetadataUpgrade(1, 1, half)))
-                .endsWith("at version 1. Start these with the new kq first: node 1 (0.1.0).");
+                .endsWith("at version 1. Upgrade these nodes first: node 1 (0.1.0).");
         cluster.canRead(2);
         CommandRun tried = run("cluster upgrade --dry-run");
         assertThat(tried.out())

@@ -78,7 +78,7 @@ class ConfigsCommandTest {
         assertThat(alter("--add-config a=1 --delete-config a").exitCode()).isEqualTo(2);
         assertThat(alter("--add-config cleanup.policy=[compact").exitCode()).isEqualTo(2);
         assertThat(alter("--add-config retention.ms").err()).contains("is not KEY=VALUE");
-        assertThat(alter("").err()).contains("--alter needs --add-config or --delete-config");
+        assertThat(alter("").err()).contains("--alter requires --add-config or --delete-config");
     }
 
     @Test
@@ -106,8 +106,7 @@ class ConfigsCommandTest {
         CommandRun run = alter("--add-config retention.ms=1h --dry-run");
         assertThat(run.exitCode()).isZero();
         assertThat(run.out()).isEmpty();
-        assertThat(run.err())
-                .isEqualTo("Dry run: nothing changed. Leave --dry-run out to change it.\n");
+        assertThat(run.err()).isEqualTo("Dry run: nothing changed. Omit --dry-run to apply.\n");
         assertThat(run("configs --describe --topic first_topic").out().lines()).hasSize(1);
     }
 
@@ -165,9 +164,9 @@ class ConfigsCommandTest {
         assertThat(one.exitCode()).isEqualTo(5);
         assertThat(one.err())
                 .isEqualTo(
-                        "error: Broker 1 is down, and only a broker itself knows its settings."
-                                + " [UNREACHABLE]\n"
-                                + "  next: start it, or look at its settings file\n");
+                        "error: Broker 1 is down; its settings are available only while it is"
+                                + " running. [UNREACHABLE]\n"
+                                + "  next: start it, or read its config file\n");
         CommandRun all = run("configs --describe --entity-type brokers");
         assertThat(all.exitCode()).isZero();
         assertThat(all.err()).startsWith("WARNING: Broker 1 is down");
@@ -178,7 +177,8 @@ class ConfigsCommandTest {
     void refusesWhatHasNoConfigsInKq() {
         CommandRun ips = run("configs --describe --entity-type ips --entity-name 10.0.0.7");
         assertThat(ips.exitCode()).isEqualTo(1);
-        assertThat(ips.err()).startsWith("error: kq has no configs of ips. [UNSUPPORTED]\n");
+        assertThat(ips.err())
+                .startsWith("error: kq does not support configs for ips. [UNSUPPORTED]\n");
         assertThat(run("configs --describe --entity-type topcs").exitCode()).isEqualTo(2);
     }
 

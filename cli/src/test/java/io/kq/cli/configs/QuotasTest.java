@@ -77,9 +77,9 @@ class QuotasTest {
             delimiter = '|',
             value = {
                 "--entity-type users | 2 | --entity-name or --entity-default",
-                "--user a --user-defaults | 2 | one user's",
-                "--entity-type users --entity-type topics --entity-name a | 2 | one by one",
-                "--entity-type users --entity-name a --entity-name b | 2 | more names",
+                "--user a --user-defaults | 2 | applies to one user",
+                "--entity-type users --entity-type topics --entity-name a | 2 | cannot be combined",
+                "--entity-type users --entity-name a --entity-name b | 2 | more entity names",
                 "--entity-type topics --entity-name a --entity-name b | 2 | more than once",
                 "--user a --add-config request_percentage=5 | 1 | UNKNOWN_CONFIG",
                 "--user a --add-config producer_byte_rate=much | 2 | a size is a number of bytes",

@@ -230,9 +230,10 @@ class ConsumeCommandTest {
         assertThat(run.out()).startsWith("hello pavan\n");
         assertThat(run.err())
                 .startsWith(
-                        "Processed a total of 4 messages\n"
-                                + "error: Topic 'first_topic' does not exist any more."
-                                + " [TOPIC_NOT_FOUND]\n");
+                        """
+                        Processed a total of 4 messages
+                        error: Topic 'first_topic' no longer exists. [TOPIC_NOT_FOUND]
+                        """);
     }
 
     private void stall(ErrorCode code, String why, int polls) {
@@ -242,15 +243,15 @@ class ConsumeCommandTest {
 
     @Test
     void saysWhyNothingComesAndWhenItComesAgain() {
-        stall(ErrorCode.NO_LEADER, "No broker leads first_topic-0 now.", 8);
+        stall(ErrorCode.NO_LEADER, "Partition first_topic-0 has no leader.", 8);
         CommandRun run = run("--from-beginning --until-end");
         assertThat(run.exitCode()).isZero();
         assertThat(run.out()).startsWith("hello pavan\n");
         assertThat(run.err())
                 .isEqualTo(
-                        "WARNING: cannot read first_topic-0 now, waiting: No broker leads"
-                                + " first_topic-0 now. [NO_LEADER]\n"
-                                + "first_topic-0 is read again.\n"
+                        "WARNING: cannot read first_topic-0, retrying: Partition first_topic-0 has"
+                                + " no leader. [NO_LEADER]\n"
+                                + "Resumed reading first_topic-0.\n"
                                 + "Processed a total of 4 messages\n");
     }
 
@@ -262,8 +263,10 @@ class ConsumeCommandTest {
         }
         assertThat(run("--from-beginning --until-end").err())
                 .hasLineCount(3)
-                .contains("nobody [NO_LEADER] Likewise 499 more partitions.\n")
-                .contains("first_topic-0 is read again. Likewise 499 more partitions.\n");
+                .contains("nobody [NO_LEADER] The same applies to 499 more partitions.\n")
+                .contains(
+                        "Resumed reading first_topic-0. The same applies to 499 more"
+                                + " partitions.\n");
     }
 
     @Test
@@ -279,7 +282,7 @@ class ConsumeCommandTest {
         CommandRun run = run("--from-beginning --until-end");
         assertThat(run.exitCode()).isEqualTo(5);
         assertThat(run.err())
-                .contains("WARNING: cannot read first_topic-0 now")
+                .contains("WARNING: cannot read first_topic-0, retrying")
                 .contains("\nProcessed a total of 0 messages\nerror: ")
                 .contains("[UNREACHABLE]");
     }
@@ -310,12 +313,12 @@ class ConsumeCommandTest {
         assertThat(run.err())
                 .isEqualTo(
                         "Processed a total of 4 messages\n"
-                                + "error: cannot read first_topic-0 from offset 4: damaged data:"
-                                + " /d/0.log [STORAGE_FAULT]\n"
-                                + "  next: kq cluster brokers -o wide (shows which data"
-                                + " directories have a problem)\n"
-                                + "  next: kq inspect DATA_DIRECTORY --verify (on its node: shows"
-                                + " what is damaged; --records shows what is whole)\n");
+                            + "error: cannot read first_topic-0 from offset 4: damaged data:"
+                            + " /d/0.log [STORAGE_FAULT]\n"
+                            + "  next: kq cluster brokers -o wide (shows which data directories"
+                            + " have a problem)\n"
+                            + "  next: kq inspect DATA_DIRECTORY --verify (on its node: shows what"
+                            + " is damaged; --records shows the intact records)\n");
     }
 
     @Test
@@ -335,7 +338,7 @@ class ConsumeCommandTest {
         assertThat(run("--partition 0 --offset 3 --from-beginning").exitCode()).isEqualTo(2);
         assertThat(run("--include x").exitCode()).isEqualTo(2);
         assertThat(run("--from-beginning --consumer-property auto.offset.reset=latest").err())
-                .contains("which is it?");
+                .contains("conflicts with auto.offset.reset");
         assertThat(run("--isolation-level serializable").exitCode()).isEqualTo(2);
         assertThat(run("--partition 7").exitCode()).isEqualTo(3);
         assertThat(run("--property print.kye=true").err()).contains("did you mean: print.key");

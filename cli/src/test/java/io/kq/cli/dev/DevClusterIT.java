@@ -59,7 +59,7 @@ class DevClusterIT {
 
         cluster.stop();
 
-        assertThat(said).containsExactly("kq dev: node 0 does not stop; killed");
+        assertThat(said).containsExactly("kq dev: node 0 did not stop and was killed");
         eventually("it is gone", () -> !processes.get(0).isAlive());
     }
 
@@ -68,7 +68,7 @@ class DevClusterIT {
         List<NodeProcess> processes = start(3, List.of("fake=refuse@1"));
 
         assertThatThrownBy(cluster::awaitReady)
-                .hasMessage("Node 1 did not start: it ended (exit 2).");
+                .hasMessage("Node 1 did not start: it exited (exit 2).");
 
         assertThat(said)
                 .containsExactly(
@@ -96,7 +96,7 @@ class DevClusterIT {
 
         eventually("its end is reported", () -> said.size() == 2);
         assertThat(said.get(0))
-                .isEqualTo("kq dev: node 2 ended (exit 137, signal 9); the other 2 go on");
+                .isEqualTo("kq dev: node 2 exited (exit 137, signal 9); 2 nodes are still running");
         assertThat(said.get(1)).endsWith("kq server start --config " + config(2));
         assertThat(processes.get(0).isAlive()).isTrue();
         assertThat(watching).isNotDone();
@@ -110,7 +110,7 @@ class DevClusterIT {
         processes.get(0).kill();
         cluster.watch();
 
-        assertThat(said.get(0)).contains("node 0 ended").contains("none is left");
+        assertThat(said.get(0)).contains("node 0 exited").contains("no nodes are running");
     }
 
     @Test
@@ -122,7 +122,7 @@ class DevClusterIT {
 
         assertThat(said)
                 .startsWith(
-                        "kq dev: node 0 ended (exit 3); none is left",
+                        "kq dev: node 0 exited (exit 3); no nodes are running",
                         "node 0| error: the node exits. [OUT_OF_MEMORY]",
                         "node 0|   next: more heap");
     }
@@ -148,7 +148,7 @@ class DevClusterIT {
                     .hasMessage(
                             "Port "
                                     + other.getLocalPort()
-                                    + " is taken; node 0 needs it for metadata.listener.");
+                                    + " is already in use; node 0 needs it for metadata.listener.");
         }
     }
 

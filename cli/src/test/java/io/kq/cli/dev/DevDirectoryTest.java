@@ -31,7 +31,7 @@ class DevDirectoryTest {
         Files.writeString(temporary.resolve("thesis.txt"), "years of work");
 
         assertThatThrownBy(() -> DevDirectory.open(temporary))
-                .hasMessageContaining("holds something else");
+                .hasMessageContaining("is not a kq dev directory");
 
         assertThat(temporary.resolve(".lock")).doesNotExist();
     }
@@ -51,14 +51,14 @@ class DevDirectoryTest {
         Path file = Files.writeString(temporary.resolve("file"), "");
 
         assertThatThrownBy(() -> DevDirectory.open(file))
-                .hasMessageContaining("holds something else");
+                .hasMessageContaining("is not a kq dev directory");
     }
 
     @Test
     void isHeldByOneAtATime() throws IOException {
         try (DevDirectory held = DevDirectory.open(temporary)) {
             assertThatThrownBy(() -> DevDirectory.open(held.path()))
-                    .hasMessageContaining("Another kq dev runs on");
+                    .hasMessageContaining("Another kq dev is running in");
         }
     }
 
@@ -89,7 +89,8 @@ class DevDirectoryTest {
         Files.writeString(temporary.resolve(DevDirectory.MARK), "brokers=x\n");
 
         try (DevDirectory directory = DevDirectory.open(temporary)) {
-            assertThatThrownBy(directory::state).hasMessageContaining("brokers is no number: 'x'");
+            assertThatThrownBy(directory::state)
+                    .hasMessageContaining("brokers is not a number: 'x'");
         }
     }
 }

@@ -79,7 +79,7 @@ class DevRunIT {
             DevRun.Wish one =
                     new DevRun.Wish(1, null, false, List.of(), NodeLauncher.LogLevel.info);
             assertThatThrownBy(() -> newRun().run(directory, one))
-                    .hasMessageContaining("The data is of 3 brokers");
+                    .hasMessageContaining("The data belongs to a cluster of 3 brokers");
         }
 
         startAndAwait(new DevRun.Wish(1, base, true, List.of(), NodeLauncher.LogLevel.info));

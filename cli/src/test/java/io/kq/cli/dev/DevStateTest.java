@@ -29,7 +29,7 @@ class DevStateTest {
     @Test
     void neverShrinks() {
         assertThatThrownBy(() -> DevState.born(3, 9092).grownTo(1))
-                .hasMessage("The data is of 3 brokers, more than 1.");
+                .hasMessage("The data belongs to a cluster of 3 brokers, more than 1.");
     }
 
     @Test
@@ -37,7 +37,7 @@ class DevStateTest {
         assertThat(DevState.born(2, 9092).movedTo(19_092).portBase()).isEqualTo(19_092);
         assertThat(DevState.born(3, 9092).movedTo(9092).portBase()).isEqualTo(9092);
         assertThatThrownBy(() -> DevState.born(3, 9092).movedTo(19_092))
-                .hasMessageContaining("know each other by the ports from 9092 on");
+                .hasMessageContaining("voters with port base 9092");
     }
 
     @Test

@@ -96,8 +96,7 @@ class DoctorCommandTest {
         CommandRun run =
                 CommandRun.against(new SilentClients(cluster)).run("doctor --request-timeout 3s");
         assertThat(run.exitCode()).isEqualTo(10);
-        assertThat(run.out())
-                .containsPattern("not known: .*partitions.*groups.* \\(no answer in time\\)");
+        assertThat(run.out()).containsPattern("not known: .*partitions.*groups.* \\(timed out\\)");
     }
 
     @Test
@@ -109,13 +108,13 @@ class DoctorCommandTest {
                         "node.id=3\ndata.dirs=" + data + "\ntls.ca=" + directory + "/none.pem\n");
         CommandRun stopped = run("doctor --config " + settings);
         assertThat(stopped.out())
-                .contains("WARNING: Node 3 of " + settings + " does not run.\n")
+                .contains("WARNING: Node 3 of " + settings + " is not running.\n")
                 .contains("  next: kq server start --config " + settings + "\n")
                 .contains(
                         "CRITICAL: tls.ca=" + directory + "/none.pem cannot be used: no such file");
         Files.writeString(data.resolve("running.properties"), "pid=999999999\n");
         assertThat(run("doctor --config " + settings).out())
-                .contains("WARNING: Node 3 of " + settings + " was killed or fell.\n");
+                .contains("WARNING: Node 3 of " + settings + " was killed or crashed.\n");
         assertThat(run("doctor --config /nonexistent").exitCode()).isEqualTo(2);
     }
 

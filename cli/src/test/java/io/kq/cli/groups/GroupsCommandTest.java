@@ -263,9 +263,9 @@ class GroupsCommandTest {
                     .isEqualTo(
                             lines(
                                     "error: Group 'g' has 1 active member(s). [GROUP_NOT_EMPTY]",
-                                    "  next: stop its consumers first (a static one counts until"
-                                        + " its session timeout); kq groups --describe --group g"
-                                        + " --members shows them"));
+                                    "  next: stop its consumers first (a static member remains"
+                                            + " until its session times out); kq groups --describe"
+                                            + " --group g --members shows them"));
         }
     }
 
@@ -341,7 +341,7 @@ class GroupsCommandTest {
             assertThat(run.err()).as(bad).contains("plan.csv line 2: '" + bad + "'");
         }
         assertThat(run("--reset-offsets --group g --from-file " + file + "x").err())
-                .contains("there is no file");
+                .contains("does not exist");
     }
 
     @Test

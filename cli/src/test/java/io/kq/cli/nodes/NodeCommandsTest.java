@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 class NodeCommandsTest {
 
     private static final String VOTES =
-            "WARNING: node 1 votes on the metadata, and stays one of the 2 voters when it is gone."
-                    + " Of the others 2 must be up then; now 1 are."
-                    + " (kq cluster remove-voter 1 takes its vote.)\n";
+            "WARNING: node 1 remains one of the 2 metadata voters after it is unregistered. The"
+                    + " quorum then needs 2 of the other voters up; currently up: 1. (kq cluster"
+                    + " remove-voter 1 removes it from the quorum.)\n";
 
     private final FakeCluster cluster = new FakeCluster();
 
@@ -34,9 +34,9 @@ class NodeCommandsTest {
         cluster.addBroker(1, true);
         CommandRun drained = run("node drain 1");
         assertThat(drained.exitCode()).isZero();
-        assertThat(drained.out()).isEqualTo("Node 1 is drained: it leads nothing.\n");
+        assertThat(drained.out()).isEqualTo("Node 1 is drained: it leads no partitions.\n");
         assertThat(run("cluster brokers").out()).contains("1   kq-1:9092  DRAINING  ");
-        assertThat(run("node undrain 1").out()).isEqualTo("Node 1 takes part again.\n");
+        assertThat(run("node undrain 1").out()).isEqualTo("Node 1 is no longer drained.\n");
         assertThat(run("cluster brokers").out()).doesNotContain("DRAINING");
         assertThat(run("node drain self -b kq-0 -o json").out())
                 .isEqualTo("{\"node\":0,\"remainingLeaderCount\":0}\n");
@@ -48,7 +48,7 @@ class NodeCommandsTest {
         CommandRun run = run("node drain 0");
         assertThat(run.exitCode()).isEqualTo(10);
         assertThat(run.out())
-                .isEqualTo("Node 0 leads on in 3 partitions, which nobody else can lead.\n");
+                .isEqualTo("Node 0 still leads 3 partitions, which no other replica can lead.\n");
     }
 
     @Test
@@ -64,7 +64,7 @@ class NodeCommandsTest {
                         """
                         error: 10 partitions would refuse writes without broker 1. Nothing was changed. [BROKER_IN_USE]
                           next: start node 2, and try again
-                          next: kq node drain 1 --force (if writes may stop)
+                          next: kq node drain 1 --force (if rejected writes are acceptable)
                         """);
         assertThat(run("cluster brokers").out()).doesNotContain("DRAINING");
         CommandRun forced = run("node drain 1 --force");
@@ -141,7 +141,7 @@ class NodeCommandsTest {
         }
         CommandRun run = run("node decommission 1 --parallel 2");
         assertThat(run.exitCode()).as(run.err()).isZero();
-        assertThat(run.out()).isEqualTo("Node 1 is empty, and forgotten.\n");
+        assertThat(run.out()).isEqualTo("Node 1 is empty and unregistered.\n");
         assertThat(run.err())
                 .isEqualTo(VOTES + "2 of 3 partitions done.\n3 of 3 partitions done.\n");
         assertThat(cluster.operator().asked().stream().filter(a -> !a.startsWith("plan")))
@@ -182,7 +182,7 @@ class NodeCommandsTest {
         cluster.operator().isUnderWay(begun);
         CommandRun run = run("node decommission 1");
         assertThat(run.err()).endsWith("0 of 1 partitions done.\n1 of 1 partitions done.\n");
-        assertThat(run.out()).isEqualTo("Node 1 is empty, and forgotten.\n");
+        assertThat(run.out()).isEqualTo("Node 1 is empty and unregistered.\n");
         assertThat(cluster.operator().asked()).noneMatch(a -> a.startsWith("replicas"));
     }
 
@@ -198,7 +198,7 @@ class NodeCommandsTest {
                                 List.of(1),
                                 List.of(1)));
         CommandRun run = run("node decommission 1");
-        assertThat(run.out()).as(run.err()).isEqualTo("Node 1 is empty, and forgotten.\n");
+        assertThat(run.out()).as(run.err()).isEqualTo("Node 1 is empty and unregistered.\n");
     }
 
     @Test
@@ -208,7 +208,7 @@ class NodeCommandsTest {
         cluster.operator().plans(new TopicPartition("t", 0), List.of(0));
         cluster.operator().plansWhatIsDeleted(new TopicPartition("deleted", 0), 2);
         CommandRun run = run("node decommission 1 --no-input");
-        assertThat(run.out()).as(run.err()).isEqualTo("Node 1 is empty, and forgotten.\n");
+        assertThat(run.out()).as(run.err()).isEqualTo("Node 1 is empty and unregistered.\n");
         assertThat(cluster.operator().asked()).contains("replicas {t-0=Optional[[0]]}");
     }
 
@@ -229,8 +229,8 @@ class NodeCommandsTest {
         assertThat(refused.exitCode()).isEqualTo(1);
         assertThat(refused.err())
                 .contains(
-                        "Move 1 partition off node 1, and have the cluster forget it? [y/N]"
-                                + " error: Nothing was moved.");
+                        "Move 1 partition off node 1 and unregister it? [y/N] error: Nothing was"
+                                + " moved.");
         assertThat(cluster.operator().asked()).allMatch(a -> a.startsWith("plan"));
     }
 
@@ -255,8 +255,9 @@ class NodeCommandsTest {
         assertThat(run.exitCode()).isEqualTo(4);
         assertThat(run.err())
                 .startsWith(
-                        "error: Nobody leads t-0: there is nobody to copy from. Nothing was moved."
-                                + " [NO_LEADER]\n  next: start the brokers");
+                        "error: No leader for t-0: there is no replica to copy from. Nothing was"
+                                + " moved. [NO_LEADER]\n"
+                                + "  next: start the brokers");
     }
 
     @Test
@@ -280,7 +281,7 @@ class NodeCommandsTest {
         for (String word : List.of("drain", "undrain", "decommission", "unregister")) {
             CommandRun none = run("node " + word);
             assertThat(none.exitCode()).as(word).isEqualTo(2);
-            assertThat(none.err()).startsWith("error: which node?");
+            assertThat(none.err()).startsWith("error: exactly one node id is required");
             assertThat(run("node " + word + " 7").exitCode()).as(word).isEqualTo(3);
             assertThat(run("node " + word + " kq-1").exitCode()).as(word).isEqualTo(2);
         }
@@ -288,7 +289,7 @@ class NodeCommandsTest {
         assertThat(run("node decommission 0 --parallel 0").exitCode()).isEqualTo(2);
         assertThat(run("node").err())
                 .startsWith(
-                        "error: kq node needs one of: status, drain, undrain, decommission,"
+                        "error: kq node requires one of: status, drain, undrain, decommission,"
                                 + " unregister\n");
     }
 }

@@ -23,8 +23,8 @@ class LeadersCommandTest {
 
     private static final String LOSES =
             """
-            WARNING: An unclean election makes a replica leader that may lack acknowledged records.\
-             What it lacks is lost for good.
+            WARNING: An unclean election chooses a leader that may lack acknowledged records.\
+             Those records are lost permanently.
             WARNING: t-1 has no leader; last in sync: broker 1 (down), broker 2 (down).\
              Start broker 1, broker 2 first: with all replicas up, the controller elects a complete\
              one.
@@ -32,8 +32,8 @@ class LeadersCommandTest {
 
     private static final String LOST =
             """
-            WARNING: t-1 is led by broker 0, whose log ends at offset 120: what was acknowledged\
-             from there on is lost. What is beyond that on broker 1, broker 2 is cut off when it\
+            WARNING: t-1 is led by broker 0, whose log ends at offset 120: acknowledged records\
+             from that offset on are lost. Later records on broker 1, broker 2 are truncated when it\
              starts.
             """;
 
@@ -136,12 +136,11 @@ class LeadersCommandTest {
         assertThat(run.out()).contains("for partitions t-0\n");
         assertThat(run.err())
                 .isEqualTo(
-                        "error: 1 of 2 partitions were not done (t-1): Broker 1 cannot lead t-1"
+                        "error: 1 of 2 partitions failed (t-1): Broker 1 cannot lead t-1"
                             + " [PREFERRED_LEADER_NOT_AVAILABLE]\n"
-                            + "  next: kq topics --describe --topic t -o wide (shows who is in"
-                            + " sync)\n"
-                            + "  next: kq cluster brokers (shows who is down), start them, and try"
-                            + " again\n");
+                            + "  next: kq topics --describe --topic t -o wide (shows the ISR)\n"
+                            + "  next: kq cluster brokers (shows which are down), start them, and"
+                            + " try again\n");
     }
 
     @Test
@@ -169,8 +168,8 @@ class LeadersCommandTest {
         assertThat(refused.err())
                 .isEqualTo(
                         LOSES
-                                + "Elect leaders uncleanly for t-1, and lose those records? [y/N]"
-                                + " error: No leader was elected. [NOT_CONFIRMED]\n"
+                                + "Run an unclean leader election for t-1 and lose those records?"
+                                + " [y/N] error: No leader was elected. [NOT_CONFIRMED]\n"
                                 + "  next: answer y, or add --no-input\n");
         assertThat(cluster.operator().asked()).isEmpty();
         CommandRun agreed =
@@ -185,7 +184,7 @@ class LeadersCommandTest {
     void uncleanElectionIsNotAskedForWhereThereIsALeader() {
         CommandRun run = run("leaders --elect --election-type unclean --topic t");
         assertThat(run.exitCode()).isZero();
-        assertThat(run.err()).contains("there is nothing to elect uncleanly");
+        assertThat(run.err()).contains("no unclean election is needed");
         assertThat(cluster.operator().asked()).isEmpty();
     }
 

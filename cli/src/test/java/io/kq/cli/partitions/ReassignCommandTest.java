@@ -101,7 +101,7 @@ class ReassignCommandTest {
         assertThat(run.exitCode()).as(run.err()).isZero();
         assertThat(run.err()).isEqualTo("0 of 1 partitions done.\n1 of 1 partitions done.\n");
         assertThat(run("--execute --topic t --partition 1 --replicas 2,1 --wait").err())
-                .isEqualTo("All replicas are where they shall be: nothing to do.\n");
+                .isEqualTo("The assignment already matches the target: nothing to do.\n");
     }
 
     @Test
@@ -150,7 +150,7 @@ class ReassignCommandTest {
         CommandRun run = run("--execute --broker-list 1,2");
         assertThat(run.exitCode()).isNotZero();
         assertThat(run.err())
-                .contains("Only 1000 of 1001 moves were begun: no topic u")
+                .contains("Only 1000 of 1001 reassignments were started: no topic u")
                 .contains("next: kq reassign --list");
     }
 
@@ -190,7 +190,7 @@ class ReassignCommandTest {
         assertThat(run.err())
                 .isEqualTo(
                         """
-                        error: A reassignment of t-0 is under way: nothing was begun.\
+                        error: A reassignment of t-0 is in progress: nothing was started.\
                          [FAILED_PRECONDITION]
                           next: kq reassign --list (shows it), and wait; or add --additional to\
                          change it
@@ -205,7 +205,9 @@ class ReassignCommandTest {
         CommandRun run = run("--execute --topic t --partition 0 --replicas 3,1");
         assertThat(run.exitCode()).isZero();
         assertThat(run.err())
-                .isEqualTo("WARNING: broker 3 is down; what it gets waits until it is back: t-0\n");
+                .isEqualTo(
+                        "WARNING: broker 3 is down; these reassignments wait until it returns:"
+                                + " t-0\n");
     }
 
     @Test
@@ -217,7 +219,7 @@ class ReassignCommandTest {
         assertThat(run.err())
                 .isEqualTo(
                         "WARNING: topic t has min.insync.replicas=2: with 1 replica(s) all writes"
-                                + " are refused.\n");
+                                + " are rejected.\n");
     }
 
     @Test
@@ -294,7 +296,9 @@ class ReassignCommandTest {
                         "[]")) {
             CommandRun run = run("--execute" + file(json));
             assertThat(run.exitCode()).as(json).isEqualTo(2);
-            assertThat(run.err()).as(json).contains("[UNREADABLE_FILE]", "\n  next: write it like");
+            assertThat(run.err())
+                    .as(json)
+                    .contains("[UNREADABLE_FILE]", "\n  next: expected format:");
         }
         assertThat(
                         run("--execute"

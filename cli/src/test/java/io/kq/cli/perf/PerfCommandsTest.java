@@ -48,7 +48,7 @@ class PerfCommandsTest {
     void saysInJsonHowItMeasuredAndWhetherThePromiseHeld() {
         CommandRun run = run("perf produce --topic t --num-records 3 --throughput 1000 -o json");
         assertThat(run.err())
-                .isEqualTo("Latency counts from the intended send time of each record.\n");
+                .isEqualTo("Latency is measured from the scheduled send time of each record.\n");
         assertThat(run.out())
                 .contains("\"recordsSent\":3", "\"latencyFrom\":\"intendedSendTime\"")
                 .contains("\"p99Within10Ms\":");
@@ -61,10 +61,10 @@ class PerfCommandsTest {
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.err())
                 .isEqualTo(
-                        "error: 2 of 3 record(s) were not acknowledged; the first: isr is 1"
-                                + " [NOT_ENOUGH_REPLICAS]\n"
-                                + "  next: kq cluster status (shows which brokers and partitions"
-                                + " are down)\n");
+                        "error: 2 of 3 record(s) were not acknowledged; first error: isr is 1"
+                            + " [NOT_ENOUGH_REPLICAS]\n"
+                            + "  next: kq cluster status (shows which brokers and partitions are"
+                            + " down)\n");
     }
 
     @Test
@@ -90,7 +90,7 @@ class PerfCommandsTest {
     void tooFewRecordsAreNoResult() {
         CommandRun run = run("perf consume --topic t --num-records 5 --timeout 100");
         assertThat(run.exitCode()).isEqualTo(1);
-        assertThat(run.err()).contains("Only 0 of 5 record(s) came", "[TOO_FEW_RECORDS]");
+        assertThat(run.err()).contains("Only 0 of 5 record(s) arrived", "[TOO_FEW_RECORDS]");
     }
 
     @Test

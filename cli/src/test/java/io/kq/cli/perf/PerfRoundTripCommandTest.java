@@ -57,7 +57,8 @@ class PerfRoundTripCommandTest {
         assertThat(cluster.log("t", 1)).hasSize(1);
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.err())
-                .contains("Only 1 of 2 record(s) came back; then none for 100 ms (--timeout).");
+                .contains(
+                        "Only 1 of 2 record(s) were consumed; timed out after 100 ms (--timeout).");
     }
 
     @Test
@@ -66,7 +67,7 @@ class PerfRoundTripCommandTest {
         CommandRun run = run("perf e2e --topic t --num-records 50 --throughput 1000 -o json");
         assertThat(run.exitCode()).isZero();
         assertThat(run.err())
-                .isEqualTo("Latency counts from the intended send time of each record.\n");
+                .isEqualTo("Latency is measured from the scheduled send time of each record.\n");
         assertThat(run.out())
                 .contains("\"recordsSent\":50,\"recordsReceived\":50,\"recordsFailed\":0")
                 .contains("\"recordsPerSecondAsked\":1000.0,\"latencyFrom\":\"intendedSendTime\"")
@@ -87,7 +88,7 @@ class PerfRoundTripCommandTest {
         CommandRun run = run("perf e2e --topic t --num-records 5");
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.err())
-                .startsWith("error: 1 of 2 record(s) were not acknowledged; the first: isr is 1");
+                .startsWith("error: 1 of 2 record(s) were not acknowledged; first error: isr is 1");
     }
 
     @Test

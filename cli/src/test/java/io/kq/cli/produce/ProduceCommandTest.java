@@ -253,7 +253,10 @@ class ProduceCommandTest {
         assertThat(sasl.exitCode()).isEqualTo(1);
         assertThat(sasl.err()).contains("[UNSUPPORTED]");
         CommandRun tls =
-                run("", "produce -t first_topic --producer-property security.protocol=SSL");
+                run(
+                        "",
+                        "produce -t first_topic --producer-property tls.cert=me.pem"
+                                + " --producer-property tls.key=me.key");
         assertThat(tls.exitCode()).isEqualTo(2);
         assertThat(tls.err()).contains("tls.ca is not set");
         CommandRun warned = run("", "produce -t first_topic --producer-property retries=5");

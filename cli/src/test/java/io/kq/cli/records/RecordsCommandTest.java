@@ -101,8 +101,7 @@ class RecordsCommandTest {
     void aDryRunChangesNothing() throws IOException {
         CommandRun run = run(TWO, " --dry-run");
         assertThat(run.out()).contains("first_topic  1          4          4");
-        assertThat(run.err())
-                .isEqualTo("Dry run: nothing changed. Leave --dry-run out to delete.\n");
+        assertThat(run.err()).isEqualTo("Dry run: nothing changed. Omit --dry-run to delete.\n");
         assertThat(cluster.operator().asked()).isEmpty();
     }
 
@@ -153,8 +152,8 @@ class RecordsCommandTest {
                 run(one("first_topic", 0, 5), ""),
                 1,
                 """
-                first_topic-0 has no offset 5 yet: it ends at 4. [OFFSET_OUT_OF_RANGE]
-                  next: offset -1 deletes all that there is; nothing was deleted
+                Offset 5 is out of range for first_topic-0: the end offset is 4. [OFFSET_OUT_OF_RANGE]
+                  next: use offset -1 to delete all records; nothing was deleted
                 """);
     }
 
@@ -163,27 +162,27 @@ class RecordsCommandTest {
         assertRefusesAll(
                 run(TWO.replace("\"offset\":-1", "\"offest\":1"), ""),
                 2,
-                "f.json line 3: \"offest\" is no field of a partition [UNREADABLE_FILE]");
-        assertRefusesAll(run(TWO.replace("-1}", "-2}"), ""), 2, "line 3: the offset -2 is neither");
+                "f.json line 3: unknown field \"offest\" in a partition [UNREADABLE_FILE]");
+        assertRefusesAll(run(TWO.replace("-1}", "-2}"), ""), 2, "line 3: offset -2 is invalid");
         assertRefusesAll(
                 run(TWO.replace("\"partition\":1", "\"partition\":0"), ""),
                 2,
-                "line 3: first_topic-0 is in it twice");
+                "line 3: first_topic-0 is listed twice");
         assertRefusesAll(run(TWO.replace("\"version\":1", "\"version\":2"), ""), 2, "line 4: its");
-        assertRefusesAll(run(TWO.replace("],", "]"), ""), 2, "line 4: it is no JSON");
-        assertRefusesAll(run(TWO + "x", ""), 2, "line 5: it is no JSON");
-        assertRefusesAll(run(TWO.replace(":3}", ":\"x\"}"), ""), 2, "line 2: it is no JSON");
-        assertRefusesAll(run("{\"partitions\":[]}", ""), 2, "it names no partition");
+        assertRefusesAll(run(TWO.replace("],", "]"), ""), 2, "line 4: it is not JSON");
+        assertRefusesAll(run(TWO + "x", ""), 2, "line 5: it is not JSON");
+        assertRefusesAll(run(TWO.replace(":3}", ":\"x\"}"), ""), 2, "line 2: it is not JSON");
+        assertRefusesAll(run("{\"partitions\":[]}", ""), 2, "it lists no partition");
         assertRefusesAll(run("{\"version\":1}", ""), 2, "\"partitions\" is missing");
-        assertRefusesAll(run("", ""), 2, "it is no JSON");
+        assertRefusesAll(run("", ""), 2, "it is not JSON");
         assertRefusesAll(
                 run(one("first_topic", 0, 1).replace(",\"offset\":1", ""), ""),
                 2,
                 "a partition without \"offset\"");
         assertThat(run("[]", "").err())
                 .contains(
-                        "  next: write it like this: {\"partitions\":[{\"topic\":\"first_topic\","
-                                + "\"partition\":0,\"offset\":3}],\"version\":1}\n");
+                        "  next: expected format:"
+                            + " {\"partitions\":[{\"topic\":\"first_topic\",\"partition\":0,\"offset\":3}],\"version\":1}\n");
     }
 
     @Test
@@ -194,11 +193,11 @@ class RecordsCommandTest {
         assertRefusesAll(
                 CommandRun.against(cluster).run("records --offset-json-file f"),
                 2,
-                "--delete is needed");
+                "--delete is required");
         assertRefusesAll(
                 CommandRun.against(cluster).run("records --delete"),
                 2,
-                "--offset-json-file is needed");
+                "--offset-json-file is required");
     }
 
     @Test
@@ -217,7 +216,7 @@ class RecordsCommandTest {
                         """);
         assertThat(run.err())
                 .startsWith(
-                        "error: 1 of 2 partitions were not done (first_topic-0): nobody leads it"
+                        "error: 1 of 2 partitions failed (first_topic-0): nobody leads it"
                                 + " [NO_LEADER]\n");
     }
 }

@@ -42,10 +42,10 @@ class TopicAlterationTest {
         assertThat(run.out()).isEmpty();
         assertThat(run.err())
                 .isEqualTo(
-                        "error: Topic 't' has 3 partitions, and partitions cannot be taken away."
-                                + " [INVALID_PARTITIONS]\n"
-                                + "  next: create a topic with 2 and copy what is needed; or"
-                                + " --partitions 4 and more\n");
+                        "error: Topic 't' has 3 partitions, and the partition count cannot be"
+                                + " reduced. [INVALID_PARTITIONS]\n"
+                                + "  next: create a topic with 2 and copy the records, or use"
+                                + " --partitions 4 or more\n");
         CommandRun same = run("topics --alter --topic t --partitions 3");
         assertThat(same.exitCode()).isEqualTo(4);
         assertThat(same.err()).startsWith("error: Topic 't' has 3 partitions already.");
@@ -79,7 +79,7 @@ class TopicAlterationTest {
         assertThat(moved.err())
                 .startsWith(
                         "error: --replica-assignment: partition 0 of topic 't' is on [0]; --alter"
-                                + " moves nothing\n");
+                                + " does not move replicas\n");
         assertThat(run("topics --alter --topic t --partitions 6 --replica-assignment 0,0,0").err())
                 .startsWith(
                         "error: --replica-assignment names 3 partitions; topic 't' gets 2 new, 6"
@@ -94,8 +94,9 @@ class TopicAlterationTest {
         assertThat(config.err()).contains("  next: kq configs --alter --entity-type topics");
         assertThat(run("topics --alter --topic t --replication-factor 3").err())
                 .contains("  next: kq reassign --help");
-        assertThat(run("topics --alter --topic t").err()).contains("--alter needs --partitions N");
-        assertThat(run("topics --alter --partitions 3").err()).contains("--alter needs --topic");
+        assertThat(run("topics --alter --topic t").err())
+                .contains("--alter requires --partitions N");
+        assertThat(run("topics --alter --partitions 3").err()).contains("--alter requires --topic");
         assertThat(run("topics --alter --topic none --partitions 3").exitCode()).isEqualTo(3);
         assertThat(run("topics --alter --topic none --partitions 3 --if-exists").exitCode())
                 .isZero();

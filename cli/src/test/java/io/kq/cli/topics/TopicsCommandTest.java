@@ -55,7 +55,7 @@ class TopicsCommandTest {
                         "error: Unable to replicate the partition 3 time(s): only 1 broker(s) are"
                                 + " registered. [INSUFFICIENT_BROKERS]\n"
                                 + "  next: use --replication-factor 1, or start more brokers (kq"
-                                + " cluster brokers shows who is in)\n");
+                                + " cluster brokers lists them)\n");
     }
 
     @Test
@@ -155,7 +155,7 @@ class TopicsCommandTest {
         assertThat(run("topics").exitCode()).isEqualTo(2);
         assertThat(run("topics --list --describe").exitCode()).isEqualTo(2);
         assertThat(run("topics --list --partitions 3").exitCode()).isEqualTo(2);
-        assertThat(run("topics --create").err()).contains("--create needs --topic");
+        assertThat(run("topics --create").err()).contains("--create requires --topic");
     }
 
     @Test

@@ -271,9 +271,9 @@ public final class Accumulator implements ClusterListener {
     private static RejectedException tooLarge(long sizeBytes, long limit, String whose) {
         return new RejectedException(
                         ErrorCode.MESSAGE_TOO_LARGE,
-                        "The record has "
+                        "The record is "
                                 + sizeBytes
-                                + " bytes in its batch, more than the "
+                                + " bytes in its batch, which exceeds the limit of "
                                 + limit
                                 + " of "
                                 + whose
@@ -295,7 +295,10 @@ public final class Accumulator implements ClusterListener {
         if (loop.isCurrent()) {
             throw new RejectedException(
                     ErrorCode.NOT_READY,
-                    "Topic '" + topic + "' is not known yet, and a completion cannot wait for it.");
+                    "Metadata for topic '"
+                            + topic
+                            + "' is not available yet, and a completion callback cannot wait for"
+                            + " it.");
         }
         CompletableFuture<TopicQueues> found = find(topic, settings.blockMax());
         try {

@@ -96,7 +96,7 @@ final class IdentitySupply {
                         given.accept(identity);
                         stir.run();
                     } else {
-                        LOG.debug("No producer id was given", failure);
+                        LOG.debug("Could not obtain a producer id", failure);
                         boolean refused = refuse(failure);
                         loop.schedule(refused ? REFUSED_PAUSE : IDENTITY_PAUSE, again);
                     }

@@ -42,7 +42,7 @@ final class Patience {
     RejectedException timedOut(boolean isLed, @Nullable RejectedException cause) {
         String why = isLed ? "" : "; the partition has no leader";
         if (cause != null) {
-            why = "; at last: " + cause.getMessage() + " [" + cause.code() + "]";
+            why = "; last error: " + cause.getMessage() + " [" + cause.code() + "]";
         }
         return new RejectedException(
                 ErrorCode.DEADLINE_EXCEEDED,

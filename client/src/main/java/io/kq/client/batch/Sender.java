@@ -394,7 +394,7 @@ final class Sender implements ClusterListener {
             RejectedException why =
                     new RejectedException(
                             ErrorCode.QUOTA_EXCEEDED,
-                            "this client is over its quota: " + node.address() + " reads on later");
+                            "this client exceeds its quota and is throttled by " + node.address());
             for (PartitionSender partition : active) {
                 if (node.address().equals(routes.to(partition.leader().nodeId()))) {
                     partition.throttled(nowNanos, why);

@@ -154,7 +154,8 @@ final class Fetcher implements ClusterListener {
     }
 
     private static RejectedException noLeader(TopicPartition partition) {
-        return new RejectedException(ErrorCode.NO_LEADER, "No broker leads " + partition + " now.");
+        return new RejectedException(
+                ErrorCode.NO_LEADER, "Partition " + partition + " has no leader.");
     }
 
     private static RejectedException unreachable(NodeAddress address, RejectedException why) {
@@ -305,7 +306,8 @@ final class Fetcher implements ClusterListener {
         if (parting != null) {
             // Neither the earliest nor the latest: what is there since then was never read.
             LOG.warn(
-                    "Goes back since records were lost partition={} from={} to={}",
+                    "Log truncation detected; resetting the fetch position partition={} from={}"
+                            + " to={}",
                     fetch.partition(),
                     fetch.nextOffset(),
                     parting);

@@ -32,7 +32,7 @@ public record GroupConfig(
 
     public GroupConfig {
         if (groupId.isEmpty()) {
-            throw new IllegalArgumentException("a group needs a name");
+            throw new IllegalArgumentException("the group id must not be empty");
         }
         if (clientId.isEmpty()) {
             clientId = "consumer-" + shortened(groupId) + "-1";

@@ -15,7 +15,7 @@ public record GroupOffset(long offset, OptionalInt leaderEpoch, String metadata)
 
     public GroupOffset {
         if (offset < 0) {
-            throw new IllegalArgumentException("an offset is not negative: " + offset);
+            throw new IllegalArgumentException("an offset must not be negative: " + offset);
         }
     }
 

@@ -244,7 +244,7 @@ public final class GroupSession {
         Link present = link;
         if (present != null && present.joining) {
             present.end();
-            reconnect(new RejectedException(ErrorCode.UNREACHABLE, "this process stood still"));
+            reconnect(new RejectedException(ErrorCode.UNREACHABLE, "this process was paused"));
         }
     }
 

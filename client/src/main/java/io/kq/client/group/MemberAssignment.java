@@ -35,7 +35,8 @@ public record MemberAssignment(
         return new RejectedException(
                 ErrorCode.UNKNOWN_MEMBER,
                 incarnation == NONE.incarnation
-                        ? "this consumer has no share of its group's partitions yet"
-                        : "the member that read this was taken for dead: others may have gone on");
+                        ? "this consumer has no partition assignment yet"
+                        : "the member that read these records was evicted from the group: its"
+                                + " partitions may have been reassigned");
     }
 }

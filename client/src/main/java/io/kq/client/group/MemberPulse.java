@@ -64,7 +64,7 @@ public final class MemberPulse {
                 ErrorCode.UNKNOWN_MEMBER,
                 "the application did not poll for "
                         + Duration.ofNanos(pollNanos).toMillis()
-                        + " ms, so its partitions went to others");
+                        + " ms, so its partitions were reassigned");
     }
 
     /** Whether this may be no member any more, without having heard of it. Any thread. */

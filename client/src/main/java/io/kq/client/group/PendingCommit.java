@@ -80,7 +80,7 @@ final class PendingCommit {
                         why.code(),
                         "the commit of "
                                 + first.getKey()
-                                + " was refused: "
+                                + " was rejected: "
                                 + why.getMessage()
                                 + (refused.size() > 1
                                         ? " (and " + (refused.size() - 1) + " more)"

@@ -109,7 +109,7 @@ final class PendingCommits {
                 commit.fail(
                         new RejectedException(
                                 ErrorCode.DEADLINE_EXCEEDED,
-                                "the commit was not answered within "
+                                "the commit timed out after "
                                         + bound.toMillis()
                                         + " ms"
                                         + (met == null ? "" : ": " + met.getMessage())));

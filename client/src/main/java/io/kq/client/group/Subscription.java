@@ -14,7 +14,7 @@ public record Subscription(Set<String> topics, String pattern) {
     public Subscription {
         topics = Set.copyOf(topics);
         if (topics.isEmpty() && pattern.isEmpty()) {
-            throw new IllegalArgumentException("a subscription needs topics, or a pattern of them");
+            throw new IllegalArgumentException("a subscription requires topics or a topic pattern");
         }
     }
 

@@ -183,7 +183,10 @@ public final class ClusterView {
                         ? failures.unreachable(elapsed, true)
                         : new RejectedException(
                                 ErrorCode.DEADLINE_EXCEEDED,
-                                "topic '" + waiter.name + "' is not known within " + elapsed));
+                                "metadata for topic '"
+                                        + waiter.name
+                                        + "' was not available within "
+                                        + elapsed));
     }
 
     private static RejectedException closedRejection() {
@@ -443,9 +446,9 @@ public final class ClusterView {
                         }
                         long nowNanos = clock.nanoTime();
                         if (nowNanos - heardNanos >= SILENCE_MAX.toNanos()) {
-                            abandon("fell silent");
+                            abandon("stopped responding");
                         } else if (nowNanos - freshNanos >= BEHIND_MAX.toNanos()) {
-                            abandon("is behind the others");
+                            abandon("has stale metadata");
                         } else {
                             watchSilence();
                         }

@@ -20,7 +20,7 @@ public record NodeAddress(String host, int port) {
 
     public NodeAddress {
         if (host.isEmpty() || port < 1 || port > PORT_MAX) {
-            throw new IllegalArgumentException("not an address: '" + host + "' port " + port);
+            throw new IllegalArgumentException("invalid address: '" + host + "' port " + port);
         }
     }
 

@@ -41,9 +41,9 @@ public record CallFailure(RejectedException rejection, boolean answered) {
     static final String LOST = "connection lost";
     static final String TLS_ONLY = "speaks TLS only";
     static final String NO_TLS = "does not speak TLS";
-    static final String NOT_TRUSTED = "shows a TLS certificate that is not trusted here";
-    static final String ANOTHER_HOST = "shows a TLS certificate of another host";
-    static final String TLS_FAILED = "agrees on no TLS connection";
+    static final String NOT_TRUSTED = "presents an untrusted TLS certificate";
+    static final String ANOTHER_HOST = "presents a TLS certificate for another host";
+    static final String TLS_FAILED = "fails the TLS handshake";
 
     /** In gRPC's description of a response that is not gRPC. */
     private static final Pattern GATEWAY_STATUS = Pattern.compile("HTTP status code (50[234])");

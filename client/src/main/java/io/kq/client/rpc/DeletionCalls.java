@@ -124,7 +124,8 @@ public final class DeletionCalls {
         }
 
         private static RejectedException missing() {
-            return new RejectedException(ErrorCode.NOT_READY, "an answer is missing").indefinite();
+            return new RejectedException(ErrorCode.NOT_READY, "the response is incomplete")
+                    .indefinite();
         }
     }
 }

@@ -76,7 +76,7 @@ public final class OffsetCalls implements OffsetLookup {
         private void answered(List<OffsetQuery> queries, ListOffsetsResponse response) {
             Set<TopicPartition> found = new HashSet<>();
             RejectedException refusal =
-                    new RejectedException(ErrorCode.NOT_READY, "an answer is missing");
+                    new RejectedException(ErrorCode.NOT_READY, "the response is incomplete");
             for (OffsetAnswer answer : response.getAnswersList()) {
                 TopicPartition partition =
                         new TopicPartition(answer.getTopic(), answer.getPartition());

@@ -176,7 +176,7 @@ final class SocketThread {
         try {
             return tls.toHosts();
         } catch (SSLException e) {
-            throw new IllegalStateException("this Java has no TLS that kq can use", e);
+            throw new IllegalStateException("this Java runtime has no usable TLS provider", e);
         }
     }
 

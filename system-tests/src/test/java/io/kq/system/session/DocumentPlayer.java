@@ -28,7 +28,7 @@ public final class DocumentPlayer implements AutoCloseable {
 
     /** What a consumer says only where a busy machine takes seconds to let it join. */
     private static final String SLOW_JOIN =
-            "WARNING: not in the group now, trying on: .*\n|The group is joined again\\.\n";
+            "WARNING: disconnected from the group, retrying: .*\n|Rejoined the group\\.\n";
 
     /** Commands end with this if they found something; then they are not at fault. */
     private static final int FOUND_SOMETHING = 10;

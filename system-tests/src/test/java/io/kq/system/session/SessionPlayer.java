@@ -22,8 +22,9 @@ public final class SessionPlayer {
     /** What a consumer may say while a node is away: on a slow machine more than on a fast one. */
     private static final Pattern TROUBLE =
             Pattern.compile(
-                    "(WARNING: (cannot read|not in the group) .*|The group is joined again\\."
-                            + "|\\S+ is read again\\.)\r?\n");
+                    "(WARNING: (cannot read|disconnected from the group) .*|Rejoined the"
+                            + " group\\.|Resumed reading \\S+\\.)\r"
+                            + "?\n");
 
     private static final Duration REPEATED_MAX = Duration.ofSeconds(60);
 

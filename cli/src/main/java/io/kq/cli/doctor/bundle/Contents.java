@@ -19,8 +19,9 @@ record Contents(List<Part> parts, long epochMillis) {
 
     /** What whoever passes it on must know. */
     static final String WARNING =
-            "It has no records, keys, passwords or tokens. It names hosts, directories, topics,"
-                    + " groups\nand clients: look through it before you pass it on.";
+            "It contains no records, keys, passwords or tokens. It does name hosts, directories,"
+                    + " topics,\n"
+                    + "groups and clients: review it before you share it.";
 
     /** Unpacked, it is a directory of its own. */
     private static final String DIRECTORY = "kq-support/";
@@ -59,7 +60,7 @@ record Contents(List<Part> parts, long epochMillis) {
 
     private String readme() {
         List<String> lines = new ArrayList<>();
-        lines.add("What kq doctor --bundle found out at " + Instant.ofEpochMilli(epochMillis));
+        lines.add("Collected by kq doctor --bundle at " + Instant.ofEpochMilli(epochMillis));
         lines.add(
                 "on a machine with Java "
                         + Runtime.version()
@@ -89,7 +90,7 @@ record Contents(List<Part> parts, long epochMillis) {
         byProblem(parts.stream().filter(part -> !part.isThere()))
                 .forEach((why, names) -> lines.add("missing: " + names + " (" + why + ")"));
         byProblem(there())
-                .forEach((why, names) -> lines.add("not whole: " + names + " (" + why + ")"));
+                .forEach((why, names) -> lines.add("incomplete: " + names + " (" + why + ")"));
         return lines;
     }
 

@@ -98,7 +98,7 @@ final class Inquiry {
                         .map(line -> line.substring("error: ".length()))
                         .findFirst()
                         .orElse("");
-        return new Piece(out.text(), out.isCut() ? "there is more, which was cut off" : problem);
+        return new Piece(out.text(), out.isCut() ? "the output was truncated" : problem);
     }
 
     /** All files, in the order in which they were asked for. */

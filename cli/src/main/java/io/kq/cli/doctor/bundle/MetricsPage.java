@@ -43,16 +43,19 @@ record MetricsPage(
             return Piece.missing(
                     "admin.listener="
                             + listener
-                            + " can be reached on the machine of node "
+                            + " is reachable only on the host of node "
                             + nodeId
-                            + " only: run this there too");
+                            + ": run this command there too");
         }
         String host = address.isAnyLocalAddress() ? node.host() : port.host();
         String text = get(host, port.port(), encrypted && !address.isLoopbackAddress());
         Matcher owner = OWNER.matcher(text);
         return owner.find() && !owner.group(1).equals(Integer.toString(nodeId))
                 ? Piece.missing(
-                        "node " + owner.group(1) + " has the port of admin.listener=" + listener)
+                        "the port of admin.listener="
+                                + listener
+                                + " belongs to node "
+                                + owner.group(1))
                 : Piece.whole(text);
     }
 
@@ -77,7 +80,7 @@ record MetricsPage(
         connection.setConnectTimeout(CONNECT_MILLIS);
         connection.setReadTimeout(READ_MILLIS);
         if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
-            throw new IOException("it answers " + connection.getResponseCode());
+            throw new IOException("HTTP status " + connection.getResponseCode());
         }
         try (InputStream in = connection.getInputStream()) {
             return new String(in.readNBytes(BYTES_MAX), UTF_8);

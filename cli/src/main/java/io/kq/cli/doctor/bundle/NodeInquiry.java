@@ -30,7 +30,10 @@ record NodeInquiry(Session session, Inquiry inquiry) {
                 directory + "kq.log",
                 LogEnd.SOURCE + "its logging.directory",
                 settings.thenApplyAsync(all -> log(node, all), inquiry.threads())
-                        .exceptionally(silent -> Piece.missing(where("it does not tell where"))));
+                        .exceptionally(
+                                silent ->
+                                        Piece.missing(
+                                                where("the node does not report its location"))));
     }
 
     /** As {@code kq server show-config} prints them. */
@@ -39,7 +42,7 @@ record NodeInquiry(Session session, Inquiry inquiry) {
         for (ConfigDescription setting : settings) {
             text.append(setting.name())
                     .append('=')
-                    .append(setting.sensitive() ? "(not told)" : setting.value())
+                    .append(setting.sensitive() ? "(not reported)" : setting.value())
                     .append("  # ")
                     .append(setting.source())
                     .append('\n');
@@ -76,8 +79,7 @@ record NodeInquiry(Session session, Inquiry inquiry) {
     private static Piece log(BrokerDescription node, List<ConfigDescription> settings) {
         String directory = value(settings, "logging.directory");
         if (directory.isEmpty()) {
-            return Piece.missing(
-                    "it logs to standard error: journalctl -u kq, or kubectl logs, has it");
+            return Piece.missing("it logs to standard error: use journalctl -u kq or kubectl logs");
         }
         try {
             if (!ThisMachine.has(NodeAddress.parse(node.address()).host())) {
@@ -91,6 +93,6 @@ record NodeInquiry(Session session, Inquiry inquiry) {
     }
 
     private static String where(String problem) {
-        return problem + "; --logs DIR adds a log that is here";
+        return problem + "; use --logs DIR to add a local log";
     }
 }

@@ -73,10 +73,10 @@ public record SupportBundle(
     /** Before a minute is spent on what cannot be kept. */
     private void requireNewFile() {
         if (!file.toString().endsWith(ENDING)) {
-            throw CommandFailure.usage("--bundle makes a zip file: name it " + file + ENDING);
+            throw CommandFailure.usage("--bundle writes a zip file: name it " + file + ENDING);
         }
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-            throw CommandFailure.local("FILE_EXISTS", file + " exists already.", null)
+            throw CommandFailure.local("FILE_EXISTS", file + " already exists.", null)
                     .withExitCode(ExitCode.PRECONDITION)
                     .next("choose another file, or remove this one");
         }
@@ -115,7 +115,7 @@ public record SupportBundle(
         cluster.value().ifPresent(known -> known.brokers().forEach(nodes::ask));
         List<Part> parts = inquiry.parts();
         if (!cluster.isKnown()) {
-            parts.add(new Part("nodes/", "", Piece.missing("nobody told which nodes there are")));
+            parts.add(new Part("nodes/", "", Piece.missing("the list of nodes is unavailable")));
         }
         return parts;
     }

@@ -62,12 +62,12 @@ final class AddressCheck {
             findings.add(
                     Finding.critical(
                             address.address()
-                                    + " leads to another cluster, "
+                                    + " belongs to another cluster, "
                                     + answer.clusterId()
                                     + ".",
-                            "Clients that are sent there read and write the wrong topics.",
-                            "correct advertised.listeners, the address that was given, or what the"
-                                    + " name resolves to"));
+                            "Clients that connect to it read and write the wrong topics.",
+                            "correct advertised.listeners, the bootstrap address, or the DNS"
+                                    + " record"));
         } else if (address.advertisedBy().isPresent()
                 && address.advertisedBy().getAsInt() != answer.nodeId()) {
             findings.add(
@@ -75,12 +75,12 @@ final class AddressCheck {
                             address.address()
                                     + ", the address of node "
                                     + address.advertisedBy().getAsInt()
-                                    + ", leads to node "
+                                    + ", reaches node "
                                     + answer.nodeId()
                                     + " from here.",
                             "That node forwards requests. This works but is slower than a direct"
                                     + " connection.",
-                            "give each node an address of its own in advertised.listeners"));
+                            "give each node a distinct address in advertised.listeners"));
         }
     }
 

@@ -28,10 +28,10 @@ final class CertificateCheck {
                 .forEach(findings::add);
         for (AddressFacts address : facts.addresses()) {
             ending(
-                            "The certificate that " + address.address() + " shows",
+                            "The certificate presented by " + address.address(),
                             address.certificateEndMillis(),
                             facts.nowMillis(),
-                            "issue that node a new one and replace its files: it goes on with them"
+                            "issue a new certificate and replace the node's files; it reloads them"
                                     + " without a restart")
                     .ifPresent(findings::add);
         }
@@ -44,9 +44,9 @@ final class CertificateCheck {
             return Optional.of(
                     Finding.critical(
                             name + " cannot be used: " + file.problem() + ".",
-                            "Without it there are no TLS connections.",
-                            "correct it (docs/security.md says what it needs), and let this user"
-                                    + " read it"));
+                            "TLS connections fail without it.",
+                            "correct the file (see docs/security.md), and make it readable by this"
+                                    + " user"));
         }
         return ending(
                 "The certificate in " + name,
@@ -64,16 +64,16 @@ final class CertificateCheck {
         if (left.isNegative()) {
             return Optional.of(
                     Finding.critical(
-                            which + " ended " + Quantity.age(left.negated()) + " ago.",
-                            "Whoever checks it refuses the connection.",
+                            which + " expired " + Quantity.age(left.negated()) + " ago.",
+                            "Peers that verify it reject the connection.",
                             next));
         }
         return left.compareTo(SOON) > 0
                 ? Optional.empty()
                 : Optional.of(
                         Finding.warning(
-                                which + " ends in " + Quantity.age(left) + ".",
-                                "From then on whoever checks it refuses the connection.",
+                                which + " expires in " + Quantity.age(left) + ".",
+                                "After that, peers that verify it reject the connection.",
                                 next));
     }
 }

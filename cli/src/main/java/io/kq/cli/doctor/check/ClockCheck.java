@@ -68,8 +68,8 @@ final class ClockCheck {
     private static Finding finding(String problem) {
         return Finding.warning(
                 problem,
-                "Records get wrong timestamps: retention, --since and lag in seconds go by these,"
-                        + " and certificates may count as ended.",
-                "timedatectl (on that machine: whether its clock is synchronized)");
+                "Records get wrong timestamps, which affects retention, --since and time lag."
+                        + " Certificates may be treated as expired.",
+                "timedatectl (on that machine; shows whether its clock is synchronized)");
     }
 }

@@ -40,8 +40,8 @@ final class GroupCheck {
             findings.add(
                     Finding.note(
                             Words.count(known.skippedCount(), "group", "was", "were")
-                                    + " not looked at.",
-                            "There are too many to look at all of them in time.",
+                                    + " not checked.",
+                            "There are too many groups to check within the timeout.",
                             "kq groups --describe --all-groups"));
         }
         return Learned.of(findings);
@@ -93,21 +93,22 @@ final class GroupCheck {
         if (!group.members().isEmpty()) {
             return Finding.warning(
                     "Group " + name + " makes no progress with " + where,
-                    "It has members: one of them hangs, fails at the same record again and again,"
-                            + " or does not commit.",
+                    "It has members: one of them is hung, keeps failing on the same record, or does"
+                            + " not commit.",
                     look);
         }
         String problem = "Group " + name + " has no members, and has not read " + where;
         if (unread.idle().compareTo(FORGOTTEN) >= 0) {
             return Finding.note(
                     problem,
-                    "Nobody seems to use it any more.",
-                    "kq groups --delete --group " + name + " (if that is so)");
+                    "The group appears to be unused.",
+                    "kq groups --delete --group " + name + " (if it is unused)");
         }
         return new Finding(
                 unread.records() > LEFT_MAX ? Severity.WARNING : Severity.NOTE,
                 problem,
-                "Its consumers stopped or died. Records that grow too old are deleted unread.",
+                "Its consumers stopped or crashed. Retention may delete records before they are"
+                        + " read.",
                 List.of("start its consumers", look));
     }
 }

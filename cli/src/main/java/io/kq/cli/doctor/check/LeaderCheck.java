@@ -48,10 +48,10 @@ final class LeaderCheck {
                                 + busiest.leaderCount()
                                 + " of "
                                 + all
-                                + " partitions; its share is "
+                                + " partitions; an even share is "
                                 + all / working.size()
                                 + ".",
-                        "It does the work of others, and is full before they are.",
+                        "It carries more load than the other nodes and will saturate first.",
                         misled > 0
                                 ? "kq leaders --elect --election-type preferred"
                                         + " --all-topic-partitions"

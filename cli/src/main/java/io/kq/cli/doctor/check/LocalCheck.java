@@ -37,13 +37,13 @@ final class LocalCheck {
         if (node.javaReplaced()) {
             findings.add(
                     Finding.warning(
-                            "The Java that node "
+                            "The Java installation of node "
                                     + node.nodeId()
-                                    + " runs on was replaced since it started.",
-                            "What it has not loaded yet it may not find any more.",
-                            "restart the node when it suits: kq node status "
+                                    + " was replaced after the node started.",
+                            "The node may fail to load classes and libraries.",
+                            "restart the node when convenient; kq node status "
                                     + node.nodeId()
-                                    + " tells what that means"));
+                                    + " shows the impact"));
         }
         node.directories().forEach(directory -> check(directory, findings));
     }
@@ -59,11 +59,11 @@ final class LocalCheck {
                                 + node.nodeId()
                                 + " of "
                                 + node.settingsFile()
-                                + (killed ? " was killed or fell." : " does not run."),
+                                + (killed ? " was killed or crashed." : " is not running."),
                         killed
-                                ? "It did not stop in good order. The end of its log may say why;"
-                                        + " if not, the system's (dmesg: out of memory?)."
-                                : "It stopped in good order, or was never started.",
+                                ? "It did not shut down cleanly. Check its log, then the system log"
+                                        + " (dmesg) for an out-of-memory kill."
+                                : "It shut down cleanly, or was never started.",
                         "kq server start --config " + node.settingsFile()));
     }
 
@@ -86,7 +86,7 @@ final class LocalCheck {
                                     + " of "
                                     + max
                                     + " files open.",
-                            "At the limit it can take no connection and begin no segment.",
+                            "At the limit it cannot accept connections or create segments.",
                             next));
         }
         return max >= OPEN_FILES_MIN
@@ -94,8 +94,8 @@ final class LocalCheck {
                 : Optional.of(
                         Finding.warning(
                                 "Node " + node.nodeId() + " may open only " + max + " files.",
-                                "Each segment and each connection is one: with more partitions or"
-                                        + " clients it stops at that limit.",
+                                "Each segment and each connection uses a file descriptor; more"
+                                        + " partitions or clients will reach the limit.",
                                 next));
     }
 
@@ -109,9 +109,9 @@ final class LocalCheck {
                                     + " cannot be used: "
                                     + directory.problem()
                                     + ".",
-                            "The node does not start with it, or serves none of its partitions.",
-                            "see that its disk is mounted and that the node's user may write"
-                                    + " there"));
+                            "The node will not start with it, or will serve none of its"
+                                    + " partitions.",
+                            "check that its disk is mounted and writable by the node's user"));
         }
         if (IN_MEMORY.contains(directory.fileSystem())) {
             findings.add(
@@ -121,8 +121,8 @@ final class LocalCheck {
                                     + " is in memory ("
                                     + directory.fileSystem()
                                     + ").",
-                            "All of it is gone when the machine restarts.",
-                            "name a directory on a disk in data.dirs"));
+                            "Its data is lost when the machine restarts.",
+                            "set data.dirs to a directory on a disk"));
         } else if (REMOTE.contains(directory.fileSystem())) {
             findings.add(
                     Finding.warning(
@@ -131,9 +131,8 @@ final class LocalCheck {
                                     + " is on a network file system ("
                                     + directory.fileSystem()
                                     + ").",
-                            "What is synced there may not be on a disk, and locks may not hold:"
-                                    + " records can be lost.",
-                            "name a directory on a disk of this machine in data.dirs"));
+                            "fsync and file locks may be unreliable there: records can be lost.",
+                            "set data.dirs to a directory on a local disk"));
         }
         if (directory.totalBytes() > 0
                 && directory.freeBytes() * 100 < directory.totalBytes() * FREE_PERCENT_MIN) {
@@ -146,7 +145,7 @@ final class LocalCheck {
                                     + " of "
                                     + Quantity.bytes(directory.totalBytes())
                                     + " are free.",
-                            "Writes are refused once only disk.reserve is left.",
+                            "Writes are rejected when free space falls to disk.reserve.",
                             "df -h " + path));
         }
     }

@@ -28,12 +28,12 @@ public record Deadline(Clock clock, long nanos) {
         try {
             return Learned.of(answer.get(left().toNanos(), TimeUnit.NANOSECONDS));
         } catch (TimeoutException e) {
-            return Learned.unknown("no answer in time");
+            return Learned.unknown("timed out");
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RejectedException rejected) {
                 return Learned.unknown(words(rejected));
             }
-            throw new IllegalStateException("a question failed in an unforeseen way", e.getCause());
+            throw new IllegalStateException("a request failed unexpectedly", e.getCause());
         } catch (InterruptedException e) {
             throw CommandFailure.local("INTERRUPTED", "interrupted", e);
         }
@@ -45,7 +45,7 @@ public record Deadline(Clock clock, long nanos) {
             return String.valueOf(rejected.getMessage()).replaceFirst("\\.$", "");
         }
         return rejected.metadata().isEmpty()
-                ? "a node that knows it does not answer"
+                ? "a node that has this information did not respond"
                 : String.join("; ", rejected.metadata().values())
                         .replaceAll(" \\(\\d+ (try|tries), [^)]*\\)", "");
     }

@@ -103,7 +103,7 @@ record LocalSurvey(Path settingsFile, Map<String, String> file, Map<String, Stri
             return new Directory(
                     path,
                     store.type(),
-                    Files.isDirectory(present) ? "" : present + " is no directory",
+                    Files.isDirectory(present) ? "" : present + " is not a directory",
                     store.getUsableSpace(),
                     store.getTotalSpace());
         } catch (IOException e) {

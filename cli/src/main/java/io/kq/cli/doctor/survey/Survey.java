@@ -87,7 +87,7 @@ public final class Survey {
                 config.tls().map(CertificateFiles::of).orElse(List.of());
         boolean usable = certificates.stream().allMatch(file -> file.problem().isEmpty());
         Map<String, CompletableFuture<AddressFacts>> probes = new LinkedHashMap<>();
-        Asked asked = Asked.nobody("the files for TLS cannot be used");
+        Asked asked = Asked.nobody("the TLS files cannot be used");
         if (usable) {
             config.bootstrapServers().forEach(text -> probe(text, probes));
             asked =

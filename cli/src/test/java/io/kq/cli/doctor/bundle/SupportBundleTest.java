@@ -58,7 +58,7 @@ class SupportBundleTest {
         assertThat(run.out())
                 .startsWith("Wrote " + file + ": " + contents.size() + " files, ")
                 .contains("\n  missing: nodes/0/metrics.txt (it has no admin.listener)\n");
-        assertThat(run.err()).startsWith("It has no records, keys, passwords or tokens. ");
+        assertThat(run.err()).startsWith("It contains no records, keys, passwords or tokens. ");
         assertThat(contents.get("topics.txt"))
                 .isEqualTo(CommandRun.against(cluster).run("topics --describe -o wide").out())
                 .contains("trucks");
@@ -66,7 +66,7 @@ class SupportBundleTest {
         assertThat(contents.get("nodes/0/settings.txt")).contains("node.id=0  # NODE\n");
         assertThat(contents.get("README.txt"))
                 .contains("topics.txt               kq topics --describe -o wide\n")
-                .endsWith("journalctl -u kq, or kubectl logs, has it)\n");
+                .endsWith("use journalctl -u kq or kubectl logs)\n");
         try (var files = Files.list(directory)) {
             assertThat(files).containsExactly(file);
         }
@@ -87,7 +87,7 @@ class SupportBundleTest {
         assertThat(run.out())
                 .contains("missing: status.txt, quorum.txt, brokers.txt, ")
                 .contains("missing: logs/2/kq.log (no such file or directory: ")
-                .contains("missing: nodes/ (nobody told which nodes there are)\n");
+                .contains("missing: nodes/ (the list of nodes is unavailable)\n");
         assertThat(contents().get("doctor.txt")).contains("CRITICAL: No node answers: ");
         assertThat(contents().get("logs/1/kq.log"))
                 .startsWith(line)
@@ -103,7 +103,7 @@ class SupportBundleTest {
                 .isEqualTo(
                         "error: "
                                 + file
-                                + " exists already. [FILE_EXISTS]\n"
+                                + " already exists. [FILE_EXISTS]\n"
                                 + "  next: choose another file, or remove this one\n");
         assertThat(file).hasContent("mine");
     }

@@ -86,7 +86,7 @@ class ChecksTest {
     void anAddressMayLeadToAnotherNodeOrAnotherCluster() {
         assertThat(sample.answers(1, 0, Duration.ZERO).problems())
                 .containsExactly(
-                        "NOTE kq-1:9092, the address of node 1, leads to node 0 from here.");
+                        "NOTE kq-1:9092, the address of node 1, reaches node 0 from here.");
         sample.address(
                 new AddressFacts(
                         "kq-1:9092",
@@ -95,7 +95,7 @@ class ChecksTest {
                         Duration.ZERO,
                         OptionalLong.empty()));
         assertThat(sample.problems())
-                .containsExactly("CRITICAL kq-1:9092 leads to another cluster, another.");
+                .containsExactly("CRITICAL kq-1:9092 belongs to another cluster, another.");
     }
 
     @Test
@@ -160,6 +160,6 @@ class ChecksTest {
         assertThat(sample.problems()).isEmpty();
         sample.node(0, true, false, Duration.ofHours(1), 40, SampleFacts.directory(80));
         assertThat(sample.problems())
-                .containsExactly("NOTE Node 0 leads 40 of 48 partitions; its share is 16.");
+                .containsExactly("NOTE Node 0 leads 40 of 48 partitions; an even share is 16.");
     }
 }

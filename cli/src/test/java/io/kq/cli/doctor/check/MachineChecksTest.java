@@ -43,9 +43,9 @@ class MachineChecksTest {
     void aNodeOfThisMachineThatDoesNotRunIsTold() {
         assertThat(problems(node(ProcessState.RUNNING, 1 << 20, 100))).isEmpty();
         assertThat(problems(node(ProcessState.STOPPED, 1 << 20, 0)))
-                .containsExactly("WARNING Node 1 of kq.properties does not run.");
+                .containsExactly("WARNING Node 1 of kq.properties is not running.");
         assertThat(problems(node(ProcessState.KILLED, 1 << 20, 0)))
-                .containsExactly("WARNING Node 1 of kq.properties was killed or fell.");
+                .containsExactly("WARNING Node 1 of kq.properties was killed or crashed.");
     }
 
     @Test
@@ -78,9 +78,9 @@ class MachineChecksTest {
     void certificatesAreToldAMonthBeforeTheyEnd() {
         assertThat(ending(Duration.ofDays(31))).isEmpty();
         assertThat(ending(Duration.ofDays(29)))
-                .containsExactly("WARNING The certificate in tls.ca=ca.pem ends in 29 d.");
+                .containsExactly("WARNING The certificate in tls.ca=ca.pem expires in 29 d.");
         assertThat(ending(Duration.ofDays(-3)))
-                .containsExactly("CRITICAL The certificate in tls.ca=ca.pem ended 3 d ago.");
+                .containsExactly("CRITICAL The certificate in tls.ca=ca.pem expired 3 d ago.");
         assertThat(
                         new SampleFacts()
                                 .certificates(
@@ -114,6 +114,6 @@ class MachineChecksTest {
                         Duration.ZERO,
                         OptionalLong.of(SampleFacts.NOW_MILLIS + Duration.ofDays(3).toMillis()));
         assertThat(new SampleFacts().address(shown).problems())
-                .containsExactly("WARNING The certificate that kq-1:9092 shows ends in 3 d.");
+                .containsExactly("WARNING The certificate presented by kq-1:9092 expires in 3 d.");
     }
 }

@@ -136,9 +136,9 @@ public final class GroupStreams implements SessionLinks {
                 RejectedException refusal =
                         new RejectedException(
                                 ErrorCode.MESSAGE_TOO_LARGE,
-                                "the commit takes "
+                                "the commit is "
                                         + bytes
-                                        + " bytes, a node reads "
+                                        + " bytes; the maximum is "
                                         + MESSAGE_BYTES_MAX);
                 loop.submit(() -> listener.onCommitFailed(id, refusal));
             }

@@ -38,9 +38,9 @@ public record Credentials(Optional<TlsCredentials> tls, Optional<TokenFile> toke
                 if (!node.isLoopback()) {
                     throw new RejectedException(
                             ErrorCode.INVALID_ARGUMENT,
-                            "The token would go to "
+                            "Refusing to send the token to "
                                     + node
-                                    + " without encryption: say whom to trust, and connect over"
+                                    + " without encryption: configure a trusted CA and connect over"
                                     + " TLS.");
                 }
             }

@@ -64,7 +64,7 @@ public final class TokenFile {
     private static String read(Path path) throws IOException {
         String text = Files.readString(path, US_ASCII).strip();
         if (!TOKEN.matcher(text).matches()) {
-            throw new IOException(path + " has no token in it, or more than that");
+            throw new IOException(path + " must contain exactly one token");
         }
         return text;
     }
@@ -87,7 +87,7 @@ public final class TokenFile {
                 written = now;
             }
         } catch (IOException e) {
-            LOG.warn("Goes on with the former token: {}", FileProblem.of(e));
+            LOG.warn("Could not reload the token; using the previous one: {}", FileProblem.of(e));
         }
     }
 }
