@@ -72,7 +72,7 @@ class BadRequestsIT {
                 """
                 error: Topic 'first.topic' collides with topic 'first_topic': '.' and '_' are \
                 equivalent in metric names. [TOPIC_NAME_COLLISION]
-                  next: choose another name, or use the topic that is there: kq topics --list
+                  next: choose another name, or use the existing topic: kq topics --list
                 """);
     }
 
@@ -85,7 +85,7 @@ class BadRequestsIT {
                 error: Unable to replicate the partition 3 time(s): only 1 broker(s) are \
                 registered. [INSUFFICIENT_BROKERS]
                   next: use --replication-factor 1, or start more brokers (kq cluster brokers \
-                shows who is in)
+                lists them)
                 """);
     }
 
@@ -95,8 +95,8 @@ class BadRequestsIT {
                 1,
                 "kq topics --create --topic 'a b'",
                 """
-                error: Bad --topic: a topic name may contain only a-z, A-Z, 0-9, '.', '_' and '-'; \
-                character 2 is not allowed. [INVALID_TOPIC_NAME]
+                error: Invalid --topic: a topic name may contain only a-z, A-Z, 0-9, '.', '_' and \
+                '-'; character 2 is not allowed. [INVALID_TOPIC_NAME]
                   next: choose a name such as a-b
                 """);
     }
@@ -122,7 +122,7 @@ class BadRequestsIT {
                         """
                         error: Unknown topic config 'retenton.ms'. [UNKNOWN_CONFIG]
                           did you mean: retention.ms
-                          next: correct the name; there are cleanup.policy, retention.ms, \
+                          next: correct the name; valid configs: cleanup.policy, retention.ms, \
                         """);
         refused(1, line, text);
     }

@@ -92,8 +92,8 @@ class RefusedStartIT {
         assertThat(ran.err())
                 .matches(
                         """
-                        error: Port %1$d is taken; node 0 needs it for listeners\\. \\[PORT_IN_USE\\]
-                          next: stop what listens on it
+                        error: Port %1$d is already in use; node 0 needs it for listeners\\. \\[PORT_IN_USE\\]
+                          next: stop the process that listens on it
                           next: or choose other ports: kq dev --port-base \\d+
                         """
                                 .formatted(port));
@@ -152,7 +152,7 @@ class RefusedStartIT {
                 ran,
                 4,
                 """
-                error: photos holds something else: it has no dev.properties. [FOREIGN_DIRECTORY]
+                error: photos is not a kq dev directory: it has no dev.properties. [FOREIGN_DIRECTORY]
                   next: choose a new or empty directory with --data DIR
                 """);
         assertThat(photos.resolve("cat.jpg")).hasContent("a cat");
