@@ -103,6 +103,7 @@ take() {
 record "$kq_java_home/lib/libjava.so"
 cp -L /etc/os-release "$system/etc/os-release"
 ln -s usr/bin "$system/bin"
+ln -s bash "$system/usr/bin/sh" # the JVM runs lib/log-fatal-error.sh through /bin/sh
 for program in "${programs[@]}"; do take "$(type -P "$program")"; done
 { find "$system" "$work/jars" -type f \( -path '*/bin/*' -o -name '*.so' \) -exec ldd {} + 2>/dev/null || true; } |
   awk '$2 == "=>" && $3 ~ /^\// { print $3 } $1 ~ /^\/.*\/ld-linux/ { print $1 }' | grep -v "^$work" | sort -u >"$work/libraries"
