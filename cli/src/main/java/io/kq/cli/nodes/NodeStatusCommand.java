@@ -13,6 +13,7 @@ import io.kq.client.admin.ClusterDescription.BrokerDescription;
 import io.kq.client.admin.HealthReport;
 import io.kq.client.admin.TopicDescription;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import picocli.CommandLine.ArgGroup;
@@ -83,8 +84,12 @@ public final class NodeStatusCommand implements Callable<Integer> {
             StopEffect effect = effects.apply(one);
             if (one.up() && effect.metadata() && !effect.shards().isEmpty()) {
                 session.notice(
-                        "WARNING: Do not stop node %s: coordination shards %s need it.\n  next: kq doctor"
-                                .formatted(one.id(), effect.shards()));
+                        String.format(
+                                Locale.ROOT,
+                                "WARNING: Do not stop node %s: coordination shards %s need it.\n"
+                                        + "  next: kq doctor",
+                                one.id(),
+                                effect.shards()));
             }
         }
     }
