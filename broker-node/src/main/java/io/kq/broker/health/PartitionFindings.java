@@ -7,6 +7,7 @@ import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -62,8 +63,11 @@ final class PartitionFindings {
             return "kq leaders --elect --election-type unclean "
                     + (visible.isEmpty()
                             ? "--topic T --partition P"
-                            : "--topic %s --partition %s"
-                                    .formatted(visible.get(0).topic(), visible.get(0).partition()));
+                            : String.format(
+                                    Locale.ROOT,
+                                    "--topic %s --partition %s",
+                                    visible.get(0).topic(),
+                                    visible.get(0).partition()));
         }
     }
 
@@ -301,9 +305,10 @@ final class PartitionFindings {
                                 + " one replica"
                                 + Phrases.listing(visible, topics.size()),
                         "A partition is offline while its broker is down, and lost with its disk.",
-                        "kq reassign --execute --topic %s --replication-factor %s --wait"
-                                .formatted(
-                                        visible.isEmpty() ? "T" : visible.get(0),
-                                        Math.min(3, facts.image().brokers().size()))));
+                        String.format(
+                                Locale.ROOT,
+                                "kq reassign --execute --topic %s --replication-factor %s --wait",
+                                visible.isEmpty() ? "T" : visible.get(0),
+                                Math.min(3, facts.image().brokers().size()))));
     }
 }

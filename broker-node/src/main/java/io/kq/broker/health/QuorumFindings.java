@@ -3,6 +3,7 @@ package io.kq.broker.health;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 
 /** Findings about the metadata quorum. Pure. */
 final class QuorumFindings {
@@ -60,20 +61,24 @@ final class QuorumFindings {
         return Finding.of(
                 FindingKind.NO_CONTROLLER,
                 1,
-                "There is no metadata leader: %s of %s %s, and a majority is %s."
-                        .formatted(
-                                up,
-                                quorum.voters().size(),
-                                up == 1 ? "voters answers" : "voters answer",
-                                quorum.majority()),
+                String.format(
+                        Locale.ROOT,
+                        "There is no metadata leader: %s of %s %s, and a majority is %s.",
+                        up,
+                        quorum.voters().size(),
+                        up == 1 ? "voters answers" : "voters answer",
+                        quorum.majority()),
                 "Metadata cannot change and partition leaders cannot fail over. Only partitions"
                         + " whose in-sync replicas are all up accept writes, and only with"
                         + " acks=all.",
                 quorum.hasMajority() || quorum.voters().isEmpty()
                         ? "check again in a few seconds; if no leader is elected, check that the"
                                 + " voters can reach each other's metadata.listener"
-                        : "start %s (%s more needed)"
-                                .formatted(Phrases.nodes(quorum.down()), quorum.majority() - up),
+                        : String.format(
+                                Locale.ROOT,
+                                "start %s (%s more needed)",
+                                Phrases.nodes(quorum.down()),
+                                quorum.majority() - up),
                 "kq cluster quorum");
     }
 

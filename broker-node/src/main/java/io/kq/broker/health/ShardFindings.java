@@ -3,6 +3,7 @@ package io.kq.broker.health;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -101,8 +102,11 @@ final class ShardFindings {
                 fault.kind(),
                 count,
                 subject
-                        + "no majority: %s of %s voters up."
-                                .formatted(voters - fault.down().size(), voters),
+                        + String.format(
+                                Locale.ROOT,
+                                "no majority: %s of %s voters up.",
+                                voters - fault.down().size(),
+                                voters),
                 lost.isEmpty()
                         ? GROUPS_STOP
                         : GROUPS_STOP
