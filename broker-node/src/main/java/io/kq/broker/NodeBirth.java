@@ -11,9 +11,14 @@ import io.kq.broker.config.HostPort;
 import io.kq.broker.config.Listener;
 import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.StartRefusedException;
+import io.kq.broker.move.Announcements;
+import io.kq.broker.move.MoveCheck;
+import io.kq.broker.move.MovePolicy;
+import io.kq.broker.move.StaleEndpoints;
 import io.kq.broker.rpc.EventLoops;
 import io.kq.broker.rpc.NodeTls;
 import io.kq.broker.rpc.node.BirthService;
+import io.kq.broker.rpc.node.GrpcNodeProbe;
 import io.kq.broker.rpc.node.GrpcVoterDirectory;
 import io.kq.broker.rpc.server.ClientConnections;
 import io.kq.broker.rpc.server.NodeServer;
@@ -36,6 +41,8 @@ import java.util.concurrent.CompletionException;
  * @param control where birth and membership run
  * @param incarnationId names this run of the process
  * @param raftListener where the Raft port will be opened
+ * @param stale the registrations that are from before the voters moved
+ * @param announced where other voters say they are
  */
 record NodeBirth(
         EventLoops sockets,
@@ -46,7 +53,9 @@ record NodeBirth(
         Path raftDirectory,
         SideDirectories.Settled directories,
         UUID incarnationId,
-        HostPort raftListener) {
+        HostPort raftListener,
+        StaleEndpoints stale,
+        Announcements announced) {
 
     static final String RAFT_LISTENER = "metadata.listener";
 
@@ -71,9 +80,9 @@ record NodeBirth(
                         directories.subList(1, directories.size()),
                         hold.unusable());
 
-        int threads = socketThreads(config);
         EventLoops sockets =
-                new EventLoops(threads, NodeTls.of(config.nodeId(), config.settings()));
+                new EventLoops(
+                        socketThreads(config), NodeTls.of(config.nodeId(), config.settings()));
         stop.add(Stage.REST, "sockets", sockets);
         EventLoop control = EventLoop.start("kq-node", environment.faults());
         stop.add(Stage.REST, "control loop", control);
@@ -95,17 +104,13 @@ record NodeBirth(
                         control,
                         environment.random());
         UUID incarnationId = environment.random().nextUuid();
+        Announcements announced = new Announcements();
         NodeServer server =
                 new NodeServer(
-                        new ServerConfig(
-                                config.listeners().client(),
-                                ClientConnections.of(config.settings(), environment.clock()),
-                                config.listeners().node(),
-                                config.serving().reflection(),
-                                config.sessions().sessionTimeout()),
+                        serverConfig(config, environment),
                         sockets,
                         environment.clock(),
-                        List.of(new BirthService(birth, incarnationId)));
+                        List.of(new BirthService(birth, incarnationId, announced)));
         stop.add(Stage.SERVICES, "ports", server);
         Optional<AdminServer> admin =
                 AdminServer.ofSettings(config.settings(), sockets.tls().map(NodeTls::forHttp));
@@ -116,6 +121,7 @@ record NodeBirth(
         hold.close();
         NodeIdentity node = new NodeIdentity(file, settled.identity());
         birth.answerFrom(node);
+        StaleEndpoints stale = recordMove(config, environment, server, sockets, node);
         return new NodeBirth(
                 sockets,
                 control,
@@ -125,7 +131,51 @@ record NodeBirth(
                 file.raftDirectory(),
                 settled,
                 incarnationId,
-                raftListener);
+                raftListener,
+                stale,
+                announced);
+    }
+
+    private static ServerConfig serverConfig(NodeConfig config, NodeEnvironment environment) {
+        return new ServerConfig(
+                config.listeners().client(),
+                ClientConnections.of(config.settings(), environment.clock()),
+                config.listeners().node(),
+                config.serving().reflection(),
+                config.sessions().sessionTimeout());
+    }
+
+    /** Runs before anything dials an address from the disk. */
+    private static StaleEndpoints recordMove(
+            NodeConfig config,
+            NodeEnvironment environment,
+            NodeServer server,
+            EventLoops sockets,
+            NodeIdentity node) {
+        StaleEndpoints stale = StaleEndpoints.open(config.dataDirectory(), node.now().clusterId());
+        movePolicy(config, server, node.now(), environment)
+                .ifPresent(
+                        policy ->
+                                new MoveCheck(policy, new GrpcNodeProbe(sockets)).run(node, stale));
+        return stale;
+    }
+
+    /** Empty for a lone voter on a free port, which has another Raft address at each start. */
+    private static Optional<MovePolicy> movePolicy(
+            NodeConfig config,
+            NodeServer server,
+            DirectoryIdentity disk,
+            NodeEnvironment environment) {
+        HostPort raft = config.listeners().metadata();
+        if (raft.port() == 0 && disk.isVoter() && disk.voters().size() == 1) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new MovePolicy(
+                        NodeAddresses.raft(config, raft, environment.host()),
+                        config.listeners().node().withPort(server.nodePort()),
+                        NodeAddresses.of(config, server, environment.host()).node(),
+                        config.quorum().peers()));
     }
 
     /** What the disk says counts, once it says anything. */

@@ -10,11 +10,13 @@ import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.StartRefusedException;
 import io.kq.broker.metadata.FeedConnector;
 import io.kq.broker.metadata.MetadataFollower;
+import io.kq.broker.move.VoterLocator;
 import io.kq.broker.quorum.Neighbours;
 import io.kq.broker.quorum.QuorumMember;
 import io.kq.broker.rpc.NodeChannels;
 import io.kq.broker.rpc.NodeTls;
 import io.kq.broker.rpc.node.GrpcFeedConnector;
+import io.kq.broker.rpc.node.GrpcNodeProbe;
 import io.kq.broker.rpc.node.GrpcVoterDirectory;
 import io.kq.metadata.FollowedMetadata;
 import io.kq.metadata.MetadataConfig;
@@ -65,6 +67,7 @@ record NodeMetadata(
                 new Neighbours(
                         born.node(),
                         relay,
+                        born.stale(),
                         config.quorum().peers(),
                         new GrpcVoterDirectory(born.sockets()));
         Optional<HostPort> raftAddress =
@@ -90,6 +93,13 @@ record NodeMetadata(
                     .map(full -> StartRefusedException.diskFull(config.dataDirectory(), full))
                     .orElseGet(() -> refusal(born.raftListener(), born.raftDirectory(), e));
         }
+        new VoterLocator(
+                        new VoterLocator.Addresses(born.node(), born.stale(), born.announced()),
+                        relay,
+                        voters -> member.quorum().ifPresent(quorum -> quorum.locate(voters)),
+                        new GrpcNodeProbe(born.sockets()),
+                        loop)
+                .start();
         return new NodeMetadata(relay, member, neighbours, loop, raftAddress);
     }
 
@@ -189,6 +199,7 @@ record NodeMetadata(
                         controller,
                         Optional.of(config.settings().get(NodeKeys.OFFSETS_RETENTION))
                                 .filter(retention -> !retention.isNegative())),
+                addresses(identity),
                 outside);
     }
 
@@ -197,17 +208,11 @@ record NodeMetadata(
      * the others it is looked at until their log has a configuration.
      */
     private static List<VoterSet.Voter> founders(DirectoryIdentity identity) {
-        return identity.raftId().isPresent()
-                ? List.of()
-                : identity.voters().stream().map(NodeMetadata::raftVoter).toList();
+        return identity.raftId().isPresent() ? List.of() : addresses(identity);
     }
 
-    private static VoterSet.Voter raftVoter(Voter voter) {
-        return new VoterSet.Voter(
-                voter.nodeId(),
-                voter.directoryId(),
-                voter.raftAddress().host(),
-                voter.raftAddress().port());
+    private static List<VoterSet.Voter> addresses(DirectoryIdentity identity) {
+        return identity.voters().stream().map(Voter::inRaft).toList();
     }
 
     private static StartRefusedException refusal(HostPort listener, Path directory, IOException e) {

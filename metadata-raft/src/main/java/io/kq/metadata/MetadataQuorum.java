@@ -19,11 +19,13 @@ public interface MetadataQuorum extends MetadataSource, AutoCloseable {
     /**
      * Starts a voter. Blocking: reads its log and snapshot; does not wait for a leader.
      *
+     * @param addresses where the voters are; overrides the addresses in the Raft logs
      * @throws IOException the Raft directory cannot be read or is damaged, or the port is taken
      */
-    static MetadataQuorum start(MetadataConfig config, MetadataEnvironment environment)
+    static MetadataQuorum start(
+            MetadataConfig config, List<Voter> addresses, MetadataEnvironment environment)
             throws IOException {
-        return QuorumVoter.start(config, environment);
+        return QuorumVoter.start(config, addresses, environment);
     }
 
     /** Whether this node is the active controller and has applied the first entry of its term. */
@@ -96,6 +98,12 @@ public interface MetadataQuorum extends MetadataSource, AutoCloseable {
      *     NOT_CONTROLLER (indefinite), QUORUM_CHANGE_FAILED: the voters are what they were
      */
     CompletableFuture<Void> changeVoters(List<Voter> expected, List<Voter> next);
+
+    /**
+     * Dials these voters at these addresses from here on. The active controller writes them to the
+     * metadata.
+     */
+    void locate(List<Voter> voters);
 
     /** Has another voter lead, if this one does and another is up. Blocking, at most 2 s. */
     void giveLeadershipAway();

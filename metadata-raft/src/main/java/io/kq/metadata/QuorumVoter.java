@@ -78,7 +78,9 @@ final class QuorumVoter implements MetadataQuorum {
     /** Written down, and not answered yet. Publisher's loop. */
     private boolean writesVoters;
 
-    private QuorumVoter(MetadataConfig config, MetadataEnvironment environment) throws IOException {
+    private QuorumVoter(
+            MetadataConfig config, List<Voter> addresses, MetadataEnvironment environment)
+            throws IOException {
         this.config = config;
         this.environment = environment;
         this.controllerLoop = EventLoop.start("kq-controller", environment.faults());
@@ -109,9 +111,11 @@ final class QuorumVoter implements MetadataQuorum {
         try {
             this.raft =
                     RatisQuorum.start(
-                            config.clusterId(),
-                            config.nodeId(),
-                            config.directoryId(),
+                            new RatisQuorum.Member(
+                                    config.clusterId(),
+                                    config.nodeId(),
+                                    config.directoryId(),
+                                    addresses),
                             config.raft(),
                             new Events(),
                             shards::events,
@@ -125,9 +129,10 @@ final class QuorumVoter implements MetadataQuorum {
         publishLoop.submit(this::watch);
     }
 
-    static QuorumVoter start(MetadataConfig config, MetadataEnvironment environment)
+    static QuorumVoter start(
+            MetadataConfig config, List<Voter> addresses, MetadataEnvironment environment)
             throws IOException {
-        return new QuorumVoter(config, environment);
+        return new QuorumVoter(config, addresses, environment);
     }
 
     @Override
@@ -282,6 +287,11 @@ final class QuorumVoter implements MetadataQuorum {
                         "the active controller changed in between: " + cause.getMessage(),
                         false,
                         Map.of());
+    }
+
+    @Override
+    public void locate(List<Voter> voters) {
+        raft.locate(voters);
     }
 
     @Override

@@ -115,7 +115,9 @@ public final class Birth {
                 now.clusterId(),
                 now.voters(),
                 now.votersVersion(),
-                config.isVoter() ? Optional.of(config.raftAddress()) : Optional.empty());
+                config.isVoter() || now.isVoter()
+                        ? Optional.of(config.raftAddress())
+                        : Optional.empty());
     }
 
     /** Who this node is from now on, since that changes also after its birth. */
@@ -136,8 +138,7 @@ public final class Birth {
 
     private void comeBack() {
         if (identity.isVoter()) {
-            Optional<StartRefusedException> conflict =
-                    policy.conflict(identity.voters()).or(this::movedRaftAddress);
+            Optional<StartRefusedException> conflict = policy.conflict(identity.voters());
             if (conflict.isPresent()) {
                 refuse(conflict.get());
                 return;
@@ -165,27 +166,6 @@ public final class Birth {
                     "metadata.peers is behind: the voters are {} now",
                     identity.voters().stream().map(Voter::nodeId).toList());
         }
-    }
-
-    /**
-     * The other voters know this one's Raft port from the cluster's birth, and cannot learn anew.
-     */
-    private Optional<StartRefusedException> movedRaftAddress() {
-        boolean others = identity.voters().size() > 1;
-        return identity.ownVoter()
-                .map(Voter::raftAddress)
-                .filter(founded -> others && !founded.equals(config.raftAddress()))
-                .map(
-                        founded ->
-                                StartRefusedException.failed(
-                                        "METADATA_LISTENER_MOVED",
-                                        "the other voters know this one's metadata listener as "
-                                                + founded
-                                                + ", not as "
-                                                + config.raftAddress(),
-                                        "set metadata.listener back; or run kq cluster"
-                                                + " remove-voter, move it, and run kq cluster"
-                                                + " add-voter"));
     }
 
     private void ask() {
@@ -297,7 +277,7 @@ public final class Birth {
         if (!missing.equals(reported)) {
             reported = missing;
             if (!missing.isEmpty()) {
-                log.info("Waiting for voters to be born with missing={}", missing);
+                log.info("Waiting for voters to bootstrap the cluster missing={}", missing);
             }
         }
     }

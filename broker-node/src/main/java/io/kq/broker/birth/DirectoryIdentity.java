@@ -1,6 +1,7 @@
 package io.kq.broker.birth;
 
 import io.kq.broker.config.HostPort;
+import io.kq.metadata.record.VoterSet;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -81,9 +82,28 @@ public record DirectoryIdentity(
                 nodeId, directoryId, cluster, itsVoters, version, raftId, raftStarted, directories);
     }
 
-    /** The same with other voters. */
+    /**
+     * The same with other voters. A voter keeps the addresses that it has for voters that stay: it
+     * has them from those voters themselves, and the list may be from before a move.
+     */
     public DirectoryIdentity withVoters(List<Voter> others, long version) {
-        return in(clusterId, others, version);
+        return in(clusterId, isVoter() ? preferring(voters, others) : others, version);
+    }
+
+    /** The same with these voters at other addresses; ignores any that is not a voter. */
+    public DirectoryIdentity withAddresses(List<Voter> moved) {
+        return in(clusterId, preferring(moved, voters), votersVersion);
+    }
+
+    private static List<Voter> preferring(List<Voter> preferred, List<Voter> all) {
+        return all.stream()
+                .map(
+                        voter ->
+                                preferred.stream()
+                                        .filter(voter::isSameVoter)
+                                        .findFirst()
+                                        .orElse(voter))
+                .toList();
     }
 
     /** The same with a name for a Raft log that is begun now. */
@@ -126,8 +146,25 @@ public record DirectoryIdentity(
     /**
      * One voter.
      *
-     * @param raftAddress where the other voters reach its Raft port
+     * @param raftAddress where the other voters reach its Raft port; port 0: it has moved and has
+     *     not told its new Raft address yet
      * @param nodeAddress where other nodes reach it
      */
-    public record Voter(int nodeId, UUID directoryId, HostPort raftAddress, HostPort nodeAddress) {}
+    public record Voter(int nodeId, UUID directoryId, HostPort raftAddress, HostPort nodeAddress) {
+
+        /** Whether both have the same name in Raft. */
+        public boolean isSameVoter(Voter other) {
+            return nodeId == other.nodeId && directoryId.equals(other.directoryId);
+        }
+
+        /** The same voter at other addresses. */
+        public Voter at(HostPort raft, HostPort node) {
+            return new Voter(nodeId, directoryId, raft, node);
+        }
+
+        /** The same voter in the form that Raft and the metadata have. */
+        public VoterSet.Voter inRaft() {
+            return new VoterSet.Voter(nodeId, directoryId, raftAddress.host(), raftAddress.port());
+        }
+    }
 }

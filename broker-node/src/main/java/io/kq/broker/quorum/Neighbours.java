@@ -7,8 +7,10 @@ import io.kq.broker.birth.VoterDirectory;
 import io.kq.broker.birth.VoterDirectory.Self;
 import io.kq.broker.config.HostPort;
 import io.kq.broker.config.HostPort.Peer;
+import io.kq.broker.move.StaleEndpoints;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.image.BrokerImage;
+import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.record.VoterSet;
 import java.util.Collection;
 import java.util.List;
@@ -24,6 +26,7 @@ public final class Neighbours {
 
     private final NodeIdentity identity;
     private final MetadataSource metadata;
+    private final StaleEndpoints stale;
     private final List<Peer> peers;
     private final VoterDirectory directory;
 
@@ -34,10 +37,12 @@ public final class Neighbours {
     public Neighbours(
             NodeIdentity identity,
             MetadataSource metadata,
+            StaleEndpoints stale,
             List<Peer> peers,
             VoterDirectory directory) {
         this.identity = identity;
         this.metadata = metadata;
+        this.stale = stale;
         this.peers = List.copyOf(peers);
         this.directory = directory;
     }
@@ -86,9 +91,9 @@ public final class Neighbours {
             addresses.put(voter.nodeId(), voter.nodeAddress());
         }
         peers.forEach(peer -> addresses.put(peer.nodeId(), peer.address()));
-        for (BrokerImage broker : metadata.image().allBrokers()) {
-            broker.endpoint(BrokerImage.NODE_LISTENER)
-                    .ifPresent(e -> addresses.put(broker.id(), new HostPort(e.host(), e.port())));
+        MetadataImage image = metadata.image();
+        for (BrokerImage broker : image.allBrokers()) {
+            stale.nodeAddress(image, broker.id()).ifPresent(at -> addresses.put(broker.id(), at));
         }
         return addresses;
     }

@@ -377,6 +377,9 @@ class VoterChangesTest {
         public void abandon() {}
 
         @Override
+        public void locate(List<Voter> voters) {}
+
+        @Override
         public void close() {}
     }
 }

@@ -120,13 +120,17 @@ public final class RatisQuorum implements AutoCloseable {
     }
 
     /**
-     * Starts the server: reads snapshot and log, joins the others. Blocking; does not wait for a
-     * leader. Events may come before this returns.
+     * Who this voter is, and where the voters are.
      *
-     * @param shardEvents for each coordination shard, by its number; asked once for each that is on
-     *     the disk already, or is opened later
-     * @throws IOException the directory is damaged, its disk is full, or the port is taken
+     * @param addresses override the addresses in the Raft logs
      */
+    public record Member(String clusterId, int nodeId, UUID directoryId, List<Voter> addresses) {
+        public Member {
+            addresses = List.copyOf(addresses);
+        }
+    }
+
+    /** Starts a server whose voters are where {@code config} has them. */
     public static RatisQuorum start(
             String clusterId,
             int nodeId,
@@ -136,6 +140,26 @@ public final class RatisQuorum implements AutoCloseable {
             IntFunction<ShardEvents> shardEvents,
             FaultHandler faults)
             throws IOException {
+        Member member = new Member(clusterId, nodeId, directoryId, config.voters());
+        return start(member, config, events, shardEvents, faults);
+    }
+
+    /**
+     * Starts the server: reads snapshot and log, joins the others. Blocking; does not wait for a
+     * leader. Events may come before this returns.
+     *
+     * @param shardEvents for each coordination shard, by its number; asked once for each that is on
+     *     the disk already, or is opened later
+     * @throws IOException the directory is damaged, its disk is full, or the port is taken
+     */
+    public static RatisQuorum start(
+            Member member,
+            RaftConfig config,
+            RaftEvents events,
+            IntFunction<ShardEvents> shardEvents,
+            FaultHandler faults)
+            throws IOException {
+        String clusterId = member.clusterId();
         keepRatisFromEndingTheProcess();
         requireSpace(config.directory());
         RaftLogBudget budget = RaftRecovery.recover(config);
@@ -143,7 +167,7 @@ public final class RatisQuorum implements AutoCloseable {
         RatisMachines machines =
                 new RatisMachines(clusterId, clientId, events, shardEvents, budget, faults);
         Parameters parameters = new Parameters();
-        RaftPeerId self = RaftNames.peerId(nodeId, directoryId);
+        RaftPeerId self = RaftNames.peerId(member.nodeId(), member.directoryId());
         Optional<RaftPortTls> tls = config.tls().map(RaftPortTls::new);
         FollowerAppends appends = new FollowerAppends();
         GrpcConfigKeys.Server.setServicesCustomizer(
@@ -163,6 +187,8 @@ public final class RatisQuorum implements AutoCloseable {
         appends.attach(server);
         RatisQuorum quorum = new RatisQuorum(server, machines, clusterId, clientId);
         try {
+            // Before the first dial: in a copied cluster the logs have the original's addresses.
+            quorum.peers.locate(member.addresses());
             server.start();
         } catch (ExitUtils.ExitException portTaken) {
             quorum.stop(RatisStateMachine.Stopping.ABRUPTLY);
@@ -214,6 +240,15 @@ public final class RatisQuorum implements AutoCloseable {
         Thread.UncaughtExceptionHandler own = Thread.getDefaultUncaughtExceptionHandler();
         ExitUtils.disableSystemExit();
         Thread.setDefaultUncaughtExceptionHandler(own);
+    }
+
+    /** Dials these voters at these addresses from here on, in all groups. Does not block. */
+    public void locate(List<Voter> voters) {
+        try {
+            calls.execute(() -> peers.locate(voters));
+        } catch (RejectedExecutionException closed) {
+            LOG.debug("Ignored voter addresses, the server is closed");
+        }
     }
 
     /** With all entries that are applied here. */

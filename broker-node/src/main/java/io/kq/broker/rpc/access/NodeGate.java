@@ -10,6 +10,7 @@ import io.kq.internal.v1.AllocateProducerIdsRequest;
 import io.kq.internal.v1.AlterPartitionsRequest;
 import io.kq.internal.v1.FollowRequest;
 import io.kq.internal.v1.FoundRequest;
+import io.kq.internal.v1.IdentifyRequest;
 import io.kq.internal.v1.ReplicateRequest;
 import io.kq.internal.v1.SessionRequest;
 import io.kq.internal.v1.VoterMarks;
@@ -94,6 +95,9 @@ public final class NodeGate implements ServerInterceptor {
         }
         if (message instanceof VoterMarks marks) {
             return OptionalInt.of(marks.getNodeId());
+        }
+        if (message instanceof IdentifyRequest identify && identify.hasVoter()) {
+            return OptionalInt.of(identify.getVoter().getNodeId());
         }
         if (message instanceof FollowRequest feed) {
             return OptionalInt.of(feed.getNodeId());

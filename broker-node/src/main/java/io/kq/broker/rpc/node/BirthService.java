@@ -5,6 +5,8 @@ import io.grpc.stub.StreamObserver;
 import io.kq.broker.birth.Birth;
 import io.kq.broker.birth.VoterDirectory.Self;
 import io.kq.broker.config.HostPort;
+import io.kq.broker.move.Announcements;
+import io.kq.broker.move.NodeProbe.Announcement;
 import io.kq.broker.rpc.Answers;
 import io.kq.broker.rpc.UuidBytes;
 import io.kq.internal.v1.BirthServiceGrpc.BirthServiceImplBase;
@@ -13,6 +15,7 @@ import io.kq.internal.v1.FoundResponse;
 import io.kq.internal.v1.IdentifyRequest;
 import io.kq.internal.v1.IdentifyResponse;
 import io.kq.metadata.record.FeatureLevel;
+import java.util.List;
 import java.util.UUID;
 
 /** Says who this node is, and hears that a cluster was founded. */
@@ -20,9 +23,11 @@ public final class BirthService extends BirthServiceImplBase {
 
     private final Birth birth;
     private final UUID incarnationId;
+    private final Announcements announced;
 
     /** Answers for {@code birth}; {@code incarnationId} names this process. */
-    public BirthService(Birth birth, UUID incarnationId) {
+    public BirthService(Birth birth, UUID incarnationId, Announcements announced) {
+        this.announced = announced;
         this.birth = birth;
         this.incarnationId = incarnationId;
     }
@@ -30,6 +35,13 @@ public final class BirthService extends BirthServiceImplBase {
     @Override
     public void identify(IdentifyRequest request, StreamObserver<IdentifyResponse> observer) {
         Self self = birth.self();
+        if (request.hasVoter()) {
+            VoterCodec.fromProto(List.of(request.getVoter()))
+                    .forEach(
+                            voter ->
+                                    announced.add(
+                                            new Announcement(request.getClusterId(), voter), self));
+        }
         Answers.one(
                 observer,
                 IdentifyResponse.newBuilder()

@@ -63,12 +63,13 @@ public final class GrpcVoterDirectory implements VoterDirectory {
     /** One question on a connection of its own. */
     static CompletableFuture<IdentifyResponse> ask(
             EventLoops loops, HostPort address, Duration timeout) {
+        return ask(loops, address, IdentifyRequest.getDefaultInstance(), timeout);
+    }
+
+    static CompletableFuture<IdentifyResponse> ask(
+            EventLoops loops, HostPort address, IdentifyRequest request, Duration timeout) {
         ManagedChannel channel = loops.channel(address).build();
-        return UnaryCall.raw(
-                        channel,
-                        BirthServiceGrpc.getIdentifyMethod(),
-                        IdentifyRequest.getDefaultInstance(),
-                        timeout)
+        return UnaryCall.raw(channel, BirthServiceGrpc.getIdentifyMethod(), request, timeout)
                 .whenComplete((answer, failure) -> channel.shutdownNow());
     }
 
@@ -88,7 +89,7 @@ public final class GrpcVoterDirectory implements VoterDirectory {
                         .whenComplete((answer, failure) -> channel.shutdownNow());
     }
 
-    private static Self self(IdentifyResponse answer) {
+    static Self self(IdentifyResponse answer) {
         Optional<UUID> directory =
                 answer.getDirectoryId().isEmpty()
                         ? Optional.empty()

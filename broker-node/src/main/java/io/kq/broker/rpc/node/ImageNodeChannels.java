@@ -5,10 +5,10 @@ import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.kq.broker.config.HostPort;
 import io.kq.broker.config.HostPort.Peer;
+import io.kq.broker.move.StaleEndpoints;
 import io.kq.broker.rpc.EventLoops;
 import io.kq.broker.rpc.NodeChannels;
 import io.kq.metadata.MetadataSource;
-import io.kq.metadata.image.BrokerImage;
 import io.kq.runtime.Clock;
 import java.time.Duration;
 import java.util.Map;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Channels by the image's endpoints; where the image knows none yet (a voter that has not
- * registered as a broker), by {@code metadata.peers}. Any thread.
+ * registered as a broker, or not since it moved), by {@code metadata.peers}. Any thread.
  */
 public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
 
@@ -30,6 +30,7 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
     private static final Duration REDIAL_INTERVAL = Duration.ofMillis(100);
 
     private final MetadataSource metadata;
+    private final StaleEndpoints stale;
     private final Map<Integer, HostPort> configured;
     private final EventLoops loops;
     private final Clock clock;
@@ -56,11 +57,13 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
      */
     public ImageNodeChannels(
             MetadataSource metadata,
+            StaleEndpoints stale,
             Iterable<Peer> peers,
             Peer self,
             EventLoops loops,
             Clock clock) {
         this.metadata = metadata;
+        this.stale = stale;
         this.loops = loops;
         this.clock = clock;
         Map<Integer, HostPort> known = new TreeMap<>();
@@ -91,16 +94,9 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
     }
 
     private @Nullable HostPort addressOf(int nodeId) {
-        if (nodeId != selfId) {
-            Optional<BrokerImage.Endpoint> endpoint =
-                    metadata.image()
-                            .broker(nodeId)
-                            .flatMap(broker -> broker.endpoint(BrokerImage.NODE_LISTENER));
-            if (endpoint.isPresent()) {
-                return new HostPort(endpoint.get().host(), endpoint.get().port());
-            }
-        }
-        return configured.get(nodeId);
+        Optional<HostPort> registered =
+                nodeId == selfId ? Optional.empty() : stale.nodeAddress(metadata.image(), nodeId);
+        return registered.orElse(configured.get(nodeId));
     }
 
     private Entry replaced(@Nullable Entry old, HostPort address) {

@@ -89,6 +89,9 @@ class QuorumViewTest {
         public void abandon() {}
 
         @Override
+        public void locate(List<VoterSet.Voter> voters) {}
+
+        @Override
         public double syncSeconds() {
             throw unused();
         }
