@@ -63,14 +63,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote) {
         NodeAddresses addresses = NodeAddresses.of(config, born.server(), environment.host());
         NodeHealth health = new NodeHealth(born.server());
 
-        MetadataEnvironment outside =
-                new MetadataEnvironment(
-                        born.incarnationId(),
-                        clock,
-                        environment.random(),
-                        faults,
-                        new GrpcBrokerProbe(born.sockets()),
-                        new GrpcReplicaProbe(born.sockets()));
+        MetadataEnvironment outside = metadataEnvironment(born, environment);
         NodeMetadata knowledge = NodeMetadata.start(config, born, environment, outside, stop);
         stop.add(Stage.QUORUM, "metadata", knowledge::close);
         MetadataSource metadata = knowledge.source();
@@ -80,7 +73,8 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote) {
 
         Peer self = new Peer(nodeId, addresses.loopNode());
         ImageNodeChannels channels =
-                new ImageNodeChannels(metadata, known(config, born), self, born.sockets(), clock);
+                new ImageNodeChannels(
+                        metadata, born.stale(), known(config, born), self, born.sockets(), clock);
         stop.add(Stage.REST, "channels", channels);
 
         CleanShutdown proof =
@@ -126,6 +120,17 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote) {
         Node node = new Node(addresses, born.identity().clusterId(), born.identity().lostItsVote());
         running.put(node.facts(nodeId));
         return node;
+    }
+
+    private static MetadataEnvironment metadataEnvironment(
+            NodeBirth born, NodeEnvironment environment) {
+        return new MetadataEnvironment(
+                born.incarnationId(),
+                environment.clock(),
+                environment.random(),
+                environment.faults(),
+                born.stale().guard(new GrpcBrokerProbe(born.sockets())),
+                born.stale().guardReplicas(new GrpcReplicaProbe(born.sockets())));
     }
 
     /** Has settings that are changed while the node runs come from the metadata. */

@@ -104,6 +104,7 @@ final class TestQuorum implements AutoCloseable {
         QuorumVoter started =
                 QuorumVoter.start(
                         config,
+                        founders,
                         new MetadataEnvironment(
                                 incarnation(id),
                                 Clock.system(),
