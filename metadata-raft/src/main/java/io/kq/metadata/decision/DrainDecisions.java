@@ -72,7 +72,9 @@ public final class DrainDecisions {
         if (!broker.fenced()) {
             throw new RejectedException(
                     ErrorCode.BROKER_IN_USE,
-                    "Broker " + brokerId + " is up. It would register again at once: stop it.");
+                    "Broker "
+                            + brokerId
+                            + " is running and would register again immediately: stop it first.");
         }
         int replicas = replicasOn(brokerId, image);
         if (replicas > 0) {

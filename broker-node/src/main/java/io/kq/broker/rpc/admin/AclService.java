@@ -30,7 +30,7 @@ import java.util.UUID;
 public final class AclService extends AclServiceImplBase {
 
     private static final String NOT_OBEYED =
-            "Everybody may do everything, whatever ACLs say: authorization.enabled is false.";
+            "ACLs are not enforced: authorization.enabled is false.";
 
     private final MetadataSource metadata;
     private final Mutations mutations;
@@ -72,7 +72,7 @@ public final class AclService extends AclServiceImplBase {
         if (request.getFiltersCount() == 0) {
             throw new RejectedException(
                             ErrorCode.INVALID_ARGUMENT,
-                            "no filter says which ACLs to delete; an empty one means all")
+                            "a filter is required to delete ACLs; an empty filter matches all")
                     .with("field", "filters");
         }
         mutations.serve(

@@ -55,7 +55,7 @@ public final class PartitionService extends PartitionServiceImplBase {
         UUID id = mutations.idOf(request.getRequestId());
         if (request.getType() != ElectionType.ELECTION_TYPE_PREFERRED
                 && request.getType() != ElectionType.ELECTION_TYPE_UNCLEAN) {
-            throw invalid("type", "type says neither preferred nor unclean");
+            throw invalid("type", "the election type must be preferred or unclean");
         }
         mutations.serve(
                 observer,
@@ -111,7 +111,7 @@ public final class PartitionService extends PartitionServiceImplBase {
                     "reassignments",
                     "the reassignment of "
                             + partition
-                            + " has replicas, or is cancelled: not both");
+                            + " must either list replicas or be a cancellation, not both");
         }
         return new Reassignment(
                 partition,
@@ -148,7 +148,8 @@ public final class PartitionService extends PartitionServiceImplBase {
         Collection<TopicImage> topics = topics(request.getTopicsList(), image);
         int wanted = request.getReplicationFactor();
         if (wanted < 0) {
-            throw invalid("replication_factor", "a replication factor is not negative: " + wanted);
+            throw invalid(
+                    "replication_factor", "the replication factor must not be negative: " + wanted);
         }
         int replicas = wanted > 0 ? wanted : mostReplicas(topics);
         if (replicas > allowed.size()) {
@@ -156,9 +157,9 @@ public final class PartitionService extends PartitionServiceImplBase {
                     ErrorCode.INSUFFICIENT_BROKERS,
                     "A partition would have "
                             + replicas
-                            + " replica(s); only "
+                            + " replica(s), but only "
                             + allowed.size()
-                            + " broker(s) may have them.");
+                            + " broker(s) are eligible.");
         }
         Map<TopicPartition, List<Integer>> plan =
                 request.getSpread()
