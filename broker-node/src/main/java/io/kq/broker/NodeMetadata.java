@@ -225,7 +225,7 @@ record NodeMetadata(
                                 StartRefusedException.failed(
                                         "METADATA_UNREADABLE",
                                         "the metadata log " + directory + " cannot be opened: " + e,
-                                        "see the node's own log; do not delete the directory: it"
-                                                + " holds this voter's vote"));
+                                        "see the node's log; do not delete the directory: it stores"
+                                                + " this voter's vote"));
     }
 }

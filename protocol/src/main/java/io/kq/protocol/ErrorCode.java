@@ -9,235 +9,235 @@ public enum ErrorCode {
     TOPIC_NOT_FOUND(
             Retry.NEVER,
             Status.NOT_FOUND,
-            "No topic has this name, or it was deleted (and perhaps made anew) since the caller"
-                    + " learnt of it."),
+            "The topic does not exist, or was deleted (and possibly recreated) after the client"
+                    + " looked it up."),
     PARTITION_NOT_FOUND(
-            Retry.NEVER, Status.NOT_FOUND, "The topic has no partition of this number."),
-    GROUP_NOT_FOUND(Retry.NEVER, Status.NOT_FOUND, "No consumer group has this name."),
+            Retry.NEVER, Status.NOT_FOUND, "The topic has no partition with this number."),
+    GROUP_NOT_FOUND(Retry.NEVER, Status.NOT_FOUND, "The consumer group does not exist."),
     BROKER_NOT_FOUND(Retry.NEVER, Status.NOT_FOUND, "No broker has this id."),
-    TOPIC_ALREADY_EXISTS(Retry.NEVER, Status.ALREADY_EXISTS, "A topic has this name."),
+    TOPIC_ALREADY_EXISTS(
+            Retry.NEVER, Status.ALREADY_EXISTS, "A topic with this name already exists."),
     INVALID_TOPIC_NAME(
             Retry.NEVER,
             Status.INVALID_ARGUMENT,
-            "The name breaks the rules: 1 to 249 of a-z, A-Z, 0-9, '.', '_', '-', and neither '.'"
-                    + " nor '..'."),
+            "The name is invalid. It must be 1 to 249 characters from a-z, A-Z, 0-9, '.', '_' and"
+                    + " '-', and must not be '.' or '..'."),
     TOPIC_NAME_COLLISION(
             Retry.NEVER,
             Status.ALREADY_EXISTS,
-            "Another topic's name differs only in '.' and '_', which are one in names of metrics."),
-    UNKNOWN_CONFIG(Retry.NEVER, Status.INVALID_ARGUMENT, "No config has this name."),
+            "Another topic's name differs only in '.' and '_', which are equivalent in metric"
+                    + " names."),
+    UNKNOWN_CONFIG(Retry.NEVER, Status.INVALID_ARGUMENT, "The config name is unknown."),
     INVALID_CONFIG(
             Retry.NEVER,
             Status.INVALID_ARGUMENT,
-            "The config has another type or range, or this version does not do what the value asks"
-                    + " for."),
+            "The config value has the wrong type, is out of range, or is not supported by this"
+                    + " version."),
     INVALID_ARGUMENT(
             Retry.NEVER,
             Status.INVALID_ARGUMENT,
-            "The request contradicts itself or the rules of the API."),
+            "The request is inconsistent or violates the rules of the API."),
     INVALID_REPLICATION_FACTOR(
             Retry.NEVER, Status.INVALID_ARGUMENT, "The replication factor is out of range."),
     INVALID_PARTITIONS(
             Retry.NEVER,
             Status.INVALID_ARGUMENT,
-            "The number of partitions is out of range, or smaller than it was."),
+            "The partition count is out of range, or lower than the current count."),
     INVALID_REPLICA_ASSIGNMENT(
             Retry.NEVER,
             Status.INVALID_ARGUMENT,
-            "The brokers named for the partitions are unknown, repeated, or not equally many."),
+            "The replica assignment has unknown or duplicate brokers, or its partitions have"
+                    + " different numbers of replicas."),
     INSUFFICIENT_BROKERS(
             Retry.NEVER,
             Status.FAILED_PRECONDITION,
-            "There are fewer brokers than replicas were asked for."),
+            "The replication factor is larger than the number of available brokers."),
     LIMIT_EXCEEDED(
             Retry.NEVER,
             Status.FAILED_PRECONDITION,
-            "The cluster cannot hold more of what the request would add. The message names the"
-                    + " limit and how to raise it."),
-    UNSUPPORTED(
-            Retry.NEVER,
-            Status.UNIMPLEMENTED,
-            "The call exists but this version cannot do it yet."),
+            "The request would exceed a cluster limit. The message names the limit and how to raise"
+                    + " it."),
+    UNSUPPORTED(Retry.NEVER, Status.UNIMPLEMENTED, "This version does not support the operation."),
     NOT_LEADER(
             Retry.REFRESH_METADATA,
             Status.UNAVAILABLE,
-            "The node does not lead the partition and does not forward this request."),
-    NO_LEADER(Retry.REFRESH_METADATA, Status.UNAVAILABLE, "Nobody leads the partition now."),
+            "The node is not the partition's leader and does not forward this request."),
+    NO_LEADER(Retry.REFRESH_METADATA, Status.UNAVAILABLE, "The partition currently has no leader."),
     NOT_CONTROLLER(
             Retry.REFRESH_METADATA,
             Status.UNAVAILABLE,
-            "The node is not the active controller, or stopped being it: a mutation's outcome may"
+            "The node is not, or is no longer, the active controller. The outcome of a change may"
                     + " be unknown."),
     NOT_COORDINATOR(
             Retry.REFRESH_METADATA,
             Status.UNAVAILABLE,
-            "The node does not coordinate the group, or stopped doing it: a commit's outcome may be"
-                    + " unknown."),
+            "The node is not, or is no longer, the group's coordinator. The outcome of a commit may"
+                    + " be unknown."),
     NOT_ENOUGH_REPLICAS(
             Retry.BACKOFF,
             Status.UNAVAILABLE,
-            "Fewer replicas are in sync than min.insync.replicas asks for; nothing was written."),
+            "The partition has fewer in-sync replicas than min.insync.replicas; nothing was"
+                    + " written."),
     NOT_ENOUGH_REPLICAS_AFTER_APPEND(
             Retry.BACKOFF,
             Status.UNAVAILABLE,
-            "The leader wrote it, but not enough replicas had it in time: it may be kept or lost."),
-    QUORUM_LOST(Retry.BACKOFF, Status.UNAVAILABLE, "No majority of the metadata voters answers."),
+            "The leader wrote the batch, but too few replicas acknowledged it in time. It may be"
+                    + " kept or lost."),
+    QUORUM_LOST(
+            Retry.BACKOFF, Status.UNAVAILABLE, "A majority of the metadata voters is unavailable."),
     UNREACHABLE(
             Retry.BACKOFF,
             Status.UNAVAILABLE,
-            "No address answered, or the connection broke. Made by clients."),
+            "No address could be reached, or the connection was lost. Raised by the client."),
     NOT_READY(Retry.BACKOFF, Status.UNAVAILABLE, "The node is starting or stopping."),
-    DEADLINE_EXCEEDED(Retry.NEVER, Status.DEADLINE_EXCEEDED, "The caller's deadline passed first."),
+    DEADLINE_EXCEEDED(Retry.NEVER, Status.DEADLINE_EXCEEDED, "The request's deadline expired."),
     OFFSET_OUT_OF_RANGE(
             Retry.NEVER,
             Status.OUT_OF_RANGE,
-            "The offset is below the log's start or above its end; the reader's reset policy"
-                    + " decides. With `diverged_at`: records before it were lost since they were"
-                    + " read, and from there on is what the reader does not know."),
+            "The offset is below the log start offset or above the log end offset; the consumer's"
+                + " reset policy applies. With `diverged_at`: records that the consumer had read"
+                + " were lost, and the log diverges from what it read at that offset."),
     OFFSET_NOT_AVAILABLE(
             Retry.BACKOFF,
             Status.UNAVAILABLE,
             "A new leader does not know its high watermark yet (KIP-207)."),
-    GROUP_NOT_EMPTY(Retry.NEVER, Status.FAILED_PRECONDITION, "The group has members."),
+    GROUP_NOT_EMPTY(Retry.NEVER, Status.FAILED_PRECONDITION, "The group has active members."),
     FENCED_LEADER_EPOCH(
             Retry.REFRESH_METADATA,
             Status.FAILED_PRECONDITION,
-            "The asker speaks of an older leader epoch than the partition has."),
+            "The request's leader epoch is older than the partition's."),
     UNKNOWN_LEADER_EPOCH(
             Retry.REFRESH_METADATA,
             Status.UNAVAILABLE,
-            "The asker speaks of a newer leader epoch than this node has heard of."),
+            "The request's leader epoch is newer than the one this node knows."),
     STALE_PARTITION_EPOCH(
             Retry.REFRESH_METADATA,
             Status.FAILED_PRECONDITION,
-            "The change rests on another partition epoch than the partition has: look at the newest"
-                    + " metadata, and decide again."),
+            "The change is based on a stale partition epoch. Refresh the metadata and decide"
+                    + " again."),
     INELIGIBLE_REPLICA(
             Retry.NEVER,
             Status.FAILED_PRECONDITION,
-            "A broker that is down, about to stop, or no replica of the partition cannot be in its"
-                    + " ISR; and an ISR is never left without a member."),
+            "A broker that is down, shutting down or not a replica of the partition cannot be in"
+                    + " its ISR, and the ISR cannot be empty."),
     NO_REASSIGNMENT_IN_PROGRESS(
             Retry.NEVER,
             Status.FAILED_PRECONDITION,
-            "The partition's replicas are not being changed: there is nothing to cancel."),
+            "No reassignment of the partition is in progress, so there is nothing to cancel."),
     VOTER_NOT_ELIGIBLE(
             Retry.NEVER,
             Status.FAILED_PRECONDITION,
-            "The node cannot be made a voter of the metadata quorum: it is down, or the other"
-                    + " voters could not reach it."),
+            "The node cannot become a metadata quorum voter: it is down, or the other voters could"
+                    + " not reach it."),
     QUORUM_TOO_SMALL(
             Retry.NEVER,
             Status.FAILED_PRECONDITION,
-            "Fewer voters than a majority of the new quorum are up, or none would be left."),
+            "Less than a majority of the new quorum is up, or no voter would remain."),
     QUORUM_CHANGE_IN_PROGRESS(
-            Retry.BACKOFF,
-            Status.FAILED_PRECONDITION,
-            "The voters are being changed: one change at a time."),
+            Retry.BACKOFF, Status.FAILED_PRECONDITION, "Another voter change is in progress."),
     QUORUM_CHANGE_FAILED(
             Retry.NEVER,
             Status.FAILED_PRECONDITION,
-            "The voters are what they were: the new one could not be reached or did not catch up in"
-                    + " time."),
+            "The voters are unchanged: the new voter was unreachable or did not catch up in time."),
     UPGRADE_NEEDED(
             Retry.NEVER,
             Status.FAILED_PRECONDITION,
-            "Nodes of an older version could not read it: once none is left, the metadata can be"
-                    + " upgraded, and then it is possible."),
+            "The operation needs a newer metadata version. Upgrade all nodes, then upgrade the"
+                    + " metadata."),
     UPGRADE_BLOCKED(
             Retry.NEVER,
             Status.FAILED_PRECONDITION,
-            "A node does not say what it can read: it is down, and may be of an older version."),
+            "A node has not reported its supported metadata versions: it is down, and may run an"
+                    + " older version."),
     BROKER_IN_USE(
             Retry.NEVER,
             Status.FAILED_PRECONDITION,
-            "A broker that is up, or has replicas, cannot be forgotten; one without which"
-                    + " partitions would refuse writes is drained by force only."),
+            "A broker that is up or hosts replicas cannot be unregistered. A broker that partitions"
+                    + " need in order to accept writes can be drained only by force."),
     PREFERRED_LEADER_NOT_AVAILABLE(
             Retry.BACKOFF,
             Status.FAILED_PRECONDITION,
-            "The preferred leader is not in sync, not up, or about to stop."),
+            "The preferred leader is out of sync, down or shutting down."),
     ELIGIBLE_LEADERS_NOT_AVAILABLE(
             Retry.BACKOFF,
             Status.FAILED_PRECONDITION,
-            "No replica of the partition can be made its leader now."),
+            "No replica of the partition is currently eligible to be its leader."),
     FENCED_BROKER_EPOCH(
             Retry.NEVER,
             Status.FAILED_PRECONDITION,
-            "A broker session of an older incarnation or epoch."),
+            "The broker session belongs to an older incarnation or broker epoch."),
     UNKNOWN_MEMBER(
             Retry.NEVER,
             Status.FAILED_PRECONDITION,
-            "The group has no such member: it left, its session ended, or another process took its"
-                    + " place."),
+            "The group has no such member: it left, its session expired, or another process"
+                    + " replaced it."),
     FENCED_MEMBER_EPOCH(
             Retry.NEVER,
             Status.FAILED_PRECONDITION,
-            "Said in a member epoch in which the partition was not the member's."),
+            "The member did not own the partition in the request's member epoch."),
     FENCED_PRODUCER_EPOCH(
             Retry.NEVER,
             Status.FAILED_PRECONDITION,
-            "A producer id and epoch that a newer incarnation replaced."),
+            "The producer was fenced by a newer producer epoch."),
     OUT_OF_ORDER_SEQUENCE(
             Retry.NEVER,
             Status.FAILED_PRECONDITION,
-            "The batch's sequence does not follow the last one: one before it is missing."),
+            "The batch's sequence number does not follow the previous one: an earlier batch is"
+                    + " missing."),
     UNKNOWN_PRODUCER_ID(
             Retry.NEVER,
             Status.FAILED_PRECONDITION,
-            "The partition knows nothing of this producer, and the sequence is not a first one."),
+            "The partition has no state for this producer id, and the batch does not have the first"
+                    + " sequence number."),
     CORRUPT_BATCH(
             Retry.NEVER,
             Status.INVALID_ARGUMENT,
-            "Bytes that are not a well-formed RecordBatch v2, or whose CRC differs."),
+            "The data is not a well-formed RecordBatch v2, or its CRC does not match."),
     MESSAGE_TOO_LARGE(
             Retry.NEVER,
             Status.INVALID_ARGUMENT,
-            "The batch is larger than max.message.bytes, or the message larger than its receiver"
-                    + " takes."),
+            "The batch is larger than max.message.bytes, or the message exceeds the receiver's size"
+                    + " limit."),
     UNSUPPORTED_COMPRESSION(
-            Retry.NEVER, Status.INVALID_ARGUMENT, "The batch names a codec that does not exist."),
-    QUOTA_EXCEEDED(Retry.BACKOFF, Status.RESOURCE_EXHAUSTED, "The client used up what it may use."),
-    OVERLOADED(Retry.BACKOFF, Status.RESOURCE_EXHAUSTED, "Too many bytes in flight at the node."),
+            Retry.NEVER, Status.INVALID_ARGUMENT, "The batch uses an unknown compression codec."),
+    QUOTA_EXCEEDED(Retry.BACKOFF, Status.RESOURCE_EXHAUSTED, "The client exceeded its quota."),
+    OVERLOADED(Retry.BACKOFF, Status.RESOURCE_EXHAUSTED, "The node has too many bytes in flight."),
     DISK_FULL(
-            Retry.BACKOFF,
-            Status.RESOURCE_EXHAUSTED,
-            "The node's disk has no room for more; reads go on."),
+            Retry.BACKOFF, Status.RESOURCE_EXHAUSTED, "The node's disk is full. Reads still work."),
     STORAGE_FAULT(
             Retry.BACKOFF,
             Status.UNAVAILABLE,
-            "The partition's log directory is offline, or its data is damaged."),
+            "The partition's log directory is offline, or its data is corrupt."),
     UNAUTHENTICATED(
             Retry.NEVER,
             Status.UNAUTHENTICATED,
-            "The node does not know who asks: no token or certificate came, or it does not hold."),
+            "Authentication failed: the token or certificate is missing or invalid."),
     TOKEN_EXPIRED(
             Retry.BACKOFF,
             Status.UNAUTHENTICATED,
-            "The token that a stream was begun with has ended: begin another one with a newer"
-                    + " token."),
+            "The token that opened the stream has expired. Open a new stream with a fresh token."),
     PERMISSION_DENIED(
             Retry.NEVER,
             Status.PERMISSION_DENIED,
-            "Whoever asks is known, and no ACL allows this. What may not be seen is not found"
-                    + " instead."),
+            "Authorization failed: no ACL allows the principal this operation. A resource that the"
+                    + " principal may not describe is reported as not found instead."),
     CLUSTER_MISMATCH(
             Retry.NEVER,
             Status.FAILED_PRECONDITION,
-            "The node belongs to another cluster than the one addressed."),
+            "The node belongs to a different cluster than the request names."),
     NOT_FOUND(
             Retry.NEVER,
             Status.NOT_FOUND,
-            "Made by clients for a reason of a newer node that they do not know."),
+            "Raised by a client that does not recognize the error code of a newer node."),
     ALREADY_EXISTS(
             Retry.NEVER,
             Status.ALREADY_EXISTS,
-            "Made by clients for a reason of a newer node that they do not know."),
+            "Raised by a client that does not recognize the error code of a newer node."),
     FAILED_PRECONDITION(
             Retry.NEVER,
             Status.FAILED_PRECONDITION,
-            "Made by clients for a reason of a newer node that they do not know."),
-    INTERNAL(Retry.NEVER, Status.INTERNAL, "A bug of kq.");
+            "Raised by a client that does not recognize the error code of a newer node."),
+    INTERNAL(Retry.NEVER, Status.INTERNAL, "An internal error: a bug in kq.");
 
     /** What a caller may do with the same request. */
     public enum Retry {

@@ -152,18 +152,18 @@ public final class Birth {
     private void tellOfVote() {
         if (identity.lostItsVote()) {
             log.warn(
-                    "THIS NODE'S DISK IS NEW AND ITS VOTE IS LOST: it is a voter of the metadata"
-                            + " quorum with another disk, and runs as a broker without a vote until"
-                            + " somebody runs: kq cluster replace-voter {}",
+                    "THIS NODE'S DISK IS NEW AND ITS VOTE IS LOST: the metadata quorum knows this"
+                            + " voter with another disk. It runs as a broker only until you run: kq"
+                            + " cluster replace-voter {}",
                     config.nodeId());
         } else if (config.isVoter() && !identity.isVoter()) {
             log.warn(
-                    "metadata.peers names this node, which is no voter and runs as a broker only;"
-                            + " to make it one: kq cluster add-voter {}",
+                    "metadata.peers lists this node, but it is not a voter and runs as a broker"
+                            + " only; to add it: kq cluster add-voter {}",
                     config.nodeId());
         } else if (identity.isVoter() && !policy.names(identity.voters())) {
             log.info(
-                    "metadata.peers is behind: the voters are {} now",
+                    "metadata.peers is out of date: the current voters are {}",
                     identity.voters().stream().map(Voter::nodeId).toList());
         }
     }
@@ -220,7 +220,7 @@ public final class Birth {
 
     private void found(List<Voter> itsVoters) {
         String clusterId = ClusterId.mint(random);
-        settle("Founded cluster", identity.in(clusterId, itsVoters, 0));
+        settle("Bootstrapped cluster", identity.in(clusterId, itsVoters, 0));
         for (Voter voter : itsVoters) {
             if (voter.nodeId() != config.nodeId()) {
                 voters.announce(voter.nodeAddress(), clusterId, itsVoters, config.nodeId());
@@ -232,12 +232,12 @@ public final class Birth {
         if (identity.hasCluster()) {
             return identity.clusterId().equals(clusterId)
                     ? Optional.empty()
-                    : Optional.of("this node is of cluster " + identity.clusterId());
+                    : Optional.of("this node belongs to cluster " + identity.clusterId());
         }
         Self founder =
                 new Self(founderId, Optional.empty(), clusterId, itsVoters, 0, Optional.empty());
         if (!config.isVoter()) {
-            return Optional.of("this node is no voter");
+            return Optional.of("this node is not a voter");
         }
         BirthPolicy.Decision decision = policy.decideVoter(self(), Map.of(founderId, founder));
         if (decision instanceof BirthPolicy.Decision.Join join) {
@@ -248,7 +248,7 @@ public final class Birth {
                 return Optional.empty();
             }
         }
-        return Optional.of("this node's settings or disk do not fit");
+        return Optional.of("this node's settings or disk do not match the cluster");
     }
 
     private void settle(String what, DirectoryIdentity next) {

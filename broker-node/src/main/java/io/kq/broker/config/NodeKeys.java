@@ -17,77 +17,77 @@ public final class NodeKeys {
                     "node.id",
                     ConfigType.nodeId(NODE_ID_MAX),
                     "required",
-                    "This node's number, for ever. `auto` only in a pod: the number at the end of"
-                            + " the host name plus `node.id.offset`.");
+                    "The unique, permanent id of this node. `auto` (only in a pod): the ordinal at"
+                            + " the end of the host name plus `node.id.offset`.");
 
     public static final ConfigKey<Integer> NODE_ID_OFFSET =
             ConfigKey.of(
                     "node.id.offset",
                     ConfigType.integer(0, NODE_ID_MAX),
                     "0",
-                    "Added to the host name's number when `node.id` is `auto`.");
+                    "Added to the host name's ordinal when `node.id` is `auto`.");
 
     public static final ConfigKey<String> PROCESS_ROLES =
             ConfigKey.of(
                     "process.roles",
                     ConfigType.oneOf("auto", "broker", "broker,metadata"),
                     "auto",
-                    "What this node does. `auto`: broker, and a voter of the metadata quorum if"
-                            + " `metadata.peers` names it.");
+                    "The roles of this node. `auto`: broker, and also metadata quorum voter if"
+                            + " `metadata.peers` lists it.");
 
     public static final ConfigKey<String> DATA_DIRS =
             ConfigKey.of(
                     "data.dirs",
                     ConfigType.text(),
                     "kq-data",
-                    "The data directories, separated by commas: one for each disk. The first one"
-                            + " also holds the metadata and stays the first.");
+                    "Comma-separated data directories, one per disk. The first also stores the"
+                            + " metadata and must stay first.");
 
     public static final ConfigKey<HostPort> LISTENERS =
             ConfigKey.of(
                     "listeners",
                     ConfigType.hostPort(),
                     "127.0.0.1:9092",
-                    "Where clients connect (gRPC). Port 0 takes a free one.");
+                    "The listener for clients (gRPC). Port 0 selects a free port.");
 
     public static final ConfigKey<HostPort> ADVERTISED_LISTENERS =
             ConfigKey.absent(
                     "advertised.listeners",
                     ConfigType.hostPort(),
                     "`listeners`, with this host's name if it listens on all addresses",
-                    "What clients are told to connect to.");
+                    "The address advertised to clients.");
 
     public static final ConfigKey<HostPort> NODE_LISTENER =
             ConfigKey.of(
                     "node.listener",
                     ConfigType.hostPort(),
                     "127.0.0.1:9094",
-                    "Where other nodes connect (gRPC). Port 0 takes a free one.");
+                    "The listener for other nodes (gRPC). Port 0 selects a free port.");
 
     public static final ConfigKey<HostPort> ADVERTISED_NODE_LISTENER =
             ConfigKey.absent(
                     "advertised.node.listener",
                     ConfigType.hostPort(),
                     "this node's address in `metadata.peers`, else `node.listener`",
-                    "What other nodes are told to connect to.");
+                    "The address advertised to other nodes.");
 
     public static final ConfigKey<HostPort> METADATA_LISTENER =
             ConfigKey.of(
                     "metadata.listener",
                     ConfigType.hostPort(),
                     "127.0.0.1:9093",
-                    "Where the other voters of the metadata quorum connect (Ratis). Port 0 takes a"
-                            + " free one, for a node that votes alone or not at all.");
+                    "The listener for the other quorum voters (Ratis). Port 0 selects a free port,"
+                            + " only for a single voter or a non-voter.");
 
     public static final ConfigKey<List<Peer>> METADATA_PEERS =
             ConfigKey.absent(
                     "metadata.peers",
                     ConfigType.peers(),
-                    "this node alone",
-                    "The voters at the cluster's birth by their node ports, the same on all nodes:"
-                            + " `0@a:9094,1@b:9094,2@c:9094`. A node that is not named is a broker"
-                            + " only. After that it is where a new node asks; who votes is changed"
-                            + " by `kq cluster add-voter` and `remove-voter`.");
+                    "only this node",
+                    "The initial voters and their node listeners, the same on all nodes:"
+                        + " `0@a:9094,1@b:9094,2@c:9094`. Other nodes are brokers only. After"
+                        + " cluster bootstrap it serves for discovery; change the voters with `kq"
+                        + " cluster add-voter` and `remove-voter`.");
 
     public static final ConfigKey<Duration> METADATA_ELECTION_TIMEOUT =
             ConfigKey.of(
@@ -95,8 +95,8 @@ public final class NodeKeys {
                     ConfigType.duration(
                             Duration.ofMillis(100), Duration.ofSeconds(60), "100ms .. 60s"),
                     "500ms",
-                    "A voter that hears nothing from the leader for this long, up to twice as long,"
-                            + " stands for election. Longer where pauses are common.");
+                    "A voter starts an election after this long, or up to twice as long, without"
+                            + " contact from the leader. Increase it if pauses are common.");
 
     public static final ConfigKey<Boolean> METADATA_ALLOW_ROLLBACK =
             ConfigKey.of(
@@ -111,15 +111,15 @@ public final class NodeKeys {
                     "coordination.shards",
                     ConfigType.integer(1, 64),
                     "4",
-                    "How many logs keep the consumer groups and their offsets. It counts at the"
-                            + " cluster's birth only, and must be the same on every voter then.");
+                    "The number of Raft logs that store consumer groups and offsets. Applies only"
+                            + " at cluster bootstrap, when it must match on all voters.");
 
     public static final ConfigKey<Integer> NETWORK_THREADS =
             ConfigKey.absent(
                     "num.network.threads",
                     ConfigType.integer(1, 1024),
-                    "one for each processor, at least 2",
-                    "The threads that serve connections and append what comes on them.");
+                    "one per processor, at least 2",
+                    "The number of threads that serve connections and append produced batches.");
 
     public static final ConfigKey<Duration> OFFSETS_RETENTION =
             ConfigKey.of(
@@ -127,16 +127,16 @@ public final class NodeKeys {
                     ConfigType.duration(
                             Duration.ofMillis(-1), Duration.ofMillis(Long.MAX_VALUE), "-1 or more"),
                     "-1",
-                    "A consumer group that has had neither members nor commits for this long is"
-                            + " deleted with its offsets; -1: never. Set the same on all voters.");
+                    "A consumer group with no members and no commits for this long is deleted with"
+                            + " its offsets; -1: never. Set the same value on all voters.");
 
     public static final ConfigKey<HostPort> ADMIN_LISTENER =
             ConfigKey.of(
                     "admin.listener",
                     ConfigType.hostPort(),
                     "127.0.0.1:8080",
-                    "Serves `/metrics`, `/livez` and `/readyz` over HTTP, and the console. If it is"
-                            + " taken and was not set, the node starts without.");
+                    "The HTTP listener for `/metrics`, `/livez`, `/readyz` and the console. If"
+                            + " unset and the port is in use, the node starts without it.");
 
     public static final ConfigKey<Boolean> CONSOLE_ENABLED =
             ConfigKey.of(
@@ -150,30 +150,30 @@ public final class NodeKeys {
                     "console.readonly",
                     ConfigType.flag(),
                     "false",
-                    "Whether the console only shows, and refuses whatever changes something.");
+                    "Whether the console is read-only and rejects all changes.");
 
     public static final ConfigKey<Integer> METRICS_TOPIC_LABELS_MAX =
             ConfigKey.of(
                     "metrics.topic.labels.max",
                     ConfigType.integer(0, 100_000),
                     "1000",
-                    "Meters of single partitions, topics and groups that `/metrics` shows at most,"
-                            + " of each kind: those that tell most.");
+                    "The maximum number of individual partitions, topics and groups, of each kind,"
+                            + " that `/metrics` reports. The most significant are selected.");
 
     public static final ConfigKey<String> METRICS_TOKEN_FILE =
             ConfigKey.absent(
                     "metrics.token.file",
                     ConfigType.text(),
-                    "none: anybody may read them",
-                    "A file with the token that readers of `/metrics` have to send. One that is"
-                            + " replaced counts at once.");
+                    "none: no authentication",
+                    "A file with the bearer token that requests to `/metrics` must send. A replaced"
+                            + " file takes effect immediately.");
 
     public static final ConfigKey<String> RACK_ID =
             ConfigKey.absent(
                     "rack.id",
                     ConfigType.text(),
                     "none",
-                    "The rack or zone that this node would be lost with. Replicas are spread over"
+                    "The rack or availability zone of this node. Replicas are spread across"
                             + " racks.");
 
     public static final ConfigKey<Integer> NUM_PARTITIONS =
@@ -181,41 +181,41 @@ public final class NodeKeys {
                     "num.partitions",
                     ConfigType.integer(1, 10_000),
                     "1",
-                    "Partitions of a topic that is created without a number.");
+                    "The default number of partitions of a new topic.");
 
     public static final ConfigKey<Integer> DEFAULT_REPLICATION_FACTOR =
             ConfigKey.of(
                     "default.replication.factor",
                     ConfigType.integerOrAuto(100),
                     "auto",
-                    "Replicas of each partition of a topic that is created without a number."
-                            + " `auto`: as many as there are brokers, but no more than three.");
+                    "The default replication factor of a new topic. `auto`: the number of brokers,"
+                            + " at most three.");
 
     public static final ConfigKey<Duration> REPLICA_LAG_TIME_MAX =
             ConfigKey.of(
                     "replica.lag.time.max",
                     ConfigType.duration(Duration.ofMillis(200), Duration.ofHours(1), "200ms .. 1h"),
                     "10s",
-                    "A follower that has been without something that its leader has for this long"
-                            + " leaves the in-sync replicas, and acks=all waits for it no more. One"
-                            + " that its leader does not hear at all leaves after"
-                            + " `broker.session.timeout`, if that is less.");
+                    "A follower that lags behind its leader for this long is removed from the ISR,"
+                        + " so acks=all writes stop waiting for it. A follower that does not"
+                        + " contact its leader at all is removed after `broker.session.timeout`, if"
+                        + " that is less.");
 
     public static final ConfigKey<Long> REPLICATION_CATCHUP_RATE =
             ConfigKey.of(
                     "replication.catchup.rate",
                     ConfigType.bytes(0, Long.MAX_VALUE / 2, "0 or more"),
                     "0",
-                    "Bytes a second that replicas which are far behind, new ones for example, may"
-                            + " read from this node, all together. 0: no bound.");
+                    "The replication throttle: total bytes per second that replicas far behind,"
+                            + " such as new ones, may fetch from this node. 0: unlimited.");
 
     public static final ConfigKey<Long> LOG_SEGMENT_BYTES =
             ConfigKey.of(
                     "log.segment.bytes",
                     ConfigType.bytes(14, Integer.MAX_VALUE, "14 .. 2147483647"),
                     "1GiB",
-                    "A segment file is rolled before it would grow over this; `segment.bytes` of a"
-                            + " topic goes before it.");
+                    "The maximum size of a segment file before it is rolled. The topic config"
+                            + " `segment.bytes` overrides it.");
 
     public static final ConfigKey<Duration> LOG_RETENTION =
             ConfigKey.of(
@@ -223,73 +223,72 @@ public final class NodeKeys {
                     ConfigType.duration(
                             Duration.ofMillis(-1), Duration.ofMillis(Long.MAX_VALUE), "-1 or more"),
                     "7d",
-                    "How long records are kept; -1: for ever. `retention.ms` of a topic goes before"
-                            + " it. Each replica goes by its own node's: set the same on all.");
+                    "How long records are retained; -1: forever. A topic's `retention.ms` overrides"
+                            + " it. Each node applies its own value: keep them equal.");
 
     public static final ConfigKey<Long> LOG_RETENTION_BYTES =
             ConfigKey.of(
                     "log.retention.bytes",
                     ConfigType.bytes(-1, Long.MAX_VALUE, "-1 or more"),
                     "-1",
-                    "How many bytes of each partition are kept; -1: all. `retention.bytes` of a"
-                            + " topic goes before it.");
+                    "How many bytes of each partition are retained; -1: unlimited. The topic config"
+                            + " `retention.bytes` overrides it.");
 
     public static final ConfigKey<Duration> LOG_RETENTION_CHECK_INTERVAL =
             ConfigKey.of(
                     "log.retention.check.interval.ms",
                     ConfigType.duration(Duration.ofMillis(1), Duration.ofDays(365), "1ms .. 365d"),
                     "5m",
-                    "How often old records are looked for, to be deleted as `retention.ms` and"
-                            + " `retention.bytes` of their topics say.");
+                    "How often logs are checked for records to delete under `retention.ms` and"
+                            + " `retention.bytes`.");
 
     public static final ConfigKey<Duration> LOG_CLEANER_BACKOFF =
             ConfigKey.of(
                     "log.cleaner.backoff.ms",
                     ConfigType.duration(Duration.ofMillis(1), Duration.ofDays(1), "1ms .. 1d"),
                     "15s",
-                    "How often partitions with `cleanup.policy=compact` are looked at when none of"
-                            + " them was due the last time.");
+                    "How long the log cleaner waits before it checks partitions with"
+                            + " `cleanup.policy=compact` again when none needed compaction.");
 
     public static final ConfigKey<Long> LOG_CLEANER_DEDUPE_BUFFER_SIZE =
             ConfigKey.of(
                     "log.cleaner.dedupe.buffer.size",
                     ConfigType.bytes(MIB, 16 * 1024 * MIB, "1MiB .. 16GiB"),
                     "64MiB",
-                    "Memory for the keys of one pass of compaction, 36 bytes each, taken as far as"
-                            + " they need it. Keys that do not fit are left to the next pass.");
+                    "The maximum memory for the keys of one compaction pass, at 36 bytes per key,"
+                        + " allocated as needed. Keys that do not fit are left for the next pass.");
 
     public static final ConfigKey<Long> LOG_CLEANER_IO_MAX_BYTES_PER_SECOND =
             ConfigKey.of(
                     "log.cleaner.io.max.bytes.per.second",
                     ConfigType.bytes(64 * 1024, Long.MAX_VALUE, "at least 64KiB"),
                     "64MiB",
-                    "What compaction reads and writes in a second, together.");
+                    "The compaction throttle: bytes read plus bytes written per second.");
 
     public static final ConfigKey<Long> MAX_MESSAGE_BYTES =
             ConfigKey.of(
                     "max.message.bytes",
                     ConfigType.bytes(1, 4 * MIB - 64 * KIB, "1 .. 4128768"),
                     "1048588",
-                    "Largest record batch; `max.message.bytes` of a topic goes before it.");
+                    "The maximum record batch size. A topic's `max.message.bytes` overrides it.");
 
     public static final ConfigKey<String> FLUSH =
             ConfigKey.of(
                     "flush",
                     ConfigType.oneOf("os", "fsync"),
                     "os",
-                    "What an acknowledged write has survived: `os` the process (it is in the page"
-                            + " cache), `fsync` the machine (it is on the disk). `flush` of a topic"
-                            + " goes before it.");
+                    "The durability of an acknowledged write. `os`: it is in the page cache and"
+                        + " survives a process crash. `fsync`: it is on disk and survives a power"
+                        + " failure. The topic config `flush` overrides it.");
 
     public static final ConfigKey<Long> DISK_RESERVE =
             ConfigKey.absent(
                     "disk.reserve",
                     ConfigType.bytes(0, Long.MAX_VALUE, "0 or more"),
                     "5% of the file system, from 32MiB to 1GiB",
-                    "What records leave free on the file system of each data directory, so that"
-                            + " the metadata, the index and a stop still have room. Appends that"
-                            + " would reach into it are refused with DISK_FULL until there is space"
-                            + " again.");
+                    "The free space reserved on each data directory's file system for the metadata,"
+                        + " the index and a clean shutdown. Appends that would use it are rejected"
+                        + " with DISK_FULL until space is freed.");
 
     public static final ConfigKey<Long> MAX_INFLIGHT_BYTES =
             ConfigKey.of(
@@ -297,16 +296,16 @@ public final class NodeKeys {
                     ConfigType.bytesOrShare(
                             Runtime.getRuntime().maxMemory(), "the heap", MIB, "at least 1MiB"),
                     "25%",
-                    "Bytes of requests and answers that this node holds at a time. Over it,"
-                            + " requests are refused with OVERLOADED.");
+                    "The maximum bytes of requests and responses that this node holds in memory."
+                            + " Above it, requests are rejected with OVERLOADED.");
 
     public static final ConfigKey<Boolean> FORWARD_ENABLED =
             ConfigKey.of(
                     "forward.enabled",
                     ConfigType.flag(),
                     "true",
-                    "Whether this node passes on what it does not lead. If not, it answers"
-                            + " NOT_LEADER.");
+                    "Whether this node forwards requests for partitions that it does not lead to"
+                            + " their leaders. If not, it returns NOT_LEADER.");
 
     public static final ConfigKey<Duration> BROKER_SESSION_TIMEOUT =
             ConfigKey.of(
@@ -314,15 +313,15 @@ public final class NodeKeys {
                     ConfigType.duration(
                             Duration.ofMillis(200), Duration.ofMinutes(10), "200ms .. 10m"),
                     "3s",
-                    "A broker that is not heard for this long is fenced. Read by the active"
-                            + " controller.");
+                    "A broker that sends no heartbeat for this long is fenced. The active"
+                            + " controller's value applies.");
 
     public static final ConfigKey<Duration> BROKER_HEARTBEAT_INTERVAL =
             ConfigKey.of(
                     "broker.heartbeat.interval",
                     ConfigType.duration(Duration.ofMillis(20), Duration.ofMinutes(1), "20ms .. 1m"),
                     "500ms",
-                    "How often a broker says that it is alive; well below"
+                    "How often a broker sends a heartbeat. Keep it well below"
                             + " `broker.session.timeout`.");
 
     public static final ConfigKey<Duration> DRAIN_TIMEOUT =
@@ -330,8 +329,8 @@ public final class NodeKeys {
                     "drain.timeout",
                     ConfigType.duration(Duration.ZERO, Duration.ofMinutes(10), "0 .. 10m"),
                     "20s",
-                    "How long a stop waits until others lead what this node led. A lone node does"
-                            + " not wait.");
+                    "How long a controlled shutdown waits for partition leadership to move to other"
+                            + " brokers. A single node does not wait.");
 
     public static final ConfigKey<Boolean> REFLECTION_ENABLED =
             ConfigKey.of(
@@ -346,9 +345,9 @@ public final class NodeKeys {
                     "tls.cert",
                     ConfigType.text(),
                     "none: connections are not encrypted",
-                    "This node's certificate and those up to its authority (PEM). It names the node"
-                            + " by a URI, `kq://node/7`, and the hosts that clients dial. With it"
-                            + " all ports speak TLS; the admin port does off loopback.");
+                    "This node's certificate chain (PEM), with its URI (`kq://node/7`) and the host"
+                        + " names that clients use. Enables TLS on all listeners, except an admin"
+                        + " listener on loopback.");
 
     public static final ConfigKey<String> TLS_KEY =
             ConfigKey.absent(
@@ -363,46 +362,46 @@ public final class NodeKeys {
                     "tls.ca",
                     ConfigType.text(),
                     "none",
-                    "Authorities that issue certificates of nodes, and of clients (PEM). Files that"
-                            + " are replaced are read again within ten seconds.");
+                    "The CA certificates for node and client certificates (PEM). Replaced files are"
+                            + " reloaded within ten seconds.");
 
     public static final ConfigKey<String> TLS_CLIENT_AUTH =
             ConfigKey.of(
                     "tls.client.auth",
                     ConfigType.oneOf("none", "requested", "required"),
                     "none",
-                    "Whether clients are asked for a certificate, and have to show one.");
+                    "Whether client certificates (mutual TLS) are requested or required.");
 
     public static final ConfigKey<Boolean> SECURITY_INSECURE =
             ConfigKey.of(
                     "security.insecure",
                     ConfigType.flag(),
                     "false",
-                    "Allows listeners off loopback without TLS. Anyone who reaches them can read,"
-                            + " write and delete everything.");
+                    "Allows non-loopback listeners without TLS. Anyone who can reach them can read,"
+                            + " write and delete all data.");
 
     public static final ConfigKey<String> LOG_FORMAT =
             ConfigKey.of(
                     "log.format",
                     ConfigType.oneOf("text", "json"),
                     "text",
-                    "Form of this process' own log lines.");
+                    "The format of the node's log output.");
 
     public static final ConfigKey<String> LOGGING_LEVEL =
             ConfigKey.of(
                     "logging.level",
                     ConfigType.oneOf("error", "warn", "info", "debug", "trace"),
                     "info",
-                    "From which level on kq's own log lines are written.");
+                    "The minimum level of kq's log messages.");
 
     public static final ConfigKey<String> LOGGING_DIRECTORY =
             ConfigKey.absent(
                     "logging.directory",
                     ConfigType.text(),
                     "standard error",
-                    "Where this process' own log goes: `kq.log`, and `audit.log` for what clients"
-                            + " were denied and what they changed. Rolled at 50 MiB, ten files"
-                            + " kept of each.");
+                    "The directory for the node's log files: `kq.log`, and `audit.log` for denied"
+                        + " requests and changes made by clients. Each is rolled at 50 MiB, and ten"
+                        + " files are kept.");
 
     /** All of them, in the order of the reference. */
     public static final List<ConfigKey<?>> ALL =

@@ -77,7 +77,7 @@ final class ReplicaLinks {
             RejectedException reason =
                     new RejectedException(
                             ErrorCode.FENCED_LEADER_EPOCH,
-                            "the follower subscribed to " + partition + " anew");
+                            "the follower resubscribed to " + partition);
             turn.then(() -> older.onEnded(reason));
         }
     }

@@ -26,7 +26,7 @@ public record ReplicaSubscription(
     public ReplicaSubscription {
         if (endOffset < 0 || lastEpoch < -1) {
             throw new IllegalArgumentException(
-                    "no log ends at offset " + endOffset + " in epoch " + lastEpoch);
+                    "invalid log end: offset " + endOffset + " in epoch " + lastEpoch);
         }
     }
 }

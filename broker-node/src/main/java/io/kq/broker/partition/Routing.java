@@ -37,7 +37,7 @@ final class Routing {
         if (topicId != null && !topicId.equals(topic.id())) {
             throw new RejectedException(
                     ErrorCode.TOPIC_NOT_FOUND,
-                    "topic " + topicName + " was deleted and made anew: it has another id",
+                    "topic " + topicName + " was deleted and recreated with a different id",
                     true,
                     Map.of("name", topicName));
         }
@@ -90,14 +90,14 @@ final class Routing {
 
     private static RejectedException noLeader(String topic, int partition) {
         return new RejectedException(
-                ErrorCode.NO_LEADER, topic + "-" + partition + " has no leader now");
+                ErrorCode.NO_LEADER, topic + "-" + partition + " currently has no leader");
     }
 
     private static RejectedException topicNotFound(MetadataImage image, String name) {
         if (name.length() > TopicName.LENGTH_MAX) {
             return new RejectedException(
                     ErrorCode.TOPIC_NOT_FOUND,
-                    "no topic has a name of " + name.length() + " characters");
+                    "a topic name of " + name.length() + " characters is too long");
         }
         RejectedException unknown =
                 new RejectedException(

@@ -161,7 +161,7 @@ final class CoordinatorTenure {
         forgive(now);
         for (MemberSessions.Death death : sessions.deaths(now)) {
             LOG.info(
-                    "Removes a member group={} member={} it={}",
+                    "Removing group member group={} member={} it={}",
                     death.groupId(),
                     death.memberId(),
                     death.cause());
@@ -205,7 +205,7 @@ final class CoordinatorTenure {
                         gone -> {
                             if (gone) {
                                 LOG.info(
-                                        "Deleted an abandoned group group={} retention={}",
+                                        "Deleted an expired group group={} retention={}",
                                         groupId,
                                         retention);
                             }
@@ -241,7 +241,7 @@ final class CoordinatorTenure {
             reply.completeExceptionally(
                     new RejectedException(
                             ErrorCode.OVERLOADED,
-                            "the coordinator has " + queue.size() + " operations to do"));
+                            "the coordinator has " + queue.size() + " queued operations"));
         } else {
             queue.add(one);
             scheduleTurn();
@@ -355,7 +355,8 @@ final class CoordinatorTenure {
         }
         if (entry == null || entry.ignored()) {
             LOG.info(
-                    "Lost the outcome of a batch shard={} term={} ignored={} cause={}",
+                    "Outcome of a coordinator batch is unknown shard={} term={} ignored={}"
+                            + " cause={}",
                     shard,
                     term,
                     entry != null,

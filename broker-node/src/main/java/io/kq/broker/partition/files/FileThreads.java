@@ -40,7 +40,7 @@ public final class FileThreads implements Executor, AutoCloseable {
         try {
             if (!threads.awaitTermination(1, TimeUnit.MINUTES)
                     || !maker.awaitTermination(1, TimeUnit.MINUTES)) {
-                LOGGER.warn("Opening or deleting logs takes more than a minute, not waiting on");
+                LOGGER.warn("Opening or deleting logs has taken over a minute, giving up waiting");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -181,7 +181,7 @@ public final class GroupRoutes {
                 : new RejectedException(
                         why.code(),
                         coordinatorId(shard).map(id -> "Node " + id).orElse("The node")
-                                + ", which coordinates the group, does not answer.",
+                                + ", the group's coordinator, does not respond.",
                         why.definite(),
                         why.metadata());
     }

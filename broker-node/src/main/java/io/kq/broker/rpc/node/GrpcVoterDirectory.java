@@ -51,7 +51,7 @@ public final class GrpcVoterDirectory implements VoterDirectory {
     private void tell(HostPort address, @Nullable Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof SSLException && told.add(address)) {
-                LOG.warn("No TLS connection with node={}: {}", address, cause.getMessage());
+                LOG.warn("TLS connection failed node={}: {}", address, cause.getMessage());
                 return;
             }
         }
