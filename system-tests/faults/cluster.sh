@@ -83,7 +83,6 @@ write_node_config() { # write_node_config NODE [KEY=VALUE...]
   } > "$work/node-$node/kq.properties"
 }
 
-jvm_more="" # JVM options of the next start
 node_command=() # NODE stands for the node's number: what the launchers of all nodes are started by
 start_node_of() { # start_node_of NODE [COMMAND...]: the command stands before the launcher
   local node=$1 enter=()
@@ -91,7 +90,7 @@ start_node_of() { # start_node_of NODE [COMMAND...]: the command stands before t
   [[ -n "$missing" ]] || enter=(nsenter "--net=/run/netns/$(ns "$node")")
   # Each of these becomes the next one, so that the process started here is the node. Not `ip netns exec`: it would give
   # the node mounts of its own, which keep a disk mounted that is unmounted outside.
-  KQ_HEAP_OPTS=-Xmx256m KQ_JVM_OPTS="-XX:TieredStopAtLevel=1 $jvm_more" env "${enter[@]}" \
+  KQ_HEAP_OPTS=-Xmx256m KQ_JVM_OPTS=-XX:TieredStopAtLevel=1 env "${enter[@]}" \
     "${node_command[@]//NODE/$node}" "$@" \
     "$KQ" server start --config "$work/node-$node/kq.properties" \
     >> "$work/node-$node/out" 2>> "$work/node-$node/err" 5>&- 6<&- < /dev/null &

@@ -10,7 +10,6 @@ before_row() { # before_row ROW: what it wants to be different from the start is
   node_settings=()
   node_command=()
   disk_of=()
-  jvm_more=""
   sync_size=3
   doctor=""
   NODES=3

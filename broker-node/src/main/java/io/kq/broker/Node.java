@@ -77,14 +77,13 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote) {
                         metadata, born.stale(), known(config, born), self, born.sockets(), clock);
         stop.add(Stage.REST, "channels", channels);
 
-        CleanShutdown proof =
-                new CleanShutdown(config.dataDirectories(), born.identity().clusterId());
+        String clusterId = born.identity().clusterId();
+        CleanShutdown proof = new CleanShutdown(config.dataDirectories(), clusterId);
         NodeStorage storage =
                 NodeStorage.open(config, born.directories(), proof, clock, health, faults);
         LogStore store = storage.store();
         stop.add(Stage.STORE, "log store", store);
-        RunningFile running = new RunningFile(config.dataDirectory());
-        running.put(Map.of());
+        RunningFile running = RunningFile.create(config.dataDirectory());
         stop.add(Stage.REST, "running file", running::delete);
         ControllerCalls controller = calls(config, born, knowledge, channels, clock);
         LeaderStreams leaders = new LeaderStreams(nodeId, channels, born.control()::submit);
@@ -117,7 +116,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote) {
         knowledge.follow(config, channels, environment, stop).join();
         services.watch(served, storage, partitions, health, stop);
         awaitActive(lifecycle.start(), config);
-        Node node = new Node(addresses, born.identity().clusterId(), born.identity().lostItsVote());
+        Node node = new Node(addresses, clusterId, born.identity().lostItsVote());
         running.put(node.facts(nodeId));
         return node;
     }

@@ -33,6 +33,13 @@ final class RunningFile {
         bootId().ifPresent(id -> facts.put("boot.id", id));
     }
 
+    /** Writes the file for this process. */
+    static RunningFile create(Path directory) {
+        RunningFile running = new RunningFile(directory);
+        running.put(Map.of());
+        return running;
+    }
+
     /** Adds a fact and writes all. Durable when it returns. */
     synchronized void put(Map<String, String> more) {
         facts.putAll(more);

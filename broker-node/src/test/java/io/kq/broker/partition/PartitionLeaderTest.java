@@ -1,6 +1,7 @@
 package io.kq.broker.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.kq.broker.doubles.Batches;
@@ -25,6 +26,7 @@ import io.kq.runtime.ManualEventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class PartitionLeaderTest {
@@ -426,6 +428,57 @@ class PartitionLeaderTest {
         leader.subscribe(new ReplicaSubscription(2, 0, 1, 5, 0, -1), follower());
         append("a", Acks.ALL);
         leader.acknowledged(new LeaderInput.Acknowledged(2, 0, 1, 5, 10, 0, false));
+    }
+
+    @Test
+    void aDeletionIsAnsweredOnceTheFollowerHasDeletedToo() {
+        commitWith(2);
+        CompletableFuture<Long> deletion = leader.deleteRecords(6);
+        leader.acknowledged(new LeaderInput.Acknowledged(2, 0, 1, 5, 10, 5, false));
+        assertThat(deletion).isNotDone();
+
+        leader.acknowledged(new LeaderInput.Acknowledged(2, 0, 1, 5, 10, 6, false));
+        assertThat(deletion).isCompletedWithValue(6L);
+    }
+
+    @Test
+    void aDeletionBelowTheMinimumIsrIsRejectedAndDeletesNothing() {
+        commitWith(2);
+        leader.isrChanged(isr(1, List.of(1), 2));
+
+        assertThatThrownBy(() -> leader.deleteRecords(6).join())
+                .isInstanceOfSatisfying(
+                        RejectedException.class,
+                        e -> assertThat(e.code()).isEqualTo(ErrorCode.NOT_ENOUGH_REPLICAS));
+        assertThat(log.logStartOffset()).isZero();
+    }
+
+    @Test
+    void anUnconfirmedDeletionFailsWithAnUnknownOutcome() {
+        assertUnconfirmed(() -> leader.isrChanged(isr(1, List.of(1), 2)), "min.insync.replicas");
+        assertUnconfirmed(
+                () -> leader.resign(new RejectedException(ErrorCode.NOT_LEADER, "moved")),
+                "the leader changed");
+        assertUnconfirmed(
+                () -> {
+                    clock.advance(Duration.ofSeconds(10));
+                    loop.runDue();
+                },
+                "within 10 s");
+    }
+
+    private void assertUnconfirmed(Runnable event, String cause) {
+        log = MemoryLog.of(LogConfig.defaults());
+        commitWith(2);
+        CompletableFuture<Long> deletion = leader.deleteRecords(6);
+        event.run();
+
+        assertThat(deletion).isDone();
+        assertThatThrownBy(deletion::join)
+                .cause()
+                .hasMessageContaining(cause)
+                .isInstanceOfSatisfying(
+                        RejectedException.class, e -> assertThat(e.definite()).isFalse());
     }
 
     @Test
