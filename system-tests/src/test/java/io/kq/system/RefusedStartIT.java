@@ -134,9 +134,9 @@ class RefusedStartIT {
             assertThat(ran.err())
                     .matches(
                             """
-                            error: the data directory %s is of another cluster: this is cluster \
-                            \\S{22}, broker 1 belongs to \\S{22}\\. \\[CLUSTER_MISMATCH\\]
-                              next: correct data.dirs or metadata.peers; to bring this disk into \
+                            error: the data directory %s belongs to another cluster: this is \
+                            cluster \\S{22}, broker 1 belongs to \\S{22}\\. \\[CLUSTER_MISMATCH\\]
+                              next: correct data.dirs or metadata.peers; to add this disk to \
                             the cluster, empty it
                             """
                                     .formatted(cluster.node(1).dataDirectory()));

@@ -95,7 +95,7 @@ public final class PartitionReads implements AutoCloseable {
             lookups.execute(work);
         } catch (RejectedExecutionException full) {
             throw new RejectedException(
-                    ErrorCode.OVERLOADED, "too many look for something in this node's logs");
+                    ErrorCode.OVERLOADED, "too many concurrent log lookups on this node");
         }
     }
 

@@ -76,7 +76,7 @@ public final class ReplicaSession {
             RejectedException inUse =
                     new RejectedException(
                             ErrorCode.INVALID_ARGUMENT,
-                            "subscription " + feed.id() + " is there already on this stream");
+                            "subscription " + feed.id() + " already exists on this stream");
             stream.submit(() -> sink.ended(feed.id(), inUse));
             return;
         }

@@ -210,7 +210,7 @@ final class LeaderStream {
         synchronized (this) {
             ended = true;
         }
-        call.cancel("the node stops", null);
+        call.cancel("the node is stopping", null);
     }
 
     private synchronized @Nullable Subscription find(long id) {
@@ -271,7 +271,9 @@ final class LeaderStream {
             } else if (isFor(follower, head)) {
                 push(subscription, push);
             } else {
-                LOGGER.error("A push for another partition partition={}", follower.partition());
+                LOGGER.error(
+                        "Received replication data for the wrong partition partition={}",
+                        follower.partition());
                 unsubscribe(follower, subscription.generation());
                 follower.lost(subscription.generation());
             }
@@ -284,7 +286,8 @@ final class LeaderStream {
                 batches = push.batches();
             } catch (IllegalArgumentException problem) {
                 LOGGER.warn(
-                        "Did not take what no leader can mean partition={} problem={}",
+                        "Rejected malformed replication data from the leader partition={}"
+                                + " problem={}",
                         subscription.follower().partition(),
                         problem.getMessage());
                 unsubscribe(subscription.follower(), subscription.generation());

@@ -112,7 +112,7 @@ final class ReplicaStream extends ServerCall.Listener<ReplicateRequest> implemen
                 RejectionCodec.toStatus(
                         new RejectedException(
                                 ErrorCode.INVALID_ARGUMENT,
-                                "not a subscription: " + malformed.getMessage()));
+                                "invalid subscription: " + malformed.getMessage()));
         session.close(() -> call.close(status.getStatus(), new Metadata()));
     }
 
@@ -187,9 +187,9 @@ final class ReplicaStream extends ServerCall.Listener<ReplicateRequest> implemen
 
     @Override
     public void failed(RuntimeException cause) {
-        LOGGER.error("Ending a follower's stream: a bug", cause);
+        LOGGER.error("Closing replication stream because of a bug", cause);
         messages.discard();
         call.close(
-                Status.INTERNAL.withDescription("a bug of kq; its log says more"), new Metadata());
+                Status.INTERNAL.withDescription("a bug in kq; see the node's log"), new Metadata());
     }
 }

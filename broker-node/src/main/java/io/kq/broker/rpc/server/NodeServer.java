@@ -170,7 +170,7 @@ public final class NodeServer implements AutoCloseable {
             boolean clientEnded = client.awaitTermination(1, TimeUnit.SECONDS);
             boolean nodeEnded = node.awaitTermination(1, TimeUnit.SECONDS);
             if (!clientEnded || !nodeEnded) {
-                log.warn("Calls did not end; closing their connections");
+                log.warn("Calls did not finish in time; closing their connections");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
