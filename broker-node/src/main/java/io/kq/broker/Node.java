@@ -227,10 +227,10 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote) {
                             refusal.code().name(),
                             "the data directory "
                                     + config.dataDirectory()
-                                    + " is of another cluster: "
+                                    + " belongs to another cluster: "
                                     + refusal.getMessage(),
-                            "correct data.dirs or metadata.peers; to bring this disk into the"
-                                    + " cluster, empty it");
+                            "correct data.dirs or metadata.peers; to add this disk to the cluster,"
+                                    + " empty it");
                 }
                 throw StartRefusedException.failed(
                         "NODE_ID_IN_USE",

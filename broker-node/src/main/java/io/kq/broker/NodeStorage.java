@@ -73,7 +73,7 @@ record NodeStorage(LogStore store, long previousBrokerEpoch) implements DiskUse 
                     "the data directory cannot be opened: " + e.getMessage(),
                     e.code() == ErrorCode.DISK_FULL
                             ? "free space on its file system"
-                            : "see the node's own log; nothing was deleted");
+                            : "see the node's log; nothing was deleted");
         }
     }
 

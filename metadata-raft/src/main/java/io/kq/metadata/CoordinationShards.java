@@ -186,7 +186,7 @@ final class CoordinationShards implements Coordination, AutoCloseable {
 
         @Override
         public void onLeaderReady(long term) {
-            LOG.info("Leads a shard of groups shard={} term={}", number, term);
+            LOG.info("Became group coordinator shard={} term={}", number, term);
             if (current) {
                 coordinator.onLeaderReady(term);
             }
@@ -411,11 +411,11 @@ final class CoordinationShards implements Coordination, AutoCloseable {
             shard.opened.complete(server.openShard(shard.number, founders));
         } catch (IOException e) {
             LOG.warn(
-                    "Cannot open a coordination shard, trying again shard={} cause={}",
+                    "Cannot open a coordination shard, retrying shard={} cause={}",
                     shard.number,
                     e.toString());
         } catch (RejectedExecutionException closing) {
-            LOG.debug("The node is being stopped, a shard stays closed shard={}", shard.number);
+            LOG.debug("Node is stopping, not opening shard shard={}", shard.number);
         }
     }
 
@@ -463,7 +463,7 @@ final class CoordinationShards implements Coordination, AutoCloseable {
         try {
             subscription.close();
         } catch (Exception e) {
-            LOG.warn("Could not end a subscription cause={}", e.toString());
+            LOG.warn("Could not close a subscription cause={}", e.toString());
         }
         shards.values().forEach(shard -> shard.coordinator.close());
         keeper.close();

@@ -189,8 +189,7 @@ final class QuorumVoter implements MetadataQuorum {
         if (known.nodeId() == -1) {
             return Optional.of(
                     new RejectedException(
-                            ErrorCode.QUORUM_LOST,
-                            "no majority of the metadata voters has a leader now"));
+                            ErrorCode.QUORUM_LOST, "the metadata quorum currently has no leader"));
         }
         if (known.nodeId() != config.nodeId()) {
             return Optional.of(
@@ -232,7 +231,8 @@ final class QuorumVoter implements MetadataQuorum {
                 ? controller.submit(Optional.empty(), news)
                 : CompletableFuture.failedFuture(
                         new RejectedException(
-                                ErrorCode.NOT_CONTROLLER, "another node writes it down"));
+                                ErrorCode.NOT_CONTROLLER,
+                                "this node is not the active controller"));
     }
 
     @Override
@@ -284,7 +284,7 @@ final class QuorumVoter implements MetadataQuorum {
                         "the voters were not changed: " + refused.getMessage())
                 : new RejectedException(
                         ErrorCode.NOT_CONTROLLER,
-                        "the active controller changed in between: " + cause.getMessage(),
+                        "the active controller changed during the operation: " + cause.getMessage(),
                         false,
                         Map.of());
     }
@@ -355,7 +355,9 @@ final class QuorumVoter implements MetadataQuorum {
     private boolean isDeadForLong(long nowNanos) {
         Long since = deadSinceNanos;
         if (since == null) {
-            LOG.warn("Ratis closed this voter, asking the others whether it is one still");
+            LOG.warn(
+                    "Ratis closed this voter, checking with the other voters whether it was"
+                            + " removed");
             deadSinceNanos = nowNanos;
             return false;
         }
@@ -399,7 +401,7 @@ final class QuorumVoter implements MetadataQuorum {
                         ? new Controller(-1, view.term())
                         : new Controller(view.leaderId(), view.term());
         if (!seen.equals(activeController)) {
-            LOG.info("Knows metadata leader node={} term={}", seen.nodeId(), seen.term());
+            LOG.info("Discovered metadata leader node={} term={}", seen.nodeId(), seen.term());
             activeController = seen;
             if (seen.nodeId() >= 0) {
                 lastLeader = seen.nodeId();

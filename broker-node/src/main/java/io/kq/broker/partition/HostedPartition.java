@@ -137,7 +137,7 @@ final class HostedPartition {
         log = opened;
         flush = config.flush();
         compacted = config.compacted();
-        unavailable = notReady("is taking over ");
+        unavailable = notReady("is becoming the leader of ");
     }
 
     /** Before its first role: resumes from the high watermark that the previous process saved. */

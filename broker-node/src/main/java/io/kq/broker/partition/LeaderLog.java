@@ -162,11 +162,10 @@ public final class LeaderLog {
         return outOfRange(
                         "records of "
                                 + partition
-                                + " were lost since they were read up to offset "
+                                + " were lost after they were consumed up to offset "
                                 + offset
-                                + ": from offset "
-                                + parting
-                                + " on there are others, or none")
+                                + ": the log diverges at offset "
+                                + parting)
                 .with("diverged_at", Long.toString(parting));
     }
 
@@ -177,8 +176,8 @@ public final class LeaderLog {
                         + offset
                         + " of "
                         + partition
-                        + " is not here, but may be with a newer leader: this one has not heard"
-                        + " of a controller for a session's length");
+                        + " is not on this leader, but a newer leader may have it: this leader has"
+                        + " had no controller contact for a session timeout");
     }
 
     private RejectedException notThere(long offset) {

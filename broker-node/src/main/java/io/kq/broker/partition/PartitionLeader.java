@@ -420,7 +420,9 @@ public final class PartitionLeader implements PartitionRoute {
         turn.abandonReleased(
                 new RejectedException(
                         ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
-                        "written by the leader of " + partition + ", not acknowledged in time"));
+                        "the leader of "
+                                + partition
+                                + " wrote the batch, but replicas did not acknowledge it in time"));
         turn.end();
         if (waits) {
             timer.arm(next, turn.nowNanos());

@@ -163,7 +163,7 @@ public final class PartitionRegistry implements AutoCloseable {
         if (here == null) {
             throw new RejectedException(
                     ErrorCode.PARTITION_NOT_FOUND,
-                    "node " + nodeId + " knows of no replica of " + partition + " here");
+                    "node " + nodeId + " does not host a replica of " + partition);
         }
         PartitionLeader leader = here.leader();
         if (leader == null) {
@@ -368,13 +368,13 @@ public final class PartitionRegistry implements AutoCloseable {
         here.openFailed(reason);
         if (reason.code() != ErrorCode.DISK_FULL) {
             LOGGER.error(
-                    "Refusing a partition whose log cannot be opened partition={} reason={}",
+                    "Cannot open log, partition is unavailable partition={} reason={}",
                     here.name(),
                     reason.getMessage());
             return;
         }
         LOGGER.warn(
-                "Could not open a log, trying again in {} s partition={} reason={}",
+                "Could not open log, retrying in {} s partition={} reason={}",
                 OPEN_RETRY.toSeconds(),
                 here.name(),
                 reason.getMessage());
@@ -395,7 +395,7 @@ public final class PartitionRegistry implements AutoCloseable {
         Roles.Word word = new Roles.Word(applied, controllerLost);
         boolean needed = roles.give(id, here, topic, new Files(id, here), word);
         if (!needed && here.mayBeginAnew()) {
-            LOGGER.warn("Fetching a replica anew that cannot be opened partition={}", here.name());
+            LOGGER.warn("Cannot open replica, fetching it again partition={}", here.name());
             here.filesBusyUntil(
                     here.files()
                             .thenRunAsync(() -> store.delete(id), fileThreads)
@@ -432,7 +432,7 @@ public final class PartitionRegistry implements AutoCloseable {
                             (done, failure) -> {
                                 if (failure != null) {
                                     LOGGER.error(
-                                            "Work on files failed partition={}",
+                                            "File operation failed partition={}",
                                             here.name(),
                                             failure);
                                 }
@@ -470,7 +470,7 @@ public final class PartitionRegistry implements AutoCloseable {
         straysDeleted = true;
         for (TopicIdPartition id : store.partitions()) {
             if (!hosted.containsKey(id) && deletions.end(id).isDone()) {
-                LOGGER.warn("Found a log that no topic has here, deleting it partition={}", id);
+                LOGGER.warn("Deleting stray log partition={}", id);
                 deletions.delete(id, CompletableFuture.completedFuture(null));
             }
         }
@@ -482,7 +482,7 @@ public final class PartitionRegistry implements AutoCloseable {
         try {
             subscription.close();
         } catch (Exception e) {
-            LOGGER.warn("Could not end the metadata subscription", e);
+            LOGGER.warn("Could not close the metadata subscription", e);
         }
         loop.close();
         RejectedException stopping =

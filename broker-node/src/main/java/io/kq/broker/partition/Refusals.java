@@ -18,32 +18,30 @@ final class Refusals {
             case OLDER_EPOCH ->
                     new RejectedException(
                             ErrorCode.FENCED_LEADER_EPOCH,
-                            partition + " is led in leader epoch " + leaderEpoch + " already");
+                            partition + " is already at leader epoch " + leaderEpoch);
             case NEWER_EPOCH ->
                     new RejectedException(
                             ErrorCode.UNKNOWN_LEADER_EPOCH,
                             "the leader of "
                                     + partition
-                                    + " knows of leader epoch "
-                                    + leaderEpoch
-                                    + " only");
+                                    + " is still at leader epoch "
+                                    + leaderEpoch);
             case NO_REPLICA ->
                     new RejectedException(
                             ErrorCode.INELIGIBLE_REPLICA,
-                            "the asking node has no replica of "
+                            "the requesting node is not a replica of "
                                     + partition
-                                    + " as far as its leader knows");
+                                    + " in the leader's metadata");
             case OTHER_INCARNATION ->
                     new RejectedException(
                             ErrorCode.FENCED_BROKER_EPOCH,
-                            "the asking broker is registered with another epoch as far as the"
-                                    + " leader of "
-                                    + partition
-                                    + " knows");
+                            "the requesting broker has a different broker epoch in the metadata of"
+                                    + " the leader of "
+                                    + partition);
             case OLDER_GENERATION ->
                     new RejectedException(
                             ErrorCode.FENCED_LEADER_EPOCH,
-                            "the follower has subscribed to " + partition + " later already");
+                            "the follower already has a newer subscription to " + partition);
         };
     }
 

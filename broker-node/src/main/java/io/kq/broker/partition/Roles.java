@@ -116,7 +116,7 @@ final class Roles {
                         others),
                 outcome ->
                         LOGGER.info(
-                                "Asked for another leader partition={}-{} outcome={}",
+                                "Requested a leader change partition={}-{} outcome={}",
                                 topic.name(),
                                 id.partition(),
                                 outcome));

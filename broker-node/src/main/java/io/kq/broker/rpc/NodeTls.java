@@ -143,7 +143,8 @@ public final class NodeTls {
             throw StartRefusedException.config(
                     "CERTIFICATE_UNUSABLE",
                     "TLS cannot be used: " + FileProblem.of(e),
-                    "correct tls.cert, tls.key and tls.ca (docs/security.md says what they need)");
+                    "correct tls.cert, tls.key and tls.ca (docs/security.md lists the"
+                            + " requirements)");
         }
     }
 

@@ -160,7 +160,7 @@ class ReplicaSessionTest {
         session.subscribe(partition, asked(1));
         session.subscribe(partition, asked(1));
         session.drain();
-        says("ended 1: subscription 1 is there already on this stream");
+        says("ended 1: subscription 1 already exists on this stream");
         append();
         session.drain();
         says("pushed 1 to 4");

@@ -178,7 +178,7 @@ final class LeaderKeeper {
     private void restored(int count) {
         restoring = false;
         if (count > 0) {
-            LOG.info("Gave leaderships back to preferred leaders partitions={}", count);
+            LOG.info("Moved leadership back to preferred leaders partitions={}", count);
         }
     }
 }

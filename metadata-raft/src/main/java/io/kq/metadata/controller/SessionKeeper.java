@@ -245,7 +245,7 @@ final class SessionKeeper {
         lastTickNanos = nowNanos;
         if (sinceLast >= sessionNanos / 2) {
             LOG.warn(
-                    "Was paused for {} ms; gives every broker a full session",
+                    "Controller was paused for {} ms; resetting all broker session timeouts",
                     sinceLast / 1_000_000);
             sessions.values().forEach(session -> session.heard(nowNanos));
             return;
@@ -379,8 +379,8 @@ final class SessionKeeper {
         if (session.beginTransition()) {
             transition(
                     session,
-                    "Handed over from broker={} brokerEpoch={} cause={}",
-                    "wants to stop",
+                    "Moved leadership off broker={} brokerEpoch={} cause={}",
+                    "controlled shutdown",
                     (image, turn) ->
                             decisions.shutDown(
                                     session.brokerId(), session.brokerEpoch(), image, turn));

@@ -64,7 +64,7 @@ public final class BrokerDecisions {
             if (known.brokerEpoch() != goneEpoch || !known.fenced()) {
                 throw new RejectedException(
                         ErrorCode.NOT_READY,
-                        "another process registered as broker " + known.id() + " meanwhile");
+                        "another process has since registered as broker " + known.id());
             }
             brokerEpoch = Math.max(brokerEpoch, known.brokerEpoch() + 1);
         }

@@ -130,7 +130,7 @@ public final class LeaderElection implements Decision.Decider<List<ElectionResul
                         ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE,
                         "No replica of "
                                 + id
-                                + " is up and says where its log ends: replicas "
+                                + " is up and has reported its log end offset: replicas "
                                 + partition.replicas())
                 : new RejectedException(
                         ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE,
@@ -140,7 +140,7 @@ public final class LeaderElection implements Decision.Decider<List<ElectionResul
                                 + id
                                 + ": it is not in the ISR "
                                 + partition.isr()
-                                + ", down, or about to stop");
+                                + ", down, or shutting down");
     }
 
     private static RejectedException unknown(TopicPartition id, boolean topicKnown) {

@@ -220,7 +220,7 @@ public final class RatisQuorum implements AutoCloseable {
                             + free
                             + " bytes are free, "
                             + required
-                            + " must be");
+                            + " are required");
         }
     }
 
@@ -339,7 +339,7 @@ public final class RatisQuorum implements AutoCloseable {
         try {
             server.close();
         } catch (IOException e) {
-            LOG.warn("Could not close the metadata log in good order cause={}", e.toString());
+            LOG.warn("Could not close the metadata log cleanly cause={}", e.toString());
         }
     }
 }

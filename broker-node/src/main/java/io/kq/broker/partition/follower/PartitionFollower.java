@@ -208,7 +208,7 @@ public final class PartitionFollower implements Follower {
                     refused.code() == ErrorCode.DISK_FULL
                             || refused.code() == ErrorCode.STORAGE_FAULT;
             LOG.warn(
-                    "Did not take what the leader pushed partition={} reason={} message={}",
+                    "Could not append data from the leader partition={} reason={} message={}",
                     partition,
                     refused.code(),
                     refused.getMessage());
@@ -304,7 +304,7 @@ public final class PartitionFollower implements Follower {
         } else if (effect instanceof Cut cut) {
             change("cut", () -> log.truncateTo(cut.endOffset()));
         } else if (effect instanceof Restart restart) {
-            change("begin anew", () -> restarted(files.restart(restart.startOffset())));
+            change("reset", () -> restarted(files.restart(restart.startOffset())));
         } else if (effect instanceof AdvanceLogStart advance) {
             files.run(() -> advance(advance.startOffset()));
         } else if (effect instanceof Halt halt) {
@@ -327,7 +327,7 @@ public final class PartitionFollower implements Follower {
                     try {
                         work.run();
                         LOG.info(
-                                "Log is as the leader needs it change={} partition={} start={}"
+                                "Aligned log with the leader change={} partition={} start={}"
                                         + " end={}",
                                 what,
                                 partition,
@@ -388,7 +388,7 @@ public final class PartitionFollower implements Follower {
 
                     @Override
                     public void onFailed(Throwable failure) {
-                        LOG.debug("Not durable partition={}", partition, failure);
+                        LOG.debug("Could not flush log partition={}", partition, failure);
                         if (log == watched) {
                             step(new FollowerInput.StorageHealth(!watched.isWritable()));
                         }

@@ -42,7 +42,7 @@ public final class GrpcReplicaProbe implements ReplicaProbe {
                                 CompletableFuture.failedFuture(
                                         new RejectedException(
                                                 ErrorCode.UNREACHABLE,
-                                                "no address of node " + broker.id())));
+                                                "no address is known for node " + broker.id())));
     }
 
     private CompletableFuture<List<Optional<ReplicaReport>>> ask(

@@ -86,7 +86,7 @@ final class RegistrationCodec {
                 throw invalid(
                         "endpoint "
                                 + endpoint.getListener()
-                                + " is no address: '"
+                                + " is not a valid address: '"
                                 + endpoint.getHost()
                                 + ":"
                                 + endpoint.getPort()
@@ -101,6 +101,7 @@ final class RegistrationCodec {
     }
 
     private static RejectedException invalid(String problem) {
-        return new RejectedException(ErrorCode.INVALID_ARGUMENT, "not a registration: " + problem);
+        return new RejectedException(
+                ErrorCode.INVALID_ARGUMENT, "invalid registration: " + problem);
     }
 }
