@@ -4,28 +4,66 @@ import static io.kq.runtime.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.runtime.FreePorts;
 import io.kq.system.harness.Cluster;
 import io.kq.system.harness.NodeProcess;
 import io.kq.system.harness.Ran;
 import io.kq.system.harness.Shell;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the commands say when the coordination shards, and then the metadata quorum, are lost. */
+/** The commands, the console API, the metrics and readiness agree on what is wrong. */
 @Tag("slow")
 class HealthIT {
 
     private static final String STALE = "this output may be stale";
 
+    private static final Pattern SHARD_UNAVAILABLE =
+            Pattern.compile("finding=\"shard_no_(leader|majority)\",level=\"critical\"} 1.0");
+
+    /** The admin port of node 0. */
+    private final String adminAddress = "127.0.0.1:" + FreePorts.next();
+
     @TempDir private Path directory;
+
+    private HttpResponse<String> get(String path) throws IOException, InterruptedException {
+        URI uri = URI.create("http://" + adminAddress + path);
+        return HttpClient.newHttpClient()
+                .send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
+    }
+
+    @Test
+    void aNodeThatCannotLoadACodecIsCriticalAndNotReady() throws Exception {
+        try (Cluster cluster = Cluster.prepare(directory.resolve("cluster"), 1)) {
+            cluster.node(0).set("admin.listener", adminAddress);
+            cluster.node(0).addJvmOption("-DZstdNativePath=" + directory.resolve("missing.so"));
+            cluster.startDeadNodes();
+            String problem = "Broker 0 cannot load the zstd compression codec.";
+
+            Ran health = Shell.in(directory).against(cluster).run("kq cluster health");
+
+            assertThat(health.exitCode()).isEqualTo(10);
+            assertThat(health.out()).startsWith("CRITICAL").contains(problem);
+            assertThat(get("/readyz").statusCode()).isEqualTo(503);
+            assertThat(get("/readyz").body()).contains(problem);
+            assertThat(get("/metrics").body())
+                    .contains("{finding=\"codec_unavailable\",level=\"critical\"} 1.0");
+        }
+    }
 
     /**
      * Puts a file where the node's Raft log of shard 0 belongs, so that it cannot open the shard.
@@ -42,10 +80,11 @@ class HealthIT {
     }
 
     @Test
-    void aLostShardAndStaleMetadataAreReportedByEveryCommand() throws IOException {
+    void aLostShardAndStaleMetadataAreReportedByEveryCommand() throws Exception {
         try (Cluster cluster =
                 Cluster.prepare(
                         directory.resolve("cluster"), 3, Map.of("coordination.shards", "1"))) {
+            cluster.node(0).set("admin.listener", adminAddress);
             cluster.startDeadNodes();
             Shell shell = Shell.in(directory).against(cluster);
             shell.run("kq topics --create --topic t --partitions 3");
@@ -60,9 +99,15 @@ class HealthIT {
                 node.awaitReady();
             }
             assertShardIsLost(shell);
+            assertThat(get("/api/v1/health").body()).contains("shard_no_majority");
+            eventually(
+                    "the metric behind KqShardUnavailable is set",
+                    () -> SHARD_UNAVAILABLE.matcher(get("/metrics").body()).find());
 
             others.forEach(NodeProcess::kill);
             assertOutputIsStale(shell);
+            assertThat(get("/api/v1/health").body()).contains("\"stale\":true");
+            assertThat(get("/readyz").statusCode()).as("its own state is intact").isEqualTo(200);
         }
     }
 

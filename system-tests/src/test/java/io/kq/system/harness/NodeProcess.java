@@ -31,6 +31,7 @@ public final class NodeProcess implements AutoCloseable {
     private Path home = Distribution.home();
     private @Nullable Process process;
     private int starts;
+    private String jvmOptions = Distribution.NODE_OPTIONS;
 
     NodeProcess(int id, Path directory, Map<String, String> settings) {
         this.id = id;
@@ -63,6 +64,11 @@ public final class NodeProcess implements AutoCloseable {
     }
 
     /** Where its data is. */
+    /** Takes effect at the next start. */
+    public void addJvmOption(String option) {
+        jvmOptions += " " + option;
+    }
+
     public Path dataDirectory() {
         return directory.resolve("data");
     }
@@ -102,7 +108,7 @@ public final class NodeProcess implements AutoCloseable {
             builder.environment().keySet().removeIf(name -> name.startsWith("KQ_"));
             builder.environment().put("KQ_JAVA_HOME", System.getProperty("java.home"));
             builder.environment().put("KQ_HEAP_OPTS", "-Xmx256m");
-            builder.environment().put("KQ_JVM_OPTS", Distribution.NODE_OPTIONS);
+            builder.environment().put("KQ_JVM_OPTS", jvmOptions);
             builder.environment().put("KQ_LOG_DIR", directory.resolve("logs").toString());
             builder.environment().put("KQ_STOP_WITH_STDIN", "yes");
             process =
