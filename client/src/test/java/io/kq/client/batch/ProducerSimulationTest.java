@@ -320,7 +320,7 @@ class ProducerSimulationTest {
         SimulatedProducer producer = new SimulatedProducer(5, 1, SimulatedProducer.SETTINGS);
         producer.send(0, "first");
         producer.finish(Duration.ofSeconds(1));
-        producer.cluster.setSilent();
+        producer.cluster.withholdResponses();
         producer.send(0, "waits");
         producer.run(Duration.ofSeconds(3));
         assertThat(stalls(producer, Duration.ofSeconds(2)).get(0))

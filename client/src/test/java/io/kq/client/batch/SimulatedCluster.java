@@ -55,6 +55,7 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
     private int streams;
     private int largestMessageBytes;
     private boolean silent;
+    private boolean withholdsResponses;
     private boolean deleted;
     private boolean hidden;
 
@@ -86,6 +87,11 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
     /** No stream is ended any more by its node. */
     void setSilent() {
         silent = true;
+    }
+
+    /** Leaders keep appending batches but do not respond to them. */
+    void withholdResponses() {
+        withholdsResponses = true;
     }
 
     /** Produce streams that were ever opened. */
@@ -336,7 +342,7 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
             }
             inOrder(
                     () -> {
-                        if (!over) {
+                        if (!over && !withholdsResponses) {
                             answer.run();
                         }
                     });
