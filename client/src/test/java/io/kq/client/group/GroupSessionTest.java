@@ -382,7 +382,7 @@ class GroupSessionTest {
                                 new RejectedException(
                                         ErrorCode.FENCED_MEMBER_EPOCH, "not the member's")));
         assertThat(catchThrowable(commit::join))
-                .hasMessageContaining("the commit of t-0 was refused");
+                .hasMessageContaining("the commit of t-0 was rejected");
     }
 
     /** A coordinator that took over would count it as a member until its session timeout. */
