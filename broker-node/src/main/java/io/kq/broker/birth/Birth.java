@@ -9,10 +9,12 @@ import io.kq.runtime.EventLoop;
 import io.kq.runtime.RandomSource;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +45,9 @@ public final class Birth {
 
     /** Newest answers by peer id. Only on the loop. */
     private final Map<Integer, Self> answers = new TreeMap<>();
+
+    /** Each request opens a connection. Overlapping TLS handshakes make each other time out. */
+    private final Set<Integer> inFlight = new HashSet<>();
 
     /** Whom the last log line named as missing. Only on the loop. */
     private NavigableSet<Integer> reported = new TreeSet<>();
@@ -173,7 +178,7 @@ public final class Birth {
             return;
         }
         for (Peer peer : config.peers()) {
-            if (peer.nodeId() != config.nodeId()) {
+            if (peer.nodeId() != config.nodeId() && inFlight.add(peer.nodeId())) {
                 var unused =
                         voters.identify(peer.address())
                                 .whenComplete(
@@ -189,6 +194,7 @@ public final class Birth {
 
     /** {@code said} is null if the peer did not answer: what it said before does not count now. */
     private void onAnswer(int peerId, @Nullable Self said) {
+        inFlight.remove(peerId);
         if (said == null) {
             answers.remove(peerId);
         } else {
