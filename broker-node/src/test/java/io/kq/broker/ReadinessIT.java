@@ -75,7 +75,7 @@ class ReadinessIT {
             assertThat(get("/metrics").body())
                     .contains(
                             "kq_health_findings{finding=\"index_unavailable\",level=\"warning\"}"
-                                + " 1.0");
+                                    + " 1.0");
         }
     }
 }

@@ -72,7 +72,7 @@ final class ShardVoters {
                                     if (failure != null) {
                                         LOG.info(
                                                 "Failed to change the voters of a shard, will retry"
-                                                    + " shard={} cause={}",
+                                                        + " shard={} cause={}",
                                                 shard,
                                                 failure.toString());
                                     }

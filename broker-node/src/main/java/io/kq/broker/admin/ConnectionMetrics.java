@@ -35,7 +35,7 @@ final class ConnectionMetrics {
         Gauge.builder("kq.certificate.unusable", () -> certificate.get().refusesNewer() ? 1 : 0)
                 .description(
                         "1 if the updated certificate files are unusable and the node keeps using"
-                            + " the previous ones")
+                                + " the previous ones")
                 .register(registry);
     }
 }

@@ -75,13 +75,13 @@ final class GroupMetrics {
                 MultiGauge.builder("kq.group.lag.records")
                         .description(
                                 "Consumer lag in a topic's partitions led here; the group's"
-                                    + " coordinator adds partitions led by non-voters")
+                                        + " coordinator adds partitions led by non-voters")
                         .register(registry);
         this.lagSeconds =
                 MultiGauge.builder("kq.group.lag.seconds")
                         .description(
                                 "Age of a group's oldest uncommitted record; absent if finding it"
-                                    + " would need a disk read")
+                                        + " would need a disk read")
                         .register(registry);
     }
 

@@ -71,7 +71,7 @@ final class ReplicationMetrics {
                         registry,
                         "kq.replication.unclean.elections",
                         "Unclean leader elections that this node won; committed records may be"
-                            + " lost");
+                                + " lost");
         this.isrShrinks =
                 counter(
                         registry,

@@ -35,12 +35,12 @@ final class TrafficMetrics {
         meters.durations(
                 "kq_produce_ack_duration_seconds",
                 "Time from a batch's arrival to its acknowledgement, including replication and"
-                    + " forwarding",
+                        + " forwarding",
                 () -> Map.of(Labels.EMPTY, traffic.acknowledgements()));
         meters.counter(
                 "kq_fetch_records_total",
                 "Records sent to consumers from partitions led here; counts offsets in compacted"
-                    + " ranges",
+                        + " ranges",
                 traffic.all()::fetchedRecords);
         meters.counter(
                 "kq_fetch_bytes_total",

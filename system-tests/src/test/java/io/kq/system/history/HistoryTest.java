@@ -94,7 +94,7 @@ class HistoryTest {
     void passesOverMembersThatItDoesNotKnow() {
         String line =
                 "{\"a\": {\"b\": [1, {\"c\": \"}\"}], \"d\": null}, \"t\": 5, \"e\": \"asked\","
-                    + " \"q\": 7}";
+                        + " \"q\": 7}";
         assertThat(EventText.read(line)).isEqualTo(new Event.Asked(5, 7));
     }
 

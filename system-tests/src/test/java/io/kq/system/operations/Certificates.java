@@ -82,8 +82,8 @@ final class Certificates {
                 Shell.in(directory)
                         .run(
                                 "\"$KQ_JAVA_HOME/bin/keytool\" -J-XX:TieredStopAtLevel=1"
-                                    + " -J-Duser.timezone=UTC -genkeypair -keyalg EC -keystore"
-                                    + " keys.p12 -storepass "
+                                        + " -J-Duser.timezone=UTC -genkeypair -keyalg EC -keystore"
+                                        + " keys.p12 -storepass "
                                         + PASSWORD
                                         + " -alias "
                                         + alias

@@ -1,8 +1,6 @@
 package io.kq.broker.partition.simulation;
 
-import io.kq.broker.partition.core.follower.FollowerState;
 import io.kq.broker.partition.core.follower.KnownWatermark;
-import io.kq.broker.partition.core.leader.FollowerProgress;
 import io.kq.broker.partition.core.leader.IsrProposal;
 import io.kq.metadata.image.PartitionImage;
 import java.util.ArrayList;
@@ -274,27 +272,6 @@ final class PartitionTruth {
                     "R13",
                     () -> "n" + id + " shall join without all up to " + least + ": " + log);
         }
-    }
-
-    /** R11, R12: an acknowledgement is of the leader's epoch and of the incarnation it knows. */
-    static void counted(Replica leader, int from, Message.Progress progress) {
-        FollowerProgress known = Objects.requireNonNull(leader.leading()).state().follower(from);
-        Violation.check(
-                known != null
-                        && progress.leaderEpoch() == leader.ledEpoch()
-                        && progress.generation() == known.generation()
-                        && progress.brokerEpoch() == known.brokerEpoch(),
-                progress.leaderEpoch() == leader.ledEpoch() ? "R12" : "R11",
-                () -> progress + " counted: " + leader);
-    }
-
-    /** R11: a follower takes words of its present subscription, of the leader that it knows. */
-    static void believed(Replica follower, long generation, int leaderEpoch) {
-        FollowerState state = Objects.requireNonNull(follower.following()).state();
-        Violation.check(
-                generation == state.generation() && leaderEpoch == state.leader().leaderEpoch(),
-                "R11",
-                () -> "words of g" + generation + " e" + leaderEpoch + " taken: " + follower);
     }
 
     void judged(IsrProposal proposal) {

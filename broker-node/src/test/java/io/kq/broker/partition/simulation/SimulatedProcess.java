@@ -1,6 +1,5 @@
 package io.kq.broker.partition.simulation;
 
-import io.kq.broker.partition.core.follower.FollowerState;
 import io.kq.broker.partition.core.leader.IsrProposal;
 import io.kq.broker.partition.core.leader.IsrProposal.Outcome;
 import io.kq.broker.partition.core.leader.Refusal;
@@ -24,7 +23,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A running broker: its session, its image, its replicas. */
-final class SimulatedProcess implements ReplicaPorts {
+final class SimulatedProcess extends CheckedPorts {
 
     private static final int HEARTBEAT_MILLIS = 200;
     private static final int TICK_MILLIS = 100;
@@ -50,6 +49,7 @@ final class SimulatedProcess implements ReplicaPorts {
     private boolean wantsToStop;
 
     SimulatedProcess(SimulatedNode node, World world) {
+        super(node, world);
         this.node = node;
         this.world = world;
         this.incarnation = world.random().nextUuid();
@@ -438,16 +438,6 @@ final class SimulatedProcess implements ReplicaPorts {
     }
 
     @Override
-    public void counted(Replica replica, int from, Message.Progress progress) {
-        PartitionTruth.counted(replica, from, progress);
-    }
-
-    @Override
-    public void believed(Replica replica, long generation, int leaderEpoch) {
-        PartitionTruth.believed(replica, generation, leaderEpoch);
-    }
-
-    @Override
     public void wakeAt(Replica replica, long nanos) {
         long millis = Math.max(1, (nanos - nowNanos() + 999_999) / 1_000_000);
         later((int) millis, replica::tickFollower);
@@ -493,71 +483,7 @@ final class SimulatedProcess implements ReplicaPorts {
     }
 
     @Override
-    public void acknowledged(Replica replica, Waiting waiting) {
-        world.acknowledged(replica, waiting);
-    }
-
-    @Override
-    public void abandoned(Replica replica, Waiting waiting) {
-        world.sometimes(Sometimes.PRODUCER_ABANDONED);
-    }
-
-    @Override
-    public void began(Replica replica) {
-        if (world.trace().isOn()) {
-            world.trace().add("n" + node.id() + " begins: " + replica);
-        }
-        long before = world.truth(replica.partition()).end();
-        world.truth(replica.partition()).began(replica);
-        if (world.truth(replica.partition()).end() < before) {
-            world.sometimes(Sometimes.LOST_RECORDS_AS_ALLOWED);
-        }
-    }
-
-    @Override
-    public void watermarkMoved(Replica replica, long from, long to) {
-        world.truth(replica.partition()).watermarkMoved(replica, from, to);
-    }
-
-    @Override
-    public void trimmed(Replica replica) {
-        world.truth(replica.partition()).trimmed(replica);
-    }
-
-    @Override
-    public void cutting(Replica replica, long end, int epoch) {
-        world.sometimes(Sometimes.CUT);
-        if (world.trace().isOn()) {
-            world.trace().add("n" + node.id() + " cuts to " + end + ": " + replica);
-        }
-        Following following = replica.following();
-        if (following != null) {
-            FollowerState state = following.state();
-            world.truth(replica.partition()).cutting(replica, end, epoch, state.watermark());
-        }
-    }
-
-    @Override
-    public void logChanged(Replica replica) {
-        if (replica.log().start() == replica.log().end()) {
-            world.sometimes(Sometimes.BEGUN_ANEW);
-        }
-        world.truth(replica.partition()).checkMembers();
-    }
-
-    @Override
-    public void halted(Replica replica, long cutOffset, long highWatermark) {
-        int partition = replica.partition();
-        Violation.check(
-                world.truth(partition).lostRecordsAfter(replica.knownWatermark().epoch()),
-                "R14",
-                () -> "stands still, cut " + cutOffset + " of " + highWatermark + ": " + replica);
-        world.sometimes(Sometimes.KEPT_RECORDS_THAT_THE_LEADER_LOST);
+    void discardSoon(int partition) {
         later(1 + world.random().nextInt(500), () -> node.discardReplica(partition));
-    }
-
-    @Override
-    public void lowWatermark(Replica leader, long offset) {
-        world.truth(leader.partition()).deletionAcknowledged(leader, offset);
     }
 }

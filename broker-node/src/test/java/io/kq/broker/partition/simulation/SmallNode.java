@@ -164,12 +164,12 @@ final class SmallNode implements ReplicaPorts {
 
     @Override
     public void counted(Replica leader, int from, Message.Progress progress) {
-        PartitionTruth.counted(leader, from, progress);
+        FencingChecks.counted(leader, from, progress);
     }
 
     @Override
     public void believed(Replica follower, long generation, int leaderEpoch) {
-        PartitionTruth.believed(follower, generation, leaderEpoch);
+        FencingChecks.believed(follower, generation, leaderEpoch);
     }
 
     @Override
