@@ -58,7 +58,7 @@ public final class MoveCheck {
         if (move.others().size() < disk.voters().size() - 1) {
             disk.ownVoter().ifPresent(own -> requireStopped(own, disk.clusterId()));
         }
-        if (!move.others().isEmpty()) {
+        if (move.others().stream().anyMatch(voter -> voter.raftAddress().port() == 0)) {
             // First: after a crash in between, the next start finds the same move.
             stale.add(move.all().stream().map(Voter::nodeId).toList());
         }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * <p>A {@code metadata.peers} entry that differs from the disk is usually just out of date. It is
  * taken as a move if this voter's own Raft address has changed too, or, on a broker-only node, if
  * all entries differ. The old addresses are then dropped: if the disk is a copy, the original
- * cluster is still there.
+ * cluster is still there. If only its own entry shows a new node port, the Raft addresses stay.
  *
  * @param raft where other voters reach this node's Raft port
  * @param nodeListener the address that the node port is bound to
@@ -29,7 +29,8 @@ public record MovePolicy(
      * What has moved.
      *
      * @param self this voter at its new addresses; empty on a broker-only node
-     * @param others the other voters that have moved, with port 0 as their Raft port
+     * @param others the other voters that have moved, with port 0 as their Raft port if it is
+     *     unknown
      */
     record Move(Optional<Voter> self, List<Voter> others) {
 
@@ -57,11 +58,11 @@ public record MovePolicy(
                 others.stream().map(Voter::nodeId).filter(id -> configured(id).isEmpty()).toList();
         Optional<Voter> own = disk.ownVoter();
         if (own.isEmpty()) {
-            boolean all = !moved.isEmpty() && moved.size() + unlisted.size() == others.size();
+            boolean all = !moved.isEmpty() && moved.size() == others.size();
             return all ? Optional.of(new Move(Optional.empty(), moved)) : Optional.empty();
         }
         if (own.get().raftAddress().equals(raft)) {
-            return Optional.empty();
+            return nodePortsOnly(own.get(), others);
         }
         if (raft.port() == 0) {
             throw StartRefusedException.failed(
@@ -87,6 +88,25 @@ public record MovePolicy(
         }
         Voter self = own.get().at(raft, ownEntry.orElse(advertisedNode));
         return Optional.of(new Move(Optional.of(self), moved));
+    }
+
+    private Optional<Move> nodePortsOnly(Voter own, List<Voter> others) {
+        return atConfiguredNodePort(own)
+                .filter(self -> leadsHere(self.nodeAddress()))
+                .map(
+                        self ->
+                                new Move(
+                                        Optional.of(self),
+                                        others.stream()
+                                                .flatMap(
+                                                        voter ->
+                                                                atConfiguredNodePort(voter)
+                                                                        .stream())
+                                                .toList()));
+    }
+
+    private Optional<Voter> atConfiguredNodePort(Voter voter) {
+        return moved(voter).map(there -> voter.at(voter.raftAddress(), there.nodeAddress()));
     }
 
     private Optional<Voter> moved(Voter voter) {

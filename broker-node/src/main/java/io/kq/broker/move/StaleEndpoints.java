@@ -135,6 +135,32 @@ public final class StaleEndpoints {
         write(next);
     }
 
+    /**
+     * Ends the wait for nodes that were removed as voters before they were seen at a new address.
+     * Blocking.
+     *
+     * @param image the current metadata
+     */
+    synchronized void settleAllBut(Collection<Integer> voters, MetadataImage image) {
+        Map<Integer, Long> next = new TreeMap<>(firstEpochs);
+        for (int id : firstEpochs.keySet()) {
+            if (isPending(id) && !voters.contains(id)) {
+                // An unfenced broker has its session with this quorum, so its endpoints are
+                // current.
+                image.broker(id)
+                        .ifPresentOrElse(
+                                broker ->
+                                        next.put(
+                                                id,
+                                                broker.brokerEpoch() + (broker.fenced() ? 1 : 0)),
+                                () -> next.remove(id));
+            }
+        }
+        if (!next.equals(firstEpochs)) {
+            write(next);
+        }
+    }
+
     private void write(Map<Integer, Long> next) {
         StringBuilder text =
                 new StringBuilder("# Voters that changed their address. Written by kq.\n");

@@ -90,7 +90,21 @@ public final class VoterLocator {
                 askIfDue(voter, contacts.computeIfAbsent(voter.nodeId(), id -> new Contact()));
             }
         }
+        if (metadata.controller().nodeId() >= 0) {
+            settleFormerVoters(now);
+        }
         loop.schedule(TICK, this::tick);
+    }
+
+    private void settleFormerVoters(DirectoryIdentity now) {
+        try {
+            addresses
+                    .stale()
+                    .settleAllBut(
+                            now.voters().stream().map(Voter::nodeId).toList(), metadata.image());
+        } catch (UncheckedIOException notDurable) {
+            LOG.warn("Cannot record a removed voter, will retry cause={}", notDurable.toString());
+        }
     }
 
     private void askIfDue(Voter voter, Contact contact) {

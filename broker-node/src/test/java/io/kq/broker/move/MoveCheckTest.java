@@ -14,6 +14,8 @@ import io.kq.broker.config.StartRefusedException;
 import io.kq.broker.doubles.HandMadeMetadata;
 import io.kq.broker.move.NodeProbe.Announcement;
 import io.kq.broker.move.NodeProbe.Sighting;
+import io.kq.metadata.controller.ReplicaProbe;
+import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.record.VoterSet;
 import io.kq.runtime.ManualClock;
 import io.kq.runtime.ManualEventLoop;
@@ -144,6 +146,51 @@ class MoveCheckTest {
         useDiskOf(3);
         start(0, 0, 7, 7);
         assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void newNodePortsKeepTheRaftAddresses() {
+        List<Voter> moved =
+                RECORDED.stream()
+                        .map(v -> v.at(v.raftAddress(), v.nodeAddress().withPort(7000)))
+                        .toList();
+        HostPort own = moved.get(0).nodeAddress();
+        List<Peer> peers = moved.stream().map(v -> new Peer(v.nodeId(), v.nodeAddress())).toList();
+
+        new MoveCheck(
+                        new MovePolicy(moved.get(0).raftAddress(), own, own, peers),
+                        (address, caller) -> probe(address))
+                .run(identity, stale);
+
+        assertThat(identity.now().voters()).isEqualTo(moved);
+        assertThat(stale.isPending(1)).isFalse();
+    }
+
+    @Test
+    void brokerThatListsOnlySomeVotersHasOutdatedPeers() {
+        useDiskOf(3);
+        start(0, 7);
+        assertThat(identity.now().voters()).isEqualTo(RECORDED);
+    }
+
+    @Test
+    void voterThatIsRemovedBeforeItWasSeenIsNotAwaited() {
+        start(1, 1, 1, 1);
+        HandMadeMetadata metadata = new HandMadeMetadata();
+        metadata.down(2);
+        MetadataImage image = metadata.image();
+
+        stale.settleAllBut(List.of(0, 1), image);
+
+        assertThat(stale.isPending(1)).isTrue();
+        ReplicaProbe probe =
+                stale.guardReplicas(
+                        (broker, replicas) -> CompletableFuture.completedFuture(List.of()));
+        assertThat(probe.describe(image.broker(2).orElseThrow(), List.of()))
+                .isCompletedExceptionally();
+        metadata.broker(2, 9094, 200);
+        assertThat(probe.describe(metadata.image().broker(2).orElseThrow(), List.of()))
+                .isCompletedWithValue(List.of());
     }
 
     @Test
