@@ -16,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +48,7 @@ public final class ContinuityGuard implements AutoCloseable {
     private final StartCheck check;
     private final StartMessages messages;
     private final CompletableFuture<Void> admitted = new CompletableFuture<>();
-    private final Set<Integer> inFlight = new HashSet<>();
+    private final Set<Peer> inFlight = new HashSet<>();
 
     private volatile Supplier<List<Progress>> groups = List::of;
 
@@ -128,7 +129,7 @@ public final class ContinuityGuard implements AutoCloseable {
 
     private void tick() {
         DirectoryIdentity now = identity.get();
-        if (!now.isVoter() || now.voters().size() == 1) {
+        if (!now.isVoter() || (now.voters().size() == 1 && !mayHaveGrown(now))) {
             admitted.complete(null);
         } else {
             if (isAdmitted()) {
@@ -142,6 +143,12 @@ public final class ContinuityGuard implements AutoCloseable {
         loop.schedule(isAdmitted() ? WHILE_RUNNING : WHILE_STARTING, this::tick);
     }
 
+    /** A copy from when this was the only voter knows no others; the configuration may. */
+    private boolean mayHaveGrown(DirectoryIdentity now) {
+        return !admitted.isDone()
+                && config.peers().stream().anyMatch(peer -> peer.nodeId() != now.nodeId());
+    }
+
     /** An idle voter makes no marks, so an older copy of it that lacks nothing passes. */
     private void advance(DirectoryIdentity now) {
         marks = marks.among(now.raftName(), voters(now).names().values());
@@ -153,21 +160,21 @@ public final class ContinuityGuard implements AutoCloseable {
 
     private void tellPeers() {
         DirectoryIdentity now = identity.get();
-        Map<Integer, Peer> peers = new HashMap<>();
+        Set<Peer> peers = new LinkedHashSet<>();
         if (!isAdmitted()) {
-            // The voters on this disk may all have been replaced since it last ran.
-            config.peers().forEach(peer -> peers.put(peer.nodeId(), peer));
+            // The voters on this disk may all have been replaced, or have moved, since it last ran.
+            peers.addAll(config.peers());
         }
-        now.voters().forEach(v -> peers.put(v.nodeId(), new Peer(v.nodeId(), v.nodeAddress())));
-        peers.remove(now.nodeId());
-        for (Peer peer : peers.values()) {
-            if (inFlight.add(peer.nodeId())) {
+        now.voters().forEach(v -> peers.add(new Peer(v.nodeId(), v.nodeAddress())));
+        peers.removeIf(peer -> peer.nodeId() == now.nodeId());
+        for (Peer peer : peers) {
+            if (inFlight.add(peer)) {
                 var unused =
                         network.exchange(peer, status())
                                 .thenAccept(reply -> loop.submit(() -> onReply(peer, reply)))
                                 .whenComplete(
                                         (done, failure) ->
-                                                loop.submit(() -> inFlight.remove(peer.nodeId())));
+                                                loop.submit(() -> inFlight.remove(peer)));
             }
         }
     }

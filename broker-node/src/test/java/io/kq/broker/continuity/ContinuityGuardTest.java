@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.broker.birth.DirectoryIdentity;
 import io.kq.broker.birth.DirectoryIdentity.Voter;
+import io.kq.broker.config.HostPort.Peer;
 import io.kq.broker.continuity.SimulatedVoter.Volume;
 import io.kq.broker.continuity.core.Marks;
 import java.time.Duration;
@@ -23,6 +24,48 @@ class ContinuityGuardTest {
     void run() {
         world.startAll();
         world.runSeconds(3);
+    }
+
+    @Test
+    void votersFindEachOtherAtTheConfiguredAddresses() {
+        List<Voter> current = world.voter(0).identity.voters();
+        List<Voter> outdated =
+                current.stream()
+                        .map(v -> v.at(v.raftAddress(), v.nodeAddress().withPort(2)))
+                        .toList();
+        world.kill(0, 1, 2);
+        world.voters.forEach(voter -> voter.identity = voter.identity.withAddresses(outdated));
+        configure(current);
+
+        world.start(0, 1, 2);
+        world.step();
+
+        assertThat(world.voting()).containsExactly(0, 1, 2);
+    }
+
+    @Test
+    void copyFromWhenItWasTheOnlyVoterAsksTheConfiguredPeers() {
+        List<Voter> all = world.voter(0).identity.voters();
+        world.kill(0, 1, 2);
+        world.voters.forEach(voter -> voter.identity = voter.identity.in("cluster", all, 2));
+        world.voter(0).identity = world.voter(0).identity.in("cluster", all.subList(0, 1), 0);
+        world.voter(0).volume = new Volume(Marks.none(all.get(0).directoryId()), List.of());
+        configure(all);
+
+        world.start(0);
+        world.runSeconds(1);
+        world.start(1);
+        world.runSeconds(30);
+        assertThat(world.voting()).isEmpty();
+
+        world.start(2);
+        world.runSeconds(5);
+        assertThat(world.voting()).containsExactly(0, 1, 2);
+        assertThat(world.lostEntries).isFalse();
+    }
+
+    private void configure(List<Voter> voters) {
+        world.configured = voters.stream().map(v -> new Peer(v.nodeId(), v.nodeAddress())).toList();
     }
 
     @Test

@@ -3,14 +3,17 @@ package io.kq.broker.continuity;
 import io.kq.broker.birth.DirectoryIdentity;
 import io.kq.broker.birth.DirectoryIdentity.Voter;
 import io.kq.broker.config.HostPort;
+import io.kq.broker.config.HostPort.Peer;
 import io.kq.broker.continuity.core.VoterStatus.Progress;
 import io.kq.runtime.ManualClock;
 import io.kq.runtime.RandomSource;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +30,9 @@ final class SimulatedVoters {
 
     /** A voter that votes and receives no entries; -1: none. */
     int lagging = -1;
+
+    /** {@code metadata.peers} of the voters that start from now on. */
+    List<Peer> configured = List.of();
 
     private final ManualClock clock = new ManualClock();
     private List<Integer> committed = List.of();
@@ -57,8 +63,11 @@ final class SimulatedVoters {
     void start(int id, boolean allowRollback) {
         voter(id)
                 .start(
-                        new ContinuityGuard.Config(List.of(), allowRollback, random.nextLong()),
-                        (peer, status) -> voter(peer.nodeId()).receive(status));
+                        new ContinuityGuard.Config(configured, allowRollback, random.nextLong()),
+                        (peer, status) ->
+                                peer.address().port() == 1
+                                        ? voter(peer.nodeId()).receive(status)
+                                        : CompletableFuture.failedFuture(new ConnectException()));
     }
 
     void startAll() {

@@ -92,7 +92,9 @@ public final class StartCheck {
 
     /** Both voters hold every committed entry, and the longer log wins the election. */
     private static Verdict decideInPair(Round round) {
-        if (!round.absent().isEmpty() && !round.isQuietFor(GRACE)) {
+        // A sole voter is asked only if its configuration names others: they may be voters by now.
+        boolean unheard = !round.absent().isEmpty() || round.voters.names().size() == 1;
+        if (unheard && !round.isQuietFor(GRACE)) {
             return round.awaitVoters();
         }
         return Verdict.of(round.self.marks().isRolledBack() ? Kind.CATCH_UP : Kind.START);
