@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,9 +44,13 @@ public final class DisplacedRecords {
             }
             try {
                 long firstOffset = log.logEndOffset();
-                append(file, log, leaderEpoch, nowMillis);
+                boolean whole = append(file, log, leaderEpoch, nowMillis);
                 log.flush();
-                FILES.deleteDurably(file);
+                if (whole) {
+                    FILES.deleteDurably(file);
+                } else {
+                    keepDamaged(file);
+                }
                 LOG.info(
                         "Restored displaced records file={} fromOffset={} toOffset={}",
                         file,
@@ -58,8 +63,16 @@ public final class DisplacedRecords {
         }
     }
 
-    /** Stops at a torn tail, as recovery does. */
-    private static void append(Path path, PartitionLog log, int leaderEpoch, long nowMillis)
+    /** Intact batches may follow the damage, and this is their only copy. */
+    private static void keepDamaged(Path file) throws IOException {
+        Path kept = file.resolveSibling(file.getFileName() + ".damaged");
+        FILES.rename(file, kept);
+        FILES.syncDirectory(Objects.requireNonNull(file.getParent()));
+        LOG.warn("Kept a displaced segment that could be read only in part file={}", kept);
+    }
+
+    /** Stops at the first damaged batch; returns whether there was none. */
+    private static boolean append(Path path, PartitionLog log, int leaderEpoch, long nowMillis)
             throws IOException {
         try (LogFile file = FILES.openReadOnly(path)) {
             BatchScanner scanner =
@@ -70,7 +83,10 @@ public final class DisplacedRecords {
                             BatchRules.ANY_OFFSET,
                             -1,
                             BatchScanner.LONG_READ_BYTES);
-            while (scanner.next() && scanner.crcMatches()) {
+            while (scanner.next()) {
+                if (!scanner.crcMatches()) {
+                    return false;
+                }
                 if (isMissing(scanner.header(), log)) {
                     ByteBuffer batch = ByteBuffer.allocate(scanner.header().sizeBytes());
                     file.read(batch, scanner.position());
@@ -78,6 +94,7 @@ public final class DisplacedRecords {
                     log.appendAsFollower(List.of(BatchBytes.of(batch)), nowMillis);
                 }
             }
+            return scanner.problem() == null;
         }
     }
 

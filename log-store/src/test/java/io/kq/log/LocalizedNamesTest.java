@@ -141,6 +141,26 @@ class LocalizedNamesTest {
     }
 
     @Test
+    void displacedSegmentWithDamageIsKept() throws IOException {
+        write(directory, 4, 2);
+        hide(10, PERSIAN_ZERO);
+
+        try (TestStore test = new TestStore(directory)) {
+            PartitionLog log = test.open();
+            Path damaged = log.recovery().displaced().get(0);
+            byte[] bytes = Files.readAllBytes(damaged);
+            bytes[bytes.length / 3] ^= 1;
+            Files.write(damaged, bytes);
+
+            DisplacedRecords.restore(log, 3, NOW);
+
+            assertThat(damaged.resolveSibling(damaged.getFileName() + ".damaged"))
+                    .hasBinaryContent(bytes);
+        }
+        assertThat(read()).hasSizeGreaterThan(4);
+    }
+
+    @Test
     void displacedCopyOfTheLogAddsOnlyWhatIsMissing() throws IOException {
         write(directory, 3, 1);
         Map<Long, String> whole = hide(10, ARABIC_ZERO);
