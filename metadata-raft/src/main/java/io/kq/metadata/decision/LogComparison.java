@@ -25,6 +25,13 @@ public final class LogComparison {
                             .thenComparingLong(ReplicaReport::endOffset)
                             .thenComparingLong(ReplicaReport::startOffset));
 
+    /**
+     * A log that is empty after a deletion has no last epoch, and would lose by {@link #BY_LOG}.
+     */
+    private static final Comparator<Answer> BY_START =
+            Comparator.<Answer>comparingLong(answer -> answer.log().startOffset())
+                    .thenComparing(BY_LOG);
+
     private final PartitionImage partition;
     private final List<Answer> answers;
     private final MetadataImage image;
@@ -67,6 +74,7 @@ public final class LogComparison {
                         this::holdsAllKnownCommitted,
                         Comparator.comparing(this::wasEligible).thenComparing(BY_LOG));
         return base.flatMap(shorter -> best(longer -> continues(longer, shorter), BY_LOG))
+                .flatMap(longest -> best(same -> continues(same, longest), BY_START))
                 .<Verdict>map(leader -> new Elect(leader, losesRecords(leader)))
                 .orElseGet(Undecidable::new);
     }

@@ -109,6 +109,15 @@ class LogComparisonTest {
     }
 
     @Test
+    void aDeletionOfEverythingOutlivesACopyFromBeforeIt() {
+        Answer empty =
+                new Answer(1, 101, new ReplicaReport(true, 100, 100, -1, List.of(), knows(100)));
+
+        assertThat(verdict(log(0, 0, 100, knows(100)), empty, log(2, 0, 10, knows(10))))
+                .isEqualTo(new Elect(empty, false));
+    }
+
+    @Test
     void lossOnEveryReplicaIsReported() {
         Answer longest = log(0, 0, 100, knows(150));
 
