@@ -124,7 +124,7 @@ class RestoredClusterTest {
     void saysThatItCannotReadANewerVersion() {
         assertThat(RestoredCluster.problem(withVersion(FeatureLevel.METADATA_LATEST + 1)))
                 .hasValue(
-                        "its metadata have metadata.version %d, this version of kq reads up to %d"
+                        "its metadata has metadata.version %d, but this version of kq supports up to %d"
                                 .formatted(
                                         FeatureLevel.METADATA_LATEST + 1,
                                         FeatureLevel.METADATA_LATEST));

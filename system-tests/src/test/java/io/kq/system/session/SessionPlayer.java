@@ -22,7 +22,7 @@ public final class SessionPlayer {
     /** What a consumer may say while a node is away: on a slow machine more than on a fast one. */
     private static final Pattern TROUBLE =
             Pattern.compile(
-                    "(WARNING: (cannot read|disconnected from the group) .*|Rejoined the"
+                    "(WARNING: (cannot read |disconnected from the group, ).*|Rejoined the"
                             + " group\\.|Resumed reading \\S+\\.)\r"
                             + "?\n");
 
