@@ -134,12 +134,11 @@ class RefusedStartIT {
             assertThat(ran.err())
                     .matches(
                             """
-                            error: the data directory %s belongs to another cluster: this is \
-                            cluster \\S{22}, broker 1 belongs to \\S{22}\\. \\[CLUSTER_MISMATCH\\]
+                            error: metadata.peers has node 0 at \\S+, which belongs to cluster \\S{22}, \
+                            but this node's data directory belongs to cluster \\S{22}\\. \\[CLUSTER_MISMATCH\\]
                               next: correct data.dirs or metadata.peers; to add this disk to \
-                            the cluster, empty it
-                            """
-                                    .formatted(cluster.node(1).dataDirectory()));
+                            that cluster, empty it
+                            """);
         }
     }
 

@@ -75,20 +75,23 @@ public final class MoveCheck {
             return;
         }
         String entry = "metadata.peers has node " + voter.nodeId() + " at " + voter.nodeAddress();
-        String advice = "correct the addresses in metadata.peers";
+
         if (!there.clusterId().isEmpty() && !there.clusterId().equals(clusterId)) {
             throw StartRefusedException.failed(
                     "CLUSTER_MISMATCH",
                     entry
                             + ", which belongs to cluster "
                             + there.clusterId()
-                            + ", not "
+                            + ", but this node's data directory belongs to cluster "
                             + clusterId,
-                    advice);
+                    "correct data.dirs or metadata.peers; to add this disk to that cluster, empty"
+                            + " it");
         }
         if (there.nodeId() != voter.nodeId()) {
             throw StartRefusedException.failed(
-                    "PEERS_MISMATCH", entry + ", but node " + there.nodeId() + " is there", advice);
+                    "PEERS_MISMATCH",
+                    entry + ", but node " + there.nodeId() + " is there",
+                    "correct the addresses in metadata.peers");
         }
     }
 
