@@ -39,10 +39,12 @@ for jar in "${new[0]%/*}"/*.jar; do
 done
 mapfile -t types < <(grep -v -e '^#' -e '^$' "$here/api-types.txt")
 
+# protoc adds a method to a message's OrBuilder interface for every new field. Only the message and its builder implement
+# that interface, and their methods are compared.
 if report=$(java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar "$japicmp" \
   --old "$(join ';' "${old[@]}")" --new "$(join ';' "${new[@]}")" \
   --old-classpath "$(join : "${libraries[@]}")" --new-classpath "$(join : "${libraries[@]}")" \
-  --include "$(join ';' "${types[@]}")" --include-exclusively -a protected --only-modified \
+  --include "$(join ';' "${types[@]}")" --include-exclusively --exclude 'io.kq.v1.*OrBuilder#*();io.kq.v1.*OrBuilder#*(*);io.kq.v1.*OrBuilder#*(*,*)' -a protected --only-modified \
   --error-on-binary-incompatibility --error-on-source-incompatibility 2>&1); then
   echo "ok   the Java API is compatible with release $release_commit"
 else

@@ -53,7 +53,7 @@ public final class ClusterUnderLoad implements AutoCloseable {
     /** The usual workload at a pace that leaves the processors to the nodes. */
     public static Plan planFor(Cluster cluster) {
         return Plan.against(cluster.nodes().stream().map(NodeProcess::address).toList())
-                .withPause(Duration.ofMillis(50));
+                .withPause(Duration.ofMillis(200));
     }
 
     /** Starts the workload on the nodes, which are ready, and waits until all of it works. */
