@@ -8,12 +8,12 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.kq.internal.v1.AllocateProducerIdsRequest;
 import io.kq.internal.v1.AlterPartitionsRequest;
+import io.kq.internal.v1.ExchangeMarksRequest;
 import io.kq.internal.v1.FollowRequest;
 import io.kq.internal.v1.FoundRequest;
 import io.kq.internal.v1.IdentifyRequest;
 import io.kq.internal.v1.ReplicateRequest;
 import io.kq.internal.v1.SessionRequest;
-import io.kq.internal.v1.VoterMarks;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.tls.PeerCertificate;
@@ -93,8 +93,8 @@ public final class NodeGate implements ServerInterceptor {
         if (message instanceof AllocateProducerIdsRequest ids) {
             return OptionalInt.of(ids.getBrokerId());
         }
-        if (message instanceof VoterMarks marks) {
-            return OptionalInt.of(marks.getNodeId());
+        if (message instanceof ExchangeMarksRequest exchange) {
+            return OptionalInt.of(exchange.getMarks().getNodeId());
         }
         if (message instanceof IdentifyRequest identify && identify.hasVoter()) {
             return OptionalInt.of(identify.getVoter().getNodeId());
@@ -108,9 +108,12 @@ public final class NodeGate implements ServerInterceptor {
     }
 
     private static RejectedException refusal(int said, Nodes nodes) {
-        LOG.warn("Refuses a node that says it is node={} certificate={}", said, nodes.ids());
+        LOG.warn(
+                "Rejected a node whose id does not match its certificate node={} certificate={}",
+                said,
+                nodes.ids());
         return new RejectedException(
                 ErrorCode.PERMISSION_DENIED,
-                "the certificate is of node " + nodes.ids() + ", not of node " + said);
+                "the certificate was issued for node " + nodes.ids() + ", not for node " + said);
     }
 }

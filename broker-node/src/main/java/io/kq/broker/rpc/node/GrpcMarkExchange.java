@@ -9,6 +9,7 @@ import io.kq.broker.continuity.core.VoterStatus;
 import io.kq.broker.rpc.EventLoops;
 import io.kq.broker.rpc.UnaryCall;
 import io.kq.internal.v1.ContinuityServiceGrpc;
+import io.kq.internal.v1.ExchangeMarksRequest;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -41,9 +42,11 @@ public final class GrpcMarkExchange implements MarkExchange, AutoCloseable {
         return UnaryCall.raw(
                         channel,
                         ContinuityServiceGrpc.getExchangeMarksMethod(),
-                        ContinuityCodec.toProto(own),
+                        ExchangeMarksRequest.newBuilder()
+                                .setMarks(ContinuityCodec.toProto(own))
+                                .build(),
                         TIMEOUT)
-                .thenApply(reply -> Optional.of(ContinuityCodec.fromProto(reply)))
+                .thenApply(reply -> Optional.of(ContinuityCodec.fromProto(reply.getMarks())))
                 .exceptionallyCompose(
                         failure -> {
                             if (Status.fromThrowable(failure).getCode()
