@@ -45,7 +45,7 @@ class BackupIT {
     @Test
     void clusterOfWhichNothingIsLeftComesBackAsItWas() throws IOException {
         try (Cluster cluster = Cluster.start(directory.resolve("cluster"), 3)) {
-            shell = Shell.in(directory).against(cluster);
+            shell = Shell.in(directory).against(cluster).embeddingCommands();
             ok(String.join(" && ", MADE));
             List<String> before = facts("running");
             assertThat(before).hasSizeGreaterThan(12);
@@ -77,7 +77,7 @@ class BackupIT {
     @Test
     void groupReadsAllThatIsWrittenAfterItsRecordsWereLost() throws IOException {
         try (Cluster cluster = Cluster.start(directory.resolve("cluster"), 1)) {
-            shell = Shell.in(directory).against(cluster);
+            shell = Shell.in(directory).against(cluster).embeddingCommands();
             ok("kq topics --create --topic orders --partitions 1");
             ok("seq 100 | kq produce --topic orders");
             ok("kq consume --topic orders --group billing --from-beginning --until-end");

@@ -21,7 +21,7 @@ class BadRequestsIT {
     @BeforeAll
     static void start() {
         cluster = Cluster.start(directory.resolve("cluster"), 1);
-        shell = Shell.in(directory).against(cluster);
+        shell = Shell.in(directory).against(cluster).embeddingCommands();
         String created =
                 shell.run("kq topics --create --topic first_topic --partitions 3 --quiet").out();
         assertThat(created).isEqualTo("Created topic first_topic.\n");

@@ -25,7 +25,7 @@ class BrokerOnlyNodesIT {
     @Test
     void keepWhatTheyAcknowledgedWhenOneOfThemAndTheMetadataLeaderAreKilled() {
         try (Cluster cluster = Cluster.start(directory.resolve("cluster"), 6)) {
-            Shell shell = Shell.in(directory).against(cluster);
+            Shell shell = Shell.in(directory).against(cluster).embeddingCommands();
             assertThat(
                             shell.run(
                                             "kq topics --create --topic kept --replica-assignment"

@@ -81,7 +81,7 @@ class CompactionIT {
             NodeProcess node = cluster.node(0);
             node.start(SLOWLY);
             node.awaitReady();
-            Shell shell = Shell.in(home).against(cluster);
+            Shell shell = Shell.in(home).against(cluster).embeddingCommands();
             Ran created =
                     shell.run(
                             "kq topics --create -t facts --partitions 1 --config"

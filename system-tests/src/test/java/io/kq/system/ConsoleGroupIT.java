@@ -24,7 +24,7 @@ class ConsoleGroupIT {
     @BeforeAll
     static void start() {
         cluster = Cluster.start(directory.resolve("cluster"), 1);
-        shell = Shell.in(directory).against(cluster);
+        shell = Shell.in(directory).against(cluster).embeddingCommands();
     }
 
     @AfterAll

@@ -29,7 +29,7 @@ class DamagedRecordsIT {
     @BeforeEach
     void write() {
         cluster = Cluster.start(directory.resolve("cluster"), 1);
-        shell = Shell.in(directory).against(cluster);
+        shell = Shell.in(directory).against(cluster).embeddingCommands();
         shell.run("kq topics --create --topic lines --partitions 1");
         Ran ran = shell.run("seq -f 'line %01490.0f' 0 39 | kq produce --topic lines --sync");
         assertThat(ran.exitCode()).as(ran.toString()).isZero();

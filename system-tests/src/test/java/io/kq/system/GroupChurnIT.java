@@ -78,7 +78,7 @@ class GroupChurnIT {
     @Test
     void whatIsCommittedIsTrueWhateverDies() throws Exception {
         cluster = Cluster.start(directory.resolve("cluster"), 3);
-        shell = Shell.in(directory).against(cluster);
+        shell = Shell.in(directory).against(cluster).embeddingCommands();
         ClientConfig client = ClientConfig.of(cluster.bootstrap());
         Thread writer = null;
         try (KqProducer producer = KqProducer.open(client, ProducerConfig.defaults());

@@ -56,7 +56,7 @@ class GroupConsumerIT {
     @BeforeEach
     void start() {
         cluster = Cluster.start(directory.resolve("cluster"), 1);
-        shell = Shell.in(directory).against(cluster);
+        shell = Shell.in(directory).against(cluster).embeddingCommands();
         shell.run("kq topics --create --topic orders --partitions 2");
         shell.run("seq 1000 | kq produce --topic orders");
     }

@@ -64,6 +64,7 @@ class GroupsIT {
         shell =
                 Shell.in(directory)
                         .against(cluster)
+                        .embeddingCommands()
                         .with("trucks", trucks)
                         .with("ours", "readers-of-" + trucks);
     }
@@ -90,7 +91,7 @@ class GroupsIT {
                                 "Leader: <n>\\tReplicas: <n>,<n>,<n>\\tIsr: <n>,<n>,<n>")
                         .replace("127.0.0.1:9092  (0) ", "127.0.0.1:<n>  (<n>) ");
         try (Cluster fresh = Cluster.start(directory.resolve("fresh"), 3)) {
-            Shell there = Shell.in(directory).against(fresh);
+            Shell there = Shell.in(directory).against(fresh).embeddingCommands();
             new SessionPlayer(
                             "kafka-notes.txt on three nodes",
                             there,

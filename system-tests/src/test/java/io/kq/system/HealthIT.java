@@ -54,7 +54,11 @@ class HealthIT {
             cluster.startDeadNodes();
             String problem = "Broker 0 cannot load the zstd compression codec.";
 
-            Ran health = Shell.in(directory).against(cluster).run("kq cluster health");
+            Ran health =
+                    Shell.in(directory)
+                            .against(cluster)
+                            .embeddingCommands()
+                            .run("kq cluster health");
 
             assertThat(health.exitCode()).isEqualTo(10);
             assertThat(health.out()).startsWith("CRITICAL").contains(problem);
@@ -86,7 +90,7 @@ class HealthIT {
                         directory.resolve("cluster"), 3, Map.of("coordination.shards", "1"))) {
             cluster.node(0).set("admin.listener", adminAddress);
             cluster.startDeadNodes();
-            Shell shell = Shell.in(directory).against(cluster);
+            Shell shell = Shell.in(directory).against(cluster).embeddingCommands();
             shell.run("kq topics --create --topic t --partitions 3");
             eventually("it is healthy", () -> shell.run("kq cluster health").exitCode() == 0);
             String clusterId = shell.run("kq cluster id").out().strip();

@@ -51,7 +51,7 @@ class InspectIT {
         stopped = directory.resolve("stopped");
         killed = directory.resolve("killed");
         try (Cluster cluster = Cluster.start(directory.resolve("cluster"), 1)) {
-            Shell shell = Shell.in(directory).against(cluster);
+            Shell shell = Shell.in(directory).against(cluster).embeddingCommands();
             NodeProcess node = cluster.node(0);
             String create = "kq topics --create --topic lines --partitions 1 --if-not-exists";
             eventually(

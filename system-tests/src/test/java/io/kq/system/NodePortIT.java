@@ -88,7 +88,7 @@ class NodePortIT {
     /** Nothing of all this is a bug of the node's, or has changed anything. */
     @AfterAll
     static void stop() {
-        Shell shell = Shell.in(directory).against(cluster);
+        Shell shell = Shell.in(directory).against(cluster).embeddingCommands();
         assertThat(shell.run("kq cluster health").exitCode()).isZero();
         assertThat(shell.run("kq cluster brokers").out().lines()).hasSize(2);
         channel.shutdownNow();

@@ -51,7 +51,7 @@ class OperatorIT {
     @BeforeEach
     void start() {
         cluster = Cluster.start(directory.resolve("cluster"), 4);
-        shell = Shell.in(directory).against(cluster);
+        shell = Shell.in(directory).against(cluster).embeddingCommands();
     }
 
     @AfterEach

@@ -36,7 +36,7 @@ class OtherLanguagesIT {
     @BeforeEach
     void start() {
         cluster = Cluster.start(directory.resolve("cluster"), 3);
-        shell = Shell.in(directory).against(cluster);
+        shell = Shell.in(directory).against(cluster).embeddingCommands();
     }
 
     @AfterEach

@@ -33,7 +33,9 @@ class QuietTopicIT {
             cluster.nodes().forEach(NodeProcess::start);
             cluster.nodes().forEach(NodeProcess::awaitReady);
             Shell shell =
-                    Shell.in(Files.createDirectories(directory.resolve("home"))).against(cluster);
+                    Shell.in(Files.createDirectories(directory.resolve("home")))
+                            .against(cluster)
+                            .embeddingCommands();
             String create = "kq topics --create --partitions 1 --replication-factor 3 -t ";
             succeeds(shell, create + "expiring --config retention.ms=3000");
             succeeds(

@@ -31,7 +31,7 @@ class QuorumChangeIT {
     @Test
     void threeVotersBecomeFiveOneIsReplacedAndTheyAreThreeAgainUnderAProducer() throws IOException {
         try (Cluster cluster = Cluster.start(directory.resolve("cluster"), 5)) {
-            Shell shell = Shell.in(directory).against(cluster);
+            Shell shell = Shell.in(directory).against(cluster).embeddingCommands();
             assertThat(
                             shell.run(
                                             "kq topics --create --topic kept --partitions 3"

@@ -46,7 +46,10 @@ class RecordViewsIT {
     void start() {
         cluster = Cluster.start(directory.resolve("cluster"), 1);
         client = ClientConfig.of(cluster.node(0).address());
-        Shell.in(directory).against(cluster).run("kq topics --create --topic t --partitions 1");
+        Shell.in(directory)
+                .against(cluster)
+                .embeddingCommands()
+                .run("kq topics --create --topic t --partitions 1");
     }
 
     @AfterEach

@@ -62,7 +62,11 @@ class ReplicationIT {
     @BeforeEach
     void createTopic() {
         cluster.startDeadNodes();
-        shell = Shell.in(directory).against(cluster).with("t", "t" + NUMBER.incrementAndGet());
+        shell =
+                Shell.in(directory)
+                        .against(cluster)
+                        .embeddingCommands()
+                        .with("t", "t" + NUMBER.incrementAndGet());
         ok("kq topics --create --topic $t --partitions 1 --replication-factor 3");
         Matcher id = TOPIC_ID.matcher(ok("kq topics --describe --topic $t -o json"));
         assertThat(id.find()).isTrue();

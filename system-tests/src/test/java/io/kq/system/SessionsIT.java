@@ -33,7 +33,7 @@ class SessionsIT {
         try (Cluster cluster = Cluster.start(directory.resolve("cluster"), 1)) {
             new SessionPlayer(
                             session,
-                            Shell.in(directory).against(cluster),
+                            Shell.in(directory).against(cluster).embeddingCommands(),
                             cluster.node(0).address())
                     .play(Files.readString(SESSIONS.resolve(session)));
         }

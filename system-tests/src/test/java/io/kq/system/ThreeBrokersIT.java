@@ -31,7 +31,7 @@ class ThreeBrokersIT {
     @BeforeAll
     static void start() {
         cluster = Cluster.start(directory.resolve("cluster"), 3);
-        shell = Shell.in(directory).against(cluster);
+        shell = Shell.in(directory).against(cluster).embeddingCommands();
     }
 
     @AfterAll

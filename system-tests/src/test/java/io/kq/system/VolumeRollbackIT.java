@@ -230,7 +230,7 @@ class VolumeRollbackIT {
     }
 
     private void assertReads(int last) {
-        Shell shell = Shell.in(directory).against(cluster);
+        Shell shell = Shell.in(directory).against(cluster).embeddingCommands();
         for (String topic : TOPICS.keySet()) {
             String read = shell.run("kq consume --from-beginning --until-end -t " + topic).out();
             assertThat(read.lines().count()).as(topic).isEqualTo(last);

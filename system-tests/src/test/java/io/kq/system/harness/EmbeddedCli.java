@@ -20,7 +20,7 @@ public final class EmbeddedCli {
 
     private final Map<String, String> environment;
 
-    private EmbeddedCli(Map<String, String> environment) {
+    EmbeddedCli(Map<String, String> environment) {
         this.environment = environment;
     }
 

@@ -1,8 +1,11 @@
 package io.kq.system.harness;
 
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -36,8 +39,10 @@ public final class Shell {
 
     private final Path directory;
     private final Map<String, String> environment;
+    private final boolean embedsCommands;
 
-    private Shell(Path directory, Map<String, String> environment) {
+    private Shell(Path directory, Map<String, String> environment, boolean embedsCommands) {
+        this.embedsCommands = embedsCommands;
         this.directory = directory;
         this.environment = Map.copyOf(environment);
     }
@@ -56,19 +61,27 @@ public final class Shell {
         environment.put("SHELL", "/bin/bash");
         environment.put("KQ_JAVA_HOME", System.getProperty("java.home"));
         environment.put("KQ_JVM_OPTS", Distribution.NODE_OPTIONS);
-        return new Shell(directory, environment);
+        return new Shell(directory, environment, false);
     }
 
     /** The same shell with another value of a variable. */
     public Shell with(String variable, String value) {
         Map<String, String> more = new TreeMap<>(environment);
         more.put(variable, value);
-        return new Shell(directory, more);
+        return new Shell(directory, more, embedsCommands);
     }
 
     /** The same shell for a cluster that commands need not name. */
     public Shell against(Cluster cluster) {
         return with("KQ_BOOTSTRAP_SERVER", cluster.bootstrap());
+    }
+
+    /**
+     * The same shell, but it runs each {@link PlainCommand} inside the test's JVM. A process costs
+     * about a CPU second, which adds up in tests that poll.
+     */
+    public Shell embeddingCommands() {
+        return new Shell(directory, environment, true);
     }
 
     /** Where it is. */
@@ -78,10 +91,37 @@ public final class Shell {
 
     /** Runs a line to its end, with an empty standard input. */
     public Ran run(String line) {
-        try (Window window = open(line)) {
-            window.endInput();
+        try (Window window = openWithoutInput(line)) {
             return window.awaitRan();
         }
+    }
+
+    /** Starts a line with an empty standard input. An embedded command has ended on return. */
+    public Window openWithoutInput(String line) {
+        Window window =
+                PlainCommand.parse(line)
+                        .filter(command -> embedsCommands)
+                        .map(command -> ended(line, runEmbedded(command)))
+                        .orElseGet(() -> open(line));
+        window.endInput();
+        return window;
+    }
+
+    private Ran runEmbedded(PlainCommand command) {
+        // Bash still does the quoting and the expansion.
+        String words = run("printf '%s\\0' " + command.arguments()).out();
+        List<String> arguments = List.of(words.substring(0, words.length() - 1).split("\0", -1));
+        String input = command.input().isEmpty() ? "" : run(command.input()).out();
+        return assertTimeoutPreemptively(
+                Window.END_BOUND,
+                () -> new EmbeddedCli(environment).run(arguments, input),
+                () -> "kq " + arguments);
+    }
+
+    /** A window that shows the result of a command that has already run. */
+    private Window ended(String line, Ran ran) {
+        return start(
+                line, List.of("/bin/bash", "-c", "exit " + ran.exitCode()), ran.out(), ran.err());
     }
 
     /** Starts a line whose input and output are pipes and files. */
@@ -99,6 +139,10 @@ public final class Shell {
     }
 
     private Window start(String line, List<String> words) {
+        return start(line, words, "", "");
+    }
+
+    private Window start(String line, List<String> words, String priorOut, String priorErr) {
         List<String> command = new ArrayList<>();
         // A build that runs in the background may have Ctrl-C ignored, and children inherit that.
         command.addAll(List.of("/usr/bin/env", "--default-signal=INT"));
@@ -109,11 +153,13 @@ public final class Shell {
         Path err = outputs.resolve(number + ".err");
         try {
             Files.createDirectories(outputs);
+            Files.writeString(out, priorOut);
+            Files.writeString(err, priorErr);
             ProcessBuilder builder =
                     new ProcessBuilder(command)
                             .directory(directory.toFile())
-                            .redirectOutput(out.toFile())
-                            .redirectError(err.toFile());
+                            .redirectOutput(Redirect.appendTo(out.toFile()))
+                            .redirectError(Redirect.appendTo(err.toFile()));
             builder.environment().clear();
             builder.environment().putAll(environment);
             return new Window(line, builder.start(), out, err);

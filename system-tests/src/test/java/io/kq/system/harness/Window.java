@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 /** A command that runs, with somebody who watches it, types, and can press Ctrl-C. */
 public final class Window implements AutoCloseable {
 
-    private static final Duration END_BOUND = Duration.ofSeconds(90);
+    static final Duration END_BOUND = Duration.ofSeconds(90);
 
     private final String line;
     private final Process process;

@@ -3,6 +3,7 @@ package io.kq.system.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.system.harness.Shell;
+import io.kq.system.harness.Window;
 import io.kq.system.session.Step.Mark;
 import java.time.Duration;
 import java.util.Map;
@@ -111,17 +112,17 @@ public final class SessionPlayer {
             throw new IllegalArgumentException(where(step) + ": this window is in use");
         }
         String line = step.text().replace(ADDRESS, address);
+        Window started;
+        if (atTerminal) {
+            started = shell.openAtTerminal(line);
+        } else {
+            started = main ? shell.openWithoutInput(line) : shell.open(line);
+        }
         OpenWindow window =
                 new OpenWindow(
-                        atTerminal ? shell.openAtTerminal(line) : shell.open(line),
-                        where(step) + " " + step.text(),
-                        atTerminal,
-                        this::asWritten);
+                        started, where(step) + " " + step.text(), atTerminal, this::asWritten);
         windows.put(step.window(), window);
         repeated = step.mark() == Mark.RUN_UNTIL ? () -> open(step) : null;
-        if (main && !atTerminal) {
-            window.endInput();
-        }
     }
 
     private String asWritten(String output) {
