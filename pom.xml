@@ -76,6 +76,7 @@
     <unit.tests>${quick.unit.tests}</unit.tests>
     <integration.tests>${quick.integration.tests}</integration.tests>
     <excluded.tags>slow</excluded.tags>
+    <fewer.seeds>true</fewer.seeds>
   </properties>
 
   <dependencyManagement>
@@ -192,6 +193,8 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
         <configuration>
           <includes><include>${unit.tests}</include></includes>
+          <excludedGroups>${excluded.tags}</excludedGroups>
+          <systemPropertyVariables><kq.quick>${fewer.seeds}</kq.quick></systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
           <!-- Unit tests and simulations run on one thread; a concurrent collector only adds work. -->
           <argLine>${test.jvm.options} -XX:+UseSerialGC</argLine>
@@ -238,6 +241,7 @@
         <unit.tests>**/*Test</unit.tests>
         <integration.tests>**/*IT</integration.tests>
         <excluded.tags/>
+        <fewer.seeds>false</fewer.seeds>
       </properties>
     </profile>
     <profile>
@@ -245,6 +249,12 @@
       <id>named-tests</id>
       <activation><property><name>it.test</name></property></activation>
       <properties><excluded.tags/></properties>
+    </profile>
+    <profile>
+      <!-- The same for -Dtest, which also runs all seeds. -->
+      <id>named-unit-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><excluded.tags/><fewer.seeds>false</fewer.seeds></properties>
     </profile>
     <profile>
       <!-- The same as deploy/src/main/dist/lib/jvm/java-24, for the JVMs of the tests. -->

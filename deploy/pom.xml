@@ -105,6 +105,7 @@
               <attach>false</attach>
               <appendAssemblyId>false</appendAssemblyId>
               <finalName>${dist.name}</finalName>
+              <recompressZippedFiles>false</recompressZippedFiles>
               <tarLongFileMode>posix</tarLongFileMode>
               <descriptors>
                 <descriptor>src/main/assembly/tar.xml</descriptor>

@@ -8,7 +8,7 @@
   <description>Rules over all modules, and tests that start real nodes.</description>
   <properties>
     <!-- Plain `mvn verify` runs these; FaultSmokeIT kills nodes of a three-node cluster under load. -Pslow runs all. -->
-    <quick.integration.tests>BadRequestsIT, CompactionIT, DamagedRecordsIT, FaultSmokeIT, NodePortIT, RecordViewsIT, ReleasedDataIT</quick.integration.tests>
+    <quick.integration.tests>BadRequestsIT, DamagedRecordsIT, FaultSmokeIT, NodePortIT, RecordViewsIT, ReleasedDataIT</quick.integration.tests>
   </properties>
   <dependencies>
     <dependency><groupId>io.kq</groupId><artifactId>kq-runtime</artifactId></dependency>

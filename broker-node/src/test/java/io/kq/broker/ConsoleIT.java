@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -112,6 +113,7 @@ class ConsoleIT {
     }
 
     @Test
+    @Tag("slow")
     void whoWatchesIsToldOfWhatChanges() throws Exception {
         HttpResponse<InputStream> response =
                 CLIENT.send(

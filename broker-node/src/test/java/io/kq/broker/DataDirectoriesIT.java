@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,6 +89,7 @@ class DataDirectoriesIT {
     }
 
     @Test
+    @Tag("slow")
     void directoryThatCannotBeUsedIsReportedAndTheOthersGoOn() throws IOException {
         try (InJvmNode node = start()) {
             create(node, "spread", 6);

@@ -37,6 +37,7 @@ import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -392,6 +393,7 @@ class GroupServiceIT {
 
     /** Three shards, pages of a thousand, each group once. */
     @Test
+    @Tag("slow")
     void tenThousandGroupsAreListedInPages() throws Exception {
         for (int i = 0; i < 10_000; i += 500) {
             var stub = GroupServiceGrpc.newFutureStub(node.channel());

@@ -8,6 +8,7 @@ import io.kq.log.slice.LogSlice;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.RandomSource;
+import io.kq.runtime.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 class ArbitrarySegmentTest {
 
-    private static final int SEEDS = 400;
+    private static final int SEEDS = Seeds.count(400);
     private static final int BATCHES = 12;
 
     @TempDir Path temp;

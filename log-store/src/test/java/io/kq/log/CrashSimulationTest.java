@@ -2,6 +2,7 @@ package io.kq.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.runtime.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class CrashSimulationTest {
 
-    private static final int SEEDS = 1000;
+    private static final int SEEDS = Seeds.count(1000);
     private static final int CANARY_SEEDS = 300;
 
     /** Memory, where there is some: the store's own fsyncs of small files prove nothing here. */

@@ -17,10 +17,12 @@ import java.security.cert.CertificateFactory;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLSession;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node makes of certificates that are replaced while it runs, one file after the other. */
+@Tag("slow")
 class ReplacedCertificatesTest {
 
     @TempDir private Path directory;

@@ -34,6 +34,7 @@ import io.kq.protocol.acl.PatternType;
 import io.kq.protocol.acl.Principal;
 import io.kq.protocol.acl.ResourceType;
 import io.kq.runtime.RandomSource;
+import io.kq.runtime.Seeds;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,7 +57,8 @@ import org.junit.jupiter.api.Test;
  */
 class MetadataSimulationTest {
 
-    private static final int SEEDS = 6;
+    private static final int LONG_SEED = 6;
+    private static final int SEEDS = Seeds.count(LONG_SEED);
     private static final int STEPS = 2_000;
 
     /** Of the last seed: long enough for much of what is remembered to be forgotten again. */
@@ -88,12 +90,12 @@ class MetadataSimulationTest {
         long first = fixed == null ? 1 : fixed;
         for (long seed = first; seed < first + (fixed == null ? SEEDS : 1); seed++) {
             try {
-                new Run(seed).run(seed == SEEDS ? LONG_STEPS : STEPS);
+                new Run(seed).run(seed == LONG_SEED ? LONG_STEPS : STEPS);
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError("-Dkq.seed=" + seed, e);
             }
         }
-        if (fixed == null) {
+        if (fixed == null && !Seeds.isQuick()) {
             assertThat(seen).containsOnlyKeys(Sometimes.values());
         }
     }

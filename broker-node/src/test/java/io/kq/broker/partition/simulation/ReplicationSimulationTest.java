@@ -2,6 +2,7 @@ package io.kq.broker.partition.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.runtime.Seeds;
 import java.util.EnumMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
  */
 class ReplicationSimulationTest {
 
-    private static final long SEEDS = Long.getLong("kq.replication.seeds", 1_000);
+    private static final long SEEDS = Long.getLong("kq.replication.seeds", Seeds.count(1_000));
     private static final long FIRST = Long.getLong("kq.replication.first", 1);
     private static final int TOLD_EVERY = 10_000;
 
@@ -31,7 +32,9 @@ class ReplicationSimulationTest {
                 System.out.println("seeds " + FIRST + " to " + seed + ": " + seen);
             }
         }
-        assertThat(seen).containsOnlyKeys(Sometimes.values());
+        if (!Seeds.isQuick()) {
+            assertThat(seen).containsOnlyKeys(Sometimes.values());
+        }
     }
 
     @Test

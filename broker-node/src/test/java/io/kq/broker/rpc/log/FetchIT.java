@@ -22,6 +22,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FetchIT {
@@ -188,6 +189,7 @@ class FetchIT {
 
     /** A6: an unpacked batch that is large is not kept for a reader that does not read. */
     @Test
+    @Tag("slow")
     void aLargeUnpackedBatchIsReadAnewWhenItsReaderReadsOn() {
         String[] values = new String[20_000];
         java.util.Arrays.fill(values, "x".repeat(1000));

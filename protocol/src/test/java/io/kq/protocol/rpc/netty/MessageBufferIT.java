@@ -46,6 +46,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.KeyManagerFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -138,6 +139,7 @@ class MessageBufferIT {
     }
 
     @Test
+    @Tag("slow")
     void bytesThatAreEncryptedArriveToo(@TempDir Path directory)
             throws IOException, GeneralSecurityException, InterruptedException {
         SslContext node = GrpcSslContexts.configure(keys(directory)).build();

@@ -1,0 +1,21 @@
+package io.kq.runtime;
+
+/**
+ * How many seeds a simulation runs: all in the slow profile, a fifth in plain {@code mvn verify}.
+ */
+public final class Seeds {
+
+    private static final int QUICK_DIVISOR = 5;
+
+    private Seeds() {}
+
+    /** Whether this is the quick run, in which rare events may not occur. */
+    public static boolean isQuick() {
+        return Boolean.getBoolean("kq.quick");
+    }
+
+    /** The count for this run, given that of the full run. */
+    public static int count(int full) {
+        return isQuick() ? Math.max(1, full / QUICK_DIVISOR) : full;
+    }
+}
