@@ -50,7 +50,7 @@ final class LogMetrics {
         this.columns = columns(registry);
         this.topicBytes =
                 MultiGauge.builder("kq.log.topic.bytes")
-                        .description("Bytes of a topic's replicas here, of the largest topics")
+                        .description("Size of a topic's replicas on this node; largest topics only")
                         .register(registry);
         scraped.durations(
                 "kq_log_fsync_duration_seconds", "Duration of the fsync of one log", this::syncs);

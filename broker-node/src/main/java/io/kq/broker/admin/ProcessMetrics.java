@@ -17,7 +17,7 @@ final class ProcessMetrics {
 
     static void register(MeterRegistry registry, JvmGcMetrics garbage, int nodeId, String version) {
         Gauge.builder("kq.build.info", () -> 1)
-                .description("Always 1; the labels say which node, kq and Java this is")
+                .description("Always 1; labels give the node id and the kq and Java versions")
                 .tag("node", Integer.toString(nodeId))
                 .tag("version", version)
                 .tag("java", Runtime.version().toString())

@@ -157,7 +157,7 @@ public final class Birth {
     private void tellOfVote() {
         if (identity.lostItsVote()) {
             log.warn(
-                    "THIS NODE'S DISK IS NEW AND ITS VOTE IS LOST: the metadata quorum knows this"
+                    "This voter has a new disk and cannot vote: the metadata quorum knows this"
                             + " voter with another disk. It runs as a broker only until you run: kq"
                             + " cluster replace-voter {}",
                     config.nodeId());

@@ -15,11 +15,11 @@ class MetricsReferenceTest {
             """
             # Metrics
 
-            `http://<admin.listener>/metrics` in the text form of Prometheus. Beside these: Micrometer's meters of the JVM and the
-            process (`jvm_*`, `process_*`, `system_*`). What to watch, and what to do: [monitoring](../monitoring.md). Made from
-            the code: `MetricsReferenceTest` writes it anew.
+            Generated from the code; a test keeps this page current. Each node serves these metrics in Prometheus text format at
+            `http://<admin.listener>/metrics`, with Micrometer's JVM and process metrics (`jvm_*`, `process_*`, `system_*`). For
+            alerts and runbooks, see [monitoring](../monitoring.md).
 
-            | name | kind | what it is |
+            | name | type | description |
             |---|---|---|
             """;
 

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
             "Manage ACLs. Access is denied unless an ACL allows it, and a deny rule",
             "overrides an allow rule. (kafka-acls)",
             "",
-            "Read, Write, Delete and Alter imply Describe; AlterConfigs, DescribeConfigs.",
+            "Read, Write, Delete and Alter imply Describe; AlterConfigs implies DescribeConfigs.",
             "On a terminal, --remove asks for confirmation.",
             "",
             "Examples:",

@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
 /** {@code kq node status}: what a node holds, and what its stop would mean. */
 @Command(
         customSynopsis = "kq node status [ID] [OPTIONS]",
-        description = {"", "Show what a node, or each node, holds and whether it is safe to stop."},
+        description = {"", "Show each node's replicas and whether the node is safe to stop."},
         footer = {
             "",
             "ARRIVING, LEAVING: replicas that a reassignment adds or removes. STOP-OFFLINE:",

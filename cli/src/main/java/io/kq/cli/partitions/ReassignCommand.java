@@ -65,7 +65,7 @@ public final class ReassignCommand implements Callable<Integer> {
                 description = "Propose an assignment. Changes nothing.")
         boolean generate;
 
-        @Option(names = "--execute", description = "Begin.")
+        @Option(names = "--execute", description = "Start the reassignment.")
         boolean execute;
 
         @Option(names = "--verify", description = "Show progress: exit 0 if complete, 10 if not.")
