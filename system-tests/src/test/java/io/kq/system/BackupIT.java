@@ -46,7 +46,7 @@ class BackupIT {
     void clusterOfWhichNothingIsLeftComesBackAsItWas() throws IOException {
         try (Cluster cluster = Cluster.start(directory.resolve("cluster"), 3)) {
             shell = Shell.in(directory).against(cluster).embeddingCommands();
-            ok(String.join(" && ", MADE));
+            MADE.forEach(this::ok);
             List<String> before = facts("running");
             assertThat(before).hasSizeGreaterThan(12);
             NodeProcess dead = backUpWhileTheLeaderDies(cluster, before);

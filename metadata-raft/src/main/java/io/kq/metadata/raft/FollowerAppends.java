@@ -12,15 +12,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
-/** Passes a leader's appends to Ratis, around three faults of its followers. Any thread. */
+/** Passes a leader's appends to Ratis, around the faults of its followers. Any thread. */
 final class FollowerAppends {
 
     private static final String RATIS_PACKAGE = "org.apache.ratis.server.impl.";
@@ -50,14 +52,19 @@ final class FollowerAppends {
      * @param ratis returns once the entries are in the log, synced or not
      */
     void append(AppendEntriesRequestProto received, Consumer<AppendEntriesRequestProto> ratis) {
-        AppendEntriesRequestProto request = withVerifiedCommit(received);
-        Optional<RaftServer.Division> found =
-                request.getEntriesCount() == 0 ? Optional.empty() : division(request);
+        Optional<RaftServer.Division> found = division(received.getServerRequest());
         if (found.isEmpty()) {
-            ratis.accept(request);
+            // Ratis responds with the error.
+            ratis.accept(received);
             return;
         }
         RaftServer.Division group = found.get();
+        AppendEntriesRequestProto request =
+                withoutEarlyElections(withVerifiedCommit(received), group);
+        if (request.getEntriesCount() == 0 || !hasStarted(group)) {
+            ratis.accept(request);
+            return;
+        }
         synchronized (locks.computeIfAbsent(group.getMemberId().getGroupId(), id -> new Object())) {
             SortedSet<Long> configurations = new TreeSet<>();
             configurations.add(group.getRaftConf().getLogEntryIndex());
@@ -84,12 +91,42 @@ final class FollowerAppends {
                 : request.toBuilder().setLeaderCommit(last).build();
     }
 
-    private Optional<RaftServer.Division> division(AppendEntriesRequestProto request) {
+    /**
+     * Ratis starts a joining follower's election timer when the leader says that it has caught up,
+     * which can be before its log names it as a voter. If the timer then fires, Ratis takes the
+     * follower for a removed voter and closes its group for good.
+     */
+    private static AppendEntriesRequestProto withoutEarlyElections(
+            AppendEntriesRequestProto request, RaftServer.Division group) {
+        boolean joining = group.getInfo().getLifeCycleState() == LifeCycle.State.STARTING;
+        if (!joining || group.getRaftConf().getPeer(group.getId()) != null) {
+            return request;
+        }
+        boolean named =
+                request.getEntriesList().stream()
+                        .filter(LogEntryProto::hasConfigurationEntry)
+                        .map(LogProtoUtils::toRaftConfiguration)
+                        .anyMatch(voters -> voters.getPeer(group.getId()) != null);
+        return named ? request : request.toBuilder().setInitializing(true).build();
+    }
+
+    /**
+     * Whether the group of this request has opened its log. Ratis checks that before an append but
+     * not before a snapshot, which would start the election timer too early as well.
+     */
+    boolean hasStarted(RaftRpcRequestProto request) {
+        return division(request).filter(FollowerAppends::hasStarted).isPresent();
+    }
+
+    private static boolean hasStarted(RaftServer.Division group) {
+        return group.getInfo().getCurrentRole() != null;
+    }
+
+    private Optional<RaftServer.Division> division(RaftRpcRequestProto request) {
         try {
-            RaftGroupId id = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
+            RaftGroupId id = ProtoUtils.toRaftGroupId(request.getRaftGroupId());
             return Optional.of(Objects.requireNonNull(server).getDivision(id));
         } catch (IOException | IllegalArgumentException unknownGroup) {
-            // Ratis responds with the error.
             return Optional.empty();
         }
     }

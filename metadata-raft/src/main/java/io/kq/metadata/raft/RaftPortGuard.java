@@ -100,6 +100,11 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
                 return;
             }
             Status verdict = header(message).map(this::check).orElse(Status.UNIMPLEMENTED);
+            if (verdict.isOk()
+                    && message instanceof InstallSnapshotRequestProto snapshot
+                    && !appends.hasStarted(snapshot.getServerRequest())) {
+                verdict = Status.UNAVAILABLE.withDescription("the Raft group has not started yet");
+            }
             if (!verdict.isOk()) {
                 rejected = true;
                 call.close(verdict, new Metadata());

@@ -1,20 +1,28 @@
 package io.kq.metadata.raft;
 
+import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.metadata.record.VoterSet.Voter;
+import io.kq.metadata.shard.ShardImage;
+import io.kq.metadata.snapshot.FirstState;
+import io.kq.metadata.snapshot.ShardSnapshotFile;
 import io.kq.runtime.FreePorts;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
@@ -42,12 +50,16 @@ class RaftPortGuardIT {
     private static final UUID OLD_DISK = new UUID(1, 1);
     private static final UUID NEW_DISK = new UUID(2, 1);
 
+    private final CountDownLatch shardStarting = new CountDownLatch(1);
+    private final CountDownLatch shardMayStart = new CountDownLatch(1);
+
+    @TempDir private Path directory;
     private RatisQuorum voter;
     private ManagedChannel channel;
     private RaftServerProtocolServiceStub leader;
 
     @BeforeEach
-    void start(@TempDir Path directory) throws IOException {
+    void start() throws IOException {
         int port = FreePorts.next();
         voter =
                 RatisQuorum.start(
@@ -56,9 +68,7 @@ class RaftPortGuardIT {
                         NEW_DISK,
                         RaftConfig.of(List.of(), directory, "127.0.0.1", port),
                         new RatisQuorumIT.NoEvents(),
-                        shard -> {
-                            throw new IllegalStateException("no shard");
-                        },
+                        shard -> new SlowShard(),
                         (where, cause) -> {
                             throw new IllegalStateException(where, cause);
                         });
@@ -68,6 +78,7 @@ class RaftPortGuardIT {
 
     @AfterEach
     void stop() {
+        shardMayStart.countDown();
         channel.shutdownNow();
         voter.abandon();
     }
@@ -124,6 +135,65 @@ class RaftPortGuardIT {
         append(entries(2).toBuilder().setLeaderCommit(0).build());
         assertThat(voter.metadata().view().committedIndex()).isEqualTo(-1);
         append(entries(2, configuration(2, 0, 0, 1, 2)));
+    }
+
+    /**
+     * An election timer would close the group for good, because this node is not among its voters.
+     */
+    @Test
+    void startsNoElectionTimerBeforeItsLogNamesItAsAVoter() throws Exception {
+        append(entries(1, configuration(1, 0, 0, 2)).toBuilder().setInitializing(false).build());
+        assertThat(takesPartInElections()).isFalse();
+        append(
+                entries(1, configuration(1, 0, 0, 2), configuration(1, 1, 0, 1, 2)).toBuilder()
+                        .setInitializing(false)
+                        .build());
+        assertThat(takesPartInElections()).isTrue();
+    }
+
+    @Test
+    void acceptsNoSnapshotForAShardUntilItHasStarted() throws Exception {
+        RaftGroupIdProto.Builder shard =
+                RaftGroupIdProto.newBuilder().setId(RaftNames.shardId("cluster", 0).toByteString());
+        InstallSnapshotRequestProto snapshot =
+                InstallSnapshotRequestProto.newBuilder()
+                        .setServerRequest(headerFor(NEW_DISK).toBuilder().setRaftGroupId(shard))
+                        .setLeaderTerm(1)
+                        .setSnapshotChunk(SnapshotChunkProto.newBuilder().setRequestId("snapshot"))
+                        .build();
+        Status.Code unknown = send(snapshot);
+
+        // Loading this state holds up the start, after Ratis has registered the group.
+        Path restored = FirstState.of(directory, FirstState.nameOfShard(0));
+        Files.createDirectories(restored.getParent());
+        ShardSnapshotFile.write(restored, ShardImage.EMPTY);
+        FutureTask<RatisShard> opening = new FutureTask<>(() -> voter.openShard(0, List.of()));
+        new Thread(opening).start();
+        assertThat(shardStarting.await(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(send(snapshot)).isEqualTo(Status.Code.UNAVAILABLE).isEqualTo(unknown);
+
+        shardMayStart.countDown();
+        opening.get(30, TimeUnit.SECONDS);
+        assertThat(send(snapshot)).isEqualTo(Status.Code.OK);
+    }
+
+    private Status.Code send(InstallSnapshotRequestProto snapshot) throws Exception {
+        Outcome<InstallSnapshotReplyProto> outcome = new Outcome<>();
+        leader.installSnapshot(outcome).onNext(snapshot);
+        return outcome.end
+                .applyToEither(outcome.reply.thenApply(reply -> Status.OK), Status::getCode)
+                .get(30, TimeUnit.SECONDS);
+    }
+
+    private boolean takesPartInElections() throws Exception {
+        Outcome<RequestVoteReplyProto> outcome = new Outcome<>();
+        leader.requestVote(
+                RequestVoteRequestProto.newBuilder()
+                        .setServerRequest(headerFor(NEW_DISK))
+                        .setPreVote(true)
+                        .build(),
+                outcome);
+        return outcome.end.get(30, TimeUnit.SECONDS).isOk();
     }
 
     private void append(AppendEntriesRequestProto request) throws Exception {
@@ -183,6 +253,15 @@ class RaftPortGuardIT {
                         RaftGroupIdProto.newBuilder()
                                 .setId(RaftNames.groupId("cluster").toByteString()))
                 .build();
+    }
+
+    private final class SlowShard extends RatisQuorumIT.NoEvents implements ShardEvents {
+
+        @Override
+        public void onApplied(ShardImage image) {
+            shardStarting.countDown();
+            eventually("the shard may start", () -> shardMayStart.getCount() == 0);
+        }
     }
 
     private static final class Outcome<R> implements StreamObserver<R> {
