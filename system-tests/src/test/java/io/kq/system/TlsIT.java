@@ -119,7 +119,7 @@ class TlsIT {
                                                 ControllerServiceGrpc.newBlockingStub(channel)
                                                         .allocateProducerIds(idsOf(2))))
                 .hasMessageContaining("PERMISSION_DENIED")
-                .hasMessageContaining("not of node 2");
+                .hasMessageContaining("not for node 2");
         assertThatThrownBy(
                         () ->
                                 call(
