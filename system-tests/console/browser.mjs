@@ -96,6 +96,7 @@ async function records(page) {
     await page.getByRole("button", { name: "Produce" }).click();
     await until("it is shown", async () => (await cells(page, "Key")).flat().includes("by hand"));
   });
+  await claim("typed text survives an update of the page", async () => same(await page.locator("[name=key]").inputValue(), "by hand"));
   await claim("a header line without '=' is rejected, not dropped", async () => {
     await page.locator(".produce summary").click();
     await page.locator("[name=headers]").fill("trace-id: 42");

@@ -4,6 +4,10 @@
 
 const SVG = new Set(["svg", "path"]);
 
+// Symbols, because a form exposes its fields as properties: one named "key" would hide a plain property of that name.
+const KEY = Symbol("key");
+const GIVEN = Symbol("given");
+
 /** A node to be: a tag with what it has. `on...` are handlers, `hook` is told of the element each time. */
 export function h(tag, props, ...children) {
   return { tag, props: props ?? {}, children: children.flat(Infinity).filter((c) => c !== null && c !== undefined && c !== false) };
@@ -14,7 +18,7 @@ export function render(parent, ...children) {
   const wanted = children.flat(Infinity).filter((c) => c !== null && c !== undefined && c !== false);
   const keyed = new Map();
   for (const node of parent.childNodes) {
-    if (node.key !== undefined) keyed.set(node.key, node);
+    if (node[KEY] !== undefined) keyed.set(node[KEY], node);
   }
   let at = parent.firstChild;
   for (const want of wanted) {
@@ -38,7 +42,7 @@ export function render(parent, ...children) {
 
 function fits(node, want) {
   if (!want.tag) return node.nodeType === Node.TEXT_NODE;
-  return node.localName === want.tag && node.key === want.props.key;
+  return node.localName === want.tag && node[KEY] === want.props.key;
 }
 
 function create(want) {
@@ -46,8 +50,8 @@ function create(want) {
   const node = SVG.has(want.tag)
     ? document.createElementNS("http://www.w3.org/2000/svg", want.tag)
     : document.createElement(want.tag);
-  node.key = want.props.key;
-  node.given = {};
+  node[KEY] = want.props.key;
+  node[GIVEN] = {};
   return node;
 }
 
@@ -58,14 +62,14 @@ function update(node, want) {
     return;
   }
   const props = want.props;
-  const before = node.given;
+  const before = node[GIVEN];
   for (const name of Object.keys(before)) {
     if (!(name in props)) set(node, name, null);
   }
   for (const [name, value] of Object.entries(props)) {
     if (name !== "value" && before[name] !== value) set(node, name, value);
   }
-  node.given = props;
+  node[GIVEN] = props;
   if (!props.opaque) render(node, want.children);
   // What somebody has typed since is his; and a choice needs its options first.
   if ("value" in props && before.value !== props.value) node.value = props.value;
