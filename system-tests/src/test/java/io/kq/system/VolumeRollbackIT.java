@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -146,6 +147,25 @@ class VolumeRollbackIT {
 
         eventually("the follower leads", () -> partition("pair").leader() == 1 - leader);
         assertThat(earliest(pair)).isEqualTo(60);
+    }
+
+    @Test
+    void newReplicaCatchesUpWithALogThatStartsInsideABatch() {
+        create("single", List.of(0), Map.of());
+        produce(List.of("single"), 1, 1000);
+        TopicPartition single = new TopicPartition("single", 0);
+        assertThat(delete(single, 601).logStartOffset()).isEqualTo(601);
+
+        admin.alterReplicas(Map.of(single, Optional.of(List.of(1))), false).join();
+
+        eventually("node 1 leads", () -> partition("single").leader() == 1);
+        cluster.node(1).kill();
+        start(1);
+        eventually("the log start survives", () -> earliest(single) == 601);
+        Shell shell = Shell.in(directory).against(cluster).embeddingCommands();
+        assertThat(shell.run("kq consume --from-beginning --until-end -t single").out().lines())
+                .containsExactlyElementsOf(
+                        IntStream.rangeClosed(602, 1000).mapToObj(String::valueOf).toList());
     }
 
     /** Node 0 is the last to stop, so the metadata expects it to have every record. */

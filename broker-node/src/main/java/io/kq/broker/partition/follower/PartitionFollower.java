@@ -9,6 +9,7 @@ import io.kq.broker.partition.core.follower.FollowerEffect.AdvanceLogStart;
 import io.kq.broker.partition.core.follower.FollowerEffect.Cut;
 import io.kq.broker.partition.core.follower.FollowerEffect.Halt;
 import io.kq.broker.partition.core.follower.FollowerEffect.Restart;
+import io.kq.broker.partition.core.follower.FollowerEffect.RestartInBatch;
 import io.kq.broker.partition.core.follower.FollowerEffect.Subscribe;
 import io.kq.broker.partition.core.follower.FollowerEffect.Take;
 import io.kq.broker.partition.core.follower.FollowerEffect.Unsubscribe;
@@ -170,8 +171,18 @@ public final class PartitionFollower implements Follower {
         lock.lock();
         try {
             long base = batches.isEmpty() ? Pushed.NO_DATA : beginning(batches.get(0).header());
+            boolean spansLogStart =
+                    !batches.isEmpty()
+                            && spans(batches.get(0).header(), logStartOffset)
+                            && countOfEpoch(batches, leaderEpoch) > 0;
             stepLocked(
-                    new Pushed(generation, leaderEpoch, base, highWatermark, logStartOffset),
+                    new Pushed(
+                            generation,
+                            leaderEpoch,
+                            base,
+                            highWatermark,
+                            logStartOffset,
+                            spansLogStart),
                     effects);
             if (effects.removeIf(effect -> effect instanceof Take)) {
                 takeLocked(batches, leaderEpoch, effects);
@@ -179,8 +190,37 @@ public final class PartitionFollower implements Follower {
         } finally {
             lock.unlock();
         }
-        run(effects);
+        for (FollowerEffect effect : effects) {
+            if (effect instanceof RestartInBatch restart) {
+                restartIn(batches.get(0), restart.startOffset());
+            } else {
+                run(effect);
+            }
+        }
         makeDurable();
+    }
+
+    /** DeleteRecords can move the log start into a batch. A placeholder is appended in part. */
+    private static boolean spans(RecordBatchHeader header, long offset) {
+        return header.baseOffset() < offset
+                && offset < header.nextOffset()
+                && !header.isPlaceholder();
+    }
+
+    /**
+     * Batches are replicated whole. After a crash between these steps the log starts too early,
+     * which keeps the replica out of the ISR until it has followed the leader's log start (R18).
+     */
+    private void restartIn(BatchBytes pushed, long startOffset) {
+        // The pushed bytes are valid only during the call.
+        BatchBytes batch = BatchBytes.of(pushed.toContiguous());
+        change(
+                "reset",
+                () -> {
+                    restarted(files.restart(batch.header().baseOffset()));
+                    log.appendAsFollower(List.of(batch), clock.epochMillis());
+                    log.deleteRecords(startOffset);
+                });
     }
 
     /**
@@ -302,7 +342,7 @@ public final class PartitionFollower implements Follower {
             long delay = Math.max(0, wake.nanos() - clock.nanoTime());
             timers.schedule(Duration.ofNanos(delay), () -> step(new FollowerInput.Ticked()));
         } else if (effect instanceof Cut cut) {
-            change("cut", () -> log.truncateTo(cut.endOffset()));
+            change("cut", () -> truncate(cut));
         } else if (effect instanceof Restart restart) {
             change("reset", () -> restarted(files.restart(restart.startOffset())));
         } else if (effect instanceof AdvanceLogStart advance) {
@@ -344,6 +384,18 @@ public final class PartitionFollower implements Follower {
                     }
                     step(new FollowerInput.LogChanged(endsOf(log)));
                 });
+    }
+
+    private void truncate(Cut cut) {
+        try {
+            log.truncateTo(cut.endOffset());
+        } catch (RejectedException e) {
+            boolean insideBatch = e.code() == ErrorCode.INVALID_ARGUMENT;
+            if (!insideBatch || !cut.toLeaderLogStart()) {
+                throw e;
+            }
+            restarted(files.restart(cut.endOffset()));
+        }
     }
 
     private void restarted(PartitionLog begun) {

@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a follower does to its log, its files and its leader when its core has decided. */
 class PartitionFollowerTest {
@@ -37,7 +39,9 @@ class PartitionFollowerTest {
     private PartitionFollower follower = following(log, false);
 
     private PartitionFollower following(MemoryLog copy, boolean fsync) {
-        FollowerState begin = FollowerState.of(PartitionFollower.endsOf(copy), fsync, 0, 0, -1);
+        FollowerState begin =
+                FollowerState.of(
+                        PartitionFollower.endsOf(copy), fsync, 0, copy.logStartOffset(), -1);
         return new PartitionFollower(
                 new TopicPartition("t", 0), copy, begin, new Leader(), files, clock, loop);
     }
@@ -153,6 +157,52 @@ class PartitionFollowerTest {
         assertThat(take()).isEqualTo("subscribe 1 generation 2 epoch 3 end 50 last -1");
         follower.pushed(2, 3, 90, 50, batch(50, 3));
         assertThat(follower.log().logEndOffset()).isEqualTo(54);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 48, 50})
+    void copiesTheWholeBatchThatContainsTheLeadersLogStart(long ownEnd) {
+        log.beginAt(ownEnd);
+        follower = following(log, false);
+        follower.follow(leader(1, 3));
+        take();
+
+        follower.pushed(1, 3, 90, 50, batch(48, 3));
+        files.work();
+
+        assertThat(follower.log().logStartOffset()).isEqualTo(50);
+        assertThat(take())
+                .isEqualTo("unsubscribe 1, subscribe 1 generation 2 epoch 3 end 52 last 3");
+        follower.pushed(2, 3, 90, 50, batch(52, 3));
+        assertThat(follower.log().logEndOffset()).isEqualTo(56);
+    }
+
+    @Test
+    void keepsItsLogIfItAlreadyHasTheBatchThatContainsTheLeadersLogStart() {
+        hasFour(4);
+        follower.pushed(1, 3, 4, 2, batch(0, 3));
+        files.work();
+        assertThat(follower.log()).isSameAs(log);
+        assertThat(log.logStartOffset()).isEqualTo(2);
+    }
+
+    @Test
+    void restartsIfTheLeadersLogStartIsInsideADivergedBatch() {
+        hasFour(0);
+        log.failCuts(ErrorCode.INVALID_ARGUMENT);
+        follower.diverged(1, 3, -1, 2);
+        files.work();
+        assertThat(take()).isEqualTo("subscribe 1 generation 2 epoch 3 end 2 last -1");
+    }
+
+    @Test
+    void keepsItsLogIfAnyOtherTruncationFallsInsideABatch() {
+        hasFour(0);
+        log.failCuts(ErrorCode.INVALID_ARGUMENT);
+        follower.diverged(1, 3, 3, 2);
+        files.work();
+        assertThat(follower.log()).isSameAs(log);
+        assertThat(log.logEndOffset()).isEqualTo(4);
     }
 
     @Test

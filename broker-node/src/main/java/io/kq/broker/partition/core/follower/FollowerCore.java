@@ -5,6 +5,7 @@ import io.kq.broker.partition.core.follower.FollowerEffect.AdvanceLogStart;
 import io.kq.broker.partition.core.follower.FollowerEffect.Cut;
 import io.kq.broker.partition.core.follower.FollowerEffect.Halt;
 import io.kq.broker.partition.core.follower.FollowerEffect.Restart;
+import io.kq.broker.partition.core.follower.FollowerEffect.RestartInBatch;
 import io.kq.broker.partition.core.follower.FollowerEffect.Subscribe;
 import io.kq.broker.partition.core.follower.FollowerEffect.Take;
 import io.kq.broker.partition.core.follower.FollowerEffect.Unsubscribe;
@@ -158,6 +159,11 @@ public final class FollowerCore {
         if (state.storageFailed()) {
             return failed(state);
         }
+        if (input.spansLogStart() && input.leaderLogStart() >= state.log().endOffset()) {
+            return new Step(
+                    state.with(Phase.CUTTING),
+                    List.of(unsubscribe(state), new RestartInBatch(input.leaderLogStart())));
+        }
         if (input.leaderLogStart() > state.log().endOffset()) {
             return new Step(
                     state.with(Phase.CUTTING),
@@ -275,7 +281,9 @@ public final class FollowerCore {
                     state.with(Phase.HALTED), List.of(new Halt(point, state.highWatermark())));
         }
         FollowerEffect cut =
-                point < state.log().startOffset() ? new Restart(point) : new Cut(point);
+                point < state.log().startOffset()
+                        ? new Restart(point)
+                        : new Cut(point, input.epoch() < 0);
         return new Step(state.with(Phase.CUTTING), List.of(cut));
     }
 

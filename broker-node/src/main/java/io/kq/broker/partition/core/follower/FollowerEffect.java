@@ -13,13 +13,28 @@ public sealed interface FollowerEffect {
     /** Appends what was pushed; {@link FollowerInput.Appended} follows. */
     record Take() implements FollowerEffect {}
 
-    /** Cuts the log; {@link FollowerInput.LogChanged} follows. */
-    record Cut(long endOffset) implements FollowerEffect {}
+    /**
+     * Cuts the log; {@link FollowerInput.LogChanged} follows.
+     *
+     * @param toLeaderLogStart the leader has deleted everything before the offset. It may then be
+     *     inside a batch of this log, which is emptied instead
+     */
+    record Cut(long endOffset, boolean toLeaderLogStart) implements FollowerEffect {
+        public Cut(long endOffset) {
+            this(endOffset, false);
+        }
+    }
 
     /**
      * Throws the log away and begins anew at an offset; {@link FollowerInput.LogChanged} follows.
      */
     record Restart(long startOffset) implements FollowerEffect {}
+
+    /**
+     * Replaces the log with the first pushed batch, and deletes that batch's records before {@code
+     * startOffset}; {@link FollowerInput.LogChanged} follows.
+     */
+    record RestartInBatch(long startOffset) implements FollowerEffect {}
 
     /** Deletes the records before an offset; {@link FollowerInput.StartAdvanced} follows. */
     record AdvanceLogStart(long startOffset) implements FollowerEffect {}

@@ -13,16 +13,27 @@ public sealed interface FollowerInput {
      * @param baseOffset of the first batch, {@link #NO_DATA} if there is none
      * @param leaderHighWatermark as the leader knows it
      * @param leaderLogStart first offset that the leader still has
+     * @param spansLogStart the first batch has records both before and from {@code leaderLogStart}
      */
     record Pushed(
             long generation,
             int leaderEpoch,
             long baseOffset,
             long leaderHighWatermark,
-            long leaderLogStart)
+            long leaderLogStart,
+            boolean spansLogStart)
             implements FollowerInput {
 
         public static final long NO_DATA = -1;
+
+        public Pushed(
+                long generation,
+                int leaderEpoch,
+                long baseOffset,
+                long leaderHighWatermark,
+                long leaderLogStart) {
+            this(generation, leaderEpoch, baseOffset, leaderHighWatermark, leaderLogStart, false);
+        }
 
         public boolean hasData() {
             return baseOffset != NO_DATA;

@@ -223,7 +223,7 @@ class FollowerCoreTest {
         now = PAUSE;
         step(new Ticked());
         diverge(-1, 90, -1, 20);
-        assertThat(effects).containsExactly(new Cut(90));
+        assertThat(effects).containsExactly(new Cut(90, true));
     }
 
     /** Rule 7 (R14). */
