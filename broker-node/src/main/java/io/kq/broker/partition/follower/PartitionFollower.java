@@ -391,7 +391,7 @@ public final class PartitionFollower implements Follower {
             log.truncateTo(cut.endOffset());
         } catch (RejectedException e) {
             boolean insideBatch = e.code() == ErrorCode.INVALID_ARGUMENT;
-            if (!insideBatch || !cut.toLeaderLogStart()) {
+            if (!insideBatch || !cut.toLogStart()) {
                 throw e;
             }
             restarted(files.restart(cut.endOffset()));

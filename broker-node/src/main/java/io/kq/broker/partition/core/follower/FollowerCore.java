@@ -280,10 +280,9 @@ public final class FollowerCore {
             return new Step(
                     state.with(Phase.HALTED), List.of(new Halt(point, state.highWatermark())));
         }
+        boolean toLogStart = input.epoch() < 0 || point == state.log().startOffset();
         FollowerEffect cut =
-                point < state.log().startOffset()
-                        ? new Restart(point)
-                        : new Cut(point, input.epoch() < 0);
+                point < state.log().startOffset() ? new Restart(point) : new Cut(point, toLogStart);
         return new Step(state.with(Phase.CUTTING), List.of(cut));
     }
 

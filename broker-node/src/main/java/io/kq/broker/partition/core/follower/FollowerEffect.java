@@ -16,10 +16,10 @@ public sealed interface FollowerEffect {
     /**
      * Cuts the log; {@link FollowerInput.LogChanged} follows.
      *
-     * @param toLeaderLogStart the leader has deleted everything before the offset. It may then be
-     *     inside a batch of this log, which is emptied instead
+     * @param toLogStart the offset is the leader's log start or this log's, so everything before it
+     *     is deleted. It may then be inside a batch of this log, which is emptied instead
      */
-    record Cut(long endOffset, boolean toLeaderLogStart) implements FollowerEffect {
+    record Cut(long endOffset, boolean toLogStart) implements FollowerEffect {
         public Cut(long endOffset) {
             this(endOffset, false);
         }

@@ -289,6 +289,14 @@ class FollowerCoreTest {
         assertThat(effects).containsExactly(new Halt(49, 50));
     }
 
+    /** Rule 6: DeleteRecords may have moved its own log start into a batch. */
+    @Test
+    void truncationToItsOwnLogStartMayEmptyTheLog() {
+        follow();
+        diverge(4, 60, 4, 20);
+        assertThat(effects).containsExactly(new Cut(20, true));
+    }
+
     /** Rule 8. */
     @Test
     void beginsAnewWhereTheLeadersLogStartsBehindItsOwnEnd() {
