@@ -178,6 +178,42 @@ class PartitionFollowerTest {
     }
 
     @Test
+    void retriesARestartInABatchAfterADiskFailure() {
+        hasFour(4);
+        files.failure = new RejectedException(ErrorCode.DISK_FULL, "no room");
+        follower.pushed(1, 3, 90, 50, batch(48, 3));
+        files.work();
+        assertThat(follower.state().phase()).isEqualTo(Phase.IDLE);
+
+        files.failure = null;
+        follower.tick();
+        follower.pushed(2, 3, 90, 50, batch(48, 3));
+        files.work();
+        assertThat(follower.log().logStartOffset()).isEqualTo(50);
+        assertThat(follower.log().logEndOffset()).isEqualTo(52);
+    }
+
+    @Test
+    void finishesARestartInABatchThatACrashInterruptedAfterTheAppend() {
+        log.beginAt(48);
+        log.appendAsFollower(batch(48, 3), 0);
+        follower = following(log, false);
+        follower.follow(leader(1, 3));
+        follower.pushed(1, 3, 90, 50, List.of());
+        files.work();
+        assertThat(follower.log().logStartOffset()).isEqualTo(50);
+        assertThat(follower.log().logEndOffset()).isEqualTo(52);
+    }
+
+    @Test
+    void doesNotRestartInABatchOfALaterEpoch() {
+        hasFour(4);
+        follower.pushed(1, 3, 90, 50, batch(48, 4));
+        files.work();
+        assertThat(take()).endsWith("end 50 last -1");
+    }
+
+    @Test
     void keepsItsLogIfItAlreadyHasTheBatchThatContainsTheLeadersLogStart() {
         hasFour(4);
         follower.pushed(1, 3, 4, 2, batch(0, 3));
