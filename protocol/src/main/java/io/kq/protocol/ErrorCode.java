@@ -194,6 +194,30 @@ public enum ErrorCode {
             Status.FAILED_PRECONDITION,
             "The partition has no state for this producer id, and the batch does not have the first"
                     + " sequence number."),
+    INVALID_PRODUCER_ID_MAPPING(
+            Retry.NEVER,
+            Status.FAILED_PRECONDITION,
+            "The producer id does not belong to the transactional id, or the transactional id has"
+                    + " expired."),
+    INVALID_TXN_STATE(
+            Retry.NEVER,
+            Status.FAILED_PRECONDITION,
+            "No transaction is open, it does not include the partition or group, or it has ended"
+                    + " with the opposite outcome."),
+    CONCURRENT_TRANSACTIONS(
+            Retry.BACKOFF,
+            Status.UNAVAILABLE,
+            "The producer's previous transaction is still being completed."),
+    INVALID_TRANSACTION_TIMEOUT(
+            Retry.NEVER,
+            Status.INVALID_ARGUMENT,
+            "The transaction timeout is not positive, or exceeds transaction.max.timeout.ms."),
+    TRANSACTIONAL_ID_NOT_FOUND(
+            Retry.NEVER, Status.NOT_FOUND, "The transactional id does not exist, or has expired."),
+    UNSTABLE_OFFSET_COMMIT(
+            Retry.BACKOFF,
+            Status.UNAVAILABLE,
+            "A transaction that has not completed includes an offset for the partition."),
     CORRUPT_BATCH(
             Retry.NEVER,
             Status.INVALID_ARGUMENT,

@@ -9,6 +9,7 @@ import static io.kq.protocol.acl.AclOperation.WRITE;
 import static io.kq.protocol.acl.ResourceType.CLUSTER;
 import static io.kq.protocol.acl.ResourceType.GROUP;
 import static io.kq.protocol.acl.ResourceType.TOPIC;
+import static io.kq.protocol.acl.ResourceType.TRANSACTIONAL_ID;
 
 import io.kq.broker.request.Permission.Scope;
 import io.kq.protocol.acl.AclOperation;
@@ -72,6 +73,18 @@ public enum Operation {
     DESCRIBE_GROUPS(Audit.NONE, named(DESCRIBE, GROUP), filter(TOPIC)),
     DELETE_GROUPS(Audit.EACH, named(DELETE, GROUP)),
     DELETE_OFFSETS(Audit.EACH, named(DELETE, GROUP), named(READ, TOPIC)),
+
+    /** Fences earlier producers with the same transactional id. */
+    INIT_TRANSACTIONS(Audit.SUMMED, named(WRITE, TRANSACTIONAL_ID)),
+    /** Adding partitions or a group to a transaction, and producing in one. */
+    WRITE_TRANSACTION(
+            Audit.NONE, named(WRITE, TRANSACTIONAL_ID), named(WRITE, TOPIC), named(READ, GROUP)),
+    END_TRANSACTION(Audit.NONE, named(WRITE, TRANSACTIONAL_ID)),
+    /** An operator aborts another producer's transaction. */
+    ABORT_TRANSACTION(Audit.EACH, named(WRITE, TRANSACTIONAL_ID)),
+    /** Also finding the coordinator. */
+    DESCRIBE_TRANSACTIONS(Audit.NONE, named(DESCRIBE, TRANSACTIONAL_ID), filter(TOPIC)),
+    LIST_TRANSACTIONS(Audit.NONE, filter(TRANSACTIONAL_ID)),
 
     DESCRIBE_ACLS(Audit.NONE, named(DESCRIBE, CLUSTER)),
     ALTER_ACLS(Audit.EACH, named(ALTER, CLUSTER)),

@@ -17,6 +17,10 @@ public record Resource(ResourceType type, String name) {
         return new Resource(ResourceType.GROUP, id);
     }
 
+    public static Resource transactionalId(String id) {
+        return new Resource(ResourceType.TRANSACTIONAL_ID, id);
+    }
+
     /** The form in the audit log: {@code topic:orders}, or {@code cluster}. */
     @Override
     public String toString() {
