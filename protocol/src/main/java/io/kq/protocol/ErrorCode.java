@@ -214,6 +214,10 @@ public enum ErrorCode {
             "The transaction timeout is not positive, or exceeds transaction.max.timeout.ms."),
     TRANSACTIONAL_ID_NOT_FOUND(
             Retry.NEVER, Status.NOT_FOUND, "The transactional id does not exist, or has expired."),
+    TRANSACTION_COORDINATOR_FENCED(
+            Retry.NEVER,
+            Status.FAILED_PRECONDITION,
+            "The abort names an older coordinator epoch than the partition has for the producer."),
     UNSTABLE_OFFSET_COMMIT(
             Retry.BACKOFF,
             Status.UNAVAILABLE,
