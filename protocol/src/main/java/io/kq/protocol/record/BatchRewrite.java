@@ -9,8 +9,9 @@ public final class BatchRewrite {
     private BatchRewrite() {}
 
     /**
-     * The header as a broker stores it: no attribute but the codec, and no epoch or sequence
-     * without a producer id. Kafka ignores the rest, so several clients leave zeros there.
+     * The header as a broker stores it: no attribute but the codec and the transactional flag, and
+     * no epoch or sequence without a producer id. Kafka ignores the rest, so several clients leave
+     * zeros there.
      *
      * @param maxTimestamp the largest timestamp of the records, or -1
      */
@@ -25,7 +26,7 @@ public final class BatchRewrite {
                 sent.leaderEpoch(),
                 sent.magic(),
                 sent.crc(),
-                (short) sent.codecId(),
+                RecordBatchHeader.attributesOf(sent.codecId(), sent.isTransactional()),
                 sent.lastOffsetDelta(),
                 sent.baseTimestamp(),
                 maxTimestamp,
@@ -74,7 +75,9 @@ public final class BatchRewrite {
         head.putInt(
                 RecordBatchHeader.LENGTH_POSITION,
                 sizeBytes - RecordBatchHeader.LENGTH_OVERHEAD_BYTES);
-        head.putShort(RecordBatchHeader.ATTRIBUTES_POSITION, (short) codec.id());
+        head.putShort(
+                RecordBatchHeader.ATTRIBUTES_POSITION,
+                RecordBatchHeader.attributesOf(codec.id(), header.isTransactional()));
         return withHeader(BatchBytes.of(head, stored), RecordBatchHeader.read(head, 0));
     }
 }

@@ -238,6 +238,19 @@ public final class RecordBatchBuilder {
         writeCrc(batch);
     }
 
+    /**
+     * Marks a batch that was built with a producer id as part of a transaction, in place.
+     *
+     * @param batch one whole batch from its position to its limit; both stay
+     */
+    public static void markTransactional(ByteBuffer batch) {
+        int codecId = RecordBatchHeader.read(batch, batch.position()).codecId();
+        batch.putShort(
+                batch.position() + RecordBatchHeader.ATTRIBUTES_POSITION,
+                RecordBatchHeader.attributesOf(codecId, true));
+        writeCrc(batch);
+    }
+
     /** Puts the CRC of its bytes into {@code batch}, which is one whole batch. */
     static void writeCrc(ByteBuffer batch) {
         int start = batch.position();

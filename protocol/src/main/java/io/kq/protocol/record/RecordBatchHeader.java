@@ -62,6 +62,9 @@ public record RecordBatchHeader(
     private static final int CONTROL_MASK = 0x20;
     private static final int DELETE_HORIZON_MASK = 0x40;
 
+    /** Of a {@link TransactionMarker}. */
+    static final short MARKER_ATTRIBUTES = TRANSACTIONAL_MASK | CONTROL_MASK;
+
     /** Reads a header at {@code position}; the buffer's own position stays. Nothing is checked. */
     public static RecordBatchHeader read(ByteBuffer buffer, int position) {
         return new RecordBatchHeader(
@@ -135,6 +138,11 @@ public record RecordBatchHeader(
     /** What {@code attributes} become when the base timestamp is a delete horizon. */
     static short withDeleteHorizon(short attributes) {
         return (short) (attributes | DELETE_HORIZON_MASK);
+    }
+
+    /** The attributes of a producer's batch as it is stored. */
+    static short attributesOf(int codecId, boolean transactional) {
+        return (short) (codecId | (transactional ? TRANSACTIONAL_MASK : 0));
     }
 
     /** What {@code attributes} become when there is nothing to decompress. */
