@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.kq.broker.access.AuditLog;
 import io.kq.broker.fetch.PollLimits;
+import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.ack.Acks;
 import io.kq.broker.request.AccessRecord;
 import io.kq.broker.request.ListenerRole;
@@ -135,7 +136,8 @@ class RequestLayerIT {
                         List.of(new ProduceCommand.Batch(PARTITION, () -> bytes)),
                         Acks.ALL,
                         TIMEOUT,
-                        1_000);
+                        1_000,
+                        null);
         return CompletableFuture.supplyAsync(
                         () -> requests.log().pipeline(loop).submit(as(user), command), loop)
                 .join();
@@ -151,6 +153,7 @@ class RequestLayerIT {
                                         .fetch(
                                                 context,
                                                 wanted,
+                                                Isolation.READ_UNCOMMITTED,
                                                 limits,
                                                 loop,
                                                 requests.log().readAhead(loop))

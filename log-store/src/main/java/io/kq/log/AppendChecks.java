@@ -3,6 +3,7 @@ package io.kq.log;
 import io.kq.log.compaction.BatchLook;
 import io.kq.log.compaction.LookPace;
 import io.kq.log.producer.ProducerTable;
+import io.kq.log.segment.LogContents;
 import io.kq.log.segment.LogTail;
 import io.kq.log.segment.RunChoice;
 import io.kq.log.segment.StampedBatch;
@@ -26,7 +27,7 @@ final class AppendChecks {
     static final Duration CLOCK_AHEAD_MAX = Duration.ofHours(1);
 
     private static final int LAST_CODEC = 4;
-    private static final int KNOWN_CLIENT_ATTRIBUTES = 0x0f;
+    private static final int KNOWN_CLIENT_ATTRIBUTES = 0x1f;
 
     private AppendChecks() {}
 
@@ -79,10 +80,9 @@ final class AppendChecks {
             throw new RejectedException(
                     ErrorCode.UNSUPPORTED_COMPRESSION, "unknown codec " + header.codecId());
         }
-        if (header.isControl() || header.isTransactional()) {
+        if (header.isControl()) {
             throw new RejectedException(
-                    ErrorCode.INVALID_ARGUMENT,
-                    "control and transactional batches are not accepted from clients");
+                    ErrorCode.INVALID_ARGUMENT, "control batches are not accepted from clients");
         }
     }
 
@@ -158,6 +158,24 @@ final class AppendChecks {
         }
         return BatchBytes.of(
                 BatchFilter.placeholder(endOffset, header.lastOffset(), header.leaderEpoch()));
+    }
+
+    /** Refuses to move the start of a log that is not empty, or to move it backwards. */
+    static void requireEmpty(LogContents contents, long offset) {
+        LogTail tail = contents.tail();
+        boolean empty =
+                contents.segments().sizeBytes() == 0
+                        && contents.logStartOffset() == tail.endOffset();
+        if (!empty || offset < tail.endOffset()) {
+            throw new RejectedException(
+                    ErrorCode.OFFSET_OUT_OF_RANGE,
+                    "a log with offsets "
+                            + contents.logStartOffset()
+                            + " to "
+                            + tail.endOffset()
+                            + " cannot begin at "
+                            + offset);
+        }
     }
 
     /** Refuses a leader epoch that is older than the log's last one. */
@@ -264,6 +282,10 @@ final class AppendChecks {
                             + " and sequence "
                             + header.baseSequence()
                             + " must all be set or all be -1");
+        }
+        if (header.isTransactional() && !idempotent) {
+            throw new RejectedException(
+                    ErrorCode.INVALID_ARGUMENT, "a transactional batch needs a producer id");
         }
     }
 

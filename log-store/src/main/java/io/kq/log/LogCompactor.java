@@ -12,6 +12,9 @@ import io.kq.log.io.LogFiles;
 import io.kq.log.io.OpenFiles;
 import io.kq.log.io.StorageFaultException;
 import io.kq.log.layout.Replacement;
+import io.kq.log.producer.AbortedBatches;
+import io.kq.log.producer.AbortedTransaction;
+import io.kq.log.producer.ProducerTable;
 import io.kq.log.segment.LogContents;
 import io.kq.log.segment.Segment;
 import io.kq.log.segment.SegmentList;
@@ -38,6 +41,7 @@ final class LogCompactor {
     private final Path directory;
     private final StoreServices services;
     private final LogContents contents;
+    private final ReplicaTransactions transactions;
     private final SegmentChoice choice;
     private final LogWriter writer;
     private final LogSyncer syncer;
@@ -49,16 +53,16 @@ final class LogCompactor {
     LogCompactor(
             Path directory,
             StoreServices services,
-            LogContents contents,
+            ReplicaTransactions transactions,
             SegmentChoice choice,
-            LogWriter writer,
             LogSyncer syncer,
             ReplicaLog.Checkpointing checkpointing) {
         this.directory = directory;
         this.services = services;
-        this.contents = contents;
+        this.contents = transactions.contents();
+        this.transactions = transactions;
         this.choice = choice;
-        this.writer = writer;
+        this.writer = transactions.writer();
         this.syncer = syncer;
         this.checkpointing = checkpointing;
     }
@@ -67,13 +71,18 @@ final class LogCompactor {
     Optional<DirtyRange> dirtyRange(CompactionPolicy policy, long upperBound, long nowMillis) {
         // Closing the active segment syncs the log, so all of it counts as durable then.
         return isActiveTooOld(policy, nowMillis)
-                ? choice.dirtyRange(policy, tombstones, true, upperBound, nowMillis)
+                ? choice.dirtyRange(
+                        policy,
+                        tombstones,
+                        true,
+                        transactions.lastStableOffset(upperBound),
+                        nowMillis)
                 : sealedRange(policy, upperBound, nowMillis);
     }
 
     private Optional<DirtyRange> sealedRange(
             CompactionPolicy policy, long upperBound, long nowMillis) {
-        long bound = Math.min(upperBound, syncer.durableEndOffset());
+        long bound = Math.min(transactions.lastStableOffset(upperBound), syncer.durableEndOffset());
         return choice.dirtyRange(policy, tombstones, false, bound, nowMillis);
     }
 
@@ -213,9 +222,30 @@ final class LogCompactor {
             if (committed.isEmpty()) {
                 return baseOffset -> true;
             }
-            Set<Long> remembered = new HashSet<>(writer.rememberedBatches());
+            Set<Long> remembered =
+                    new HashSet<>(writer.producers().find(ProducerTable::rememberedBatches));
             remembered.addAll(committed.get());
             return remembered::contains;
+        }
+
+        @Override
+        public AbortedBatches abortedBatches(long fromOffset, long toOffset) throws IOException {
+            long from = Math.max(fromOffset, contents.compactedTo());
+            while (true) {
+                SegmentList segments = contents.segments();
+                List<AbortedTransaction> found =
+                        transactions.aborted().find(segments, from, toOffset);
+                if (segments.equals(contents.segments())) {
+                    return new AbortedBatches(found);
+                }
+            }
+        }
+
+        @Override
+        public Set<Long> openTransactionsAt(long segmentBaseOffset) throws IOException {
+            return syncer.transactionsAt(segmentBaseOffset)
+                    .map(known -> known.open().keySet())
+                    .orElse(Set.of());
         }
 
         @Override

@@ -6,6 +6,7 @@ import io.kq.log.layout.PartitionCheckpoint;
 import io.kq.log.producer.ProducerSnapshot;
 import io.kq.log.producer.ProducerSnapshotFiles;
 import io.kq.log.producer.ProducerTable;
+import io.kq.log.producer.TransactionSnapshot;
 import io.kq.log.recovery.RecoveredLog;
 import io.kq.log.segment.LogContents;
 import io.kq.log.segment.LogTail;
@@ -217,7 +218,7 @@ final class LogSyncer {
         lock.lock();
         try {
             sync();
-            Optional<ProducerSnapshot> atEnd = writer.producerSnapshot();
+            Optional<ProducerSnapshot> atEnd = writer.producers().snapshot();
             if (atEnd.isPresent() && snapshots.read(atEnd.get().offset()).isEmpty()) {
                 snapshots.write(atEnd.get());
                 Set<Long> kept = segmentStarts();
@@ -323,6 +324,11 @@ final class LogSyncer {
         return snapshots
                 .read(segmentBaseOffset)
                 .map(snapshot -> ProducerTable.from(snapshot).rememberedBatches());
+    }
+
+    /** The transactions at a segment's start; empty if they were not kept. Any thread. */
+    Optional<TransactionSnapshot> transactionsAt(long segmentBaseOffset) throws IOException {
+        return snapshots.read(segmentBaseOffset).map(ProducerSnapshot::transactions);
     }
 
     /**

@@ -5,7 +5,7 @@ import io.kq.log.disk.BlocksAhead;
 import io.kq.log.index.PartitionIndex;
 import io.kq.log.index.ReplacedRange;
 import io.kq.log.io.StorageFaultException;
-import io.kq.log.producer.ProducerRoom;
+import io.kq.log.producer.AppendOrigin;
 import io.kq.log.producer.ProducerSnapshot;
 import io.kq.log.producer.ProducerTable;
 import io.kq.log.producer.SequencedBatch;
@@ -17,16 +17,15 @@ import io.kq.log.segment.RunChoice;
 import io.kq.log.segment.Segment;
 import io.kq.log.segment.SegmentList;
 import io.kq.log.segment.StampedBatch;
-import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.record.RecordBatchHeader;
+import io.kq.protocol.record.TransactionMarker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -44,8 +43,8 @@ final class LogWriter {
         /** There are bytes that are not on the disk. */
         void hasUnsynced(long unsyncedBytes);
 
-        /** A new segment was begun. */
-        void rolled(Roll roll);
+        /** A new segment was begun after {@code sealed}. */
+        void rolled(Segment sealed, Roll roll);
     }
 
     /**
@@ -79,11 +78,7 @@ final class LogWriter {
     private final BlocksAhead blocks;
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** Guarded by {@link #lock}. */
-    private ProducerTable producers;
-
-    /** Guarded by {@link #lock}. */
-    private final ProducerRoom.Share producerRoom;
+    private final LogProducers producers;
 
     /** Segments written to since the last sync, oldest first. Guarded by {@link #lock}. */
     private List<Segment> unsynced = new ArrayList<>();
@@ -111,9 +106,9 @@ final class LogWriter {
         this.listener = listener;
         this.blocks = services.preallocation().forLog(lock);
 
-        this.producers = recovered.producers();
-        this.producerRoom = services.producers().share();
-        producerRoom.hold(producers);
+        this.producers =
+                new LogProducers(
+                        lock, contents, services.producers().share(), recovered.producers());
         // A process that was killed may have made files and not come to sync their directory.
         this.directoryChanged = recovered.segments().isEmpty() || !recovered.report().clean();
         LogTail durable = recovered.durable();
@@ -127,9 +122,17 @@ final class LogWriter {
         }
     }
 
+    LogProducers producers() {
+        return producers;
+    }
+
     /** {@link PartitionLog#appendRun} */
     List<AppendOutcome> appendRun(
-            List<BatchBytes> batches, int leaderEpoch, LogConfig config, long nowMillis) {
+            List<BatchBytes> batches,
+            AppendOrigin origin,
+            int leaderEpoch,
+            LogConfig config,
+            long nowMillis) {
         BatchBytes batch = batches.get(0);
         AppendChecks.fromClient(batch, config, services.lookPace(), nowMillis);
         lock.lock();
@@ -137,7 +140,7 @@ final class LogWriter {
             requireOpen();
             LogTail tail = contents.tail();
             AppendChecks.requireEpoch(leaderEpoch, tail);
-            Optional<SequencedBatch> repeated = producers.judge(batch.header());
+            Optional<SequencedBatch> repeated = producers.table().judge(batch.header(), origin);
             if (repeated.isPresent()) {
                 SequencedBatch first = repeated.get();
                 return List.of(new AppendOutcome(first.baseOffset(), first.nextOffset(), true));
@@ -153,6 +156,32 @@ final class LogWriter {
                         new AppendOutcome(header.baseOffset(), header.nextOffset(), false, time));
             }
             return outcomes;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** {@link TransactionLog#append} for a marker. */
+    AppendOutcome appendMarker(
+            TransactionMarker marker,
+            AppendOrigin origin,
+            int leaderEpoch,
+            LogConfig config,
+            long nowMillis) {
+        lock.lock();
+        try {
+            requireOpen();
+            AppendChecks.requireEpoch(leaderEpoch, contents.tail());
+            long offset = contents.tail().endOffset();
+            Optional<TransactionMarker> admitted = producers.table().judge(marker, origin);
+            if (admitted.isPresent()) {
+                BatchBytes batch = admitted.get().toBatch(nowMillis);
+                write(
+                        List.of(StampedBatch.byLeader(batch, offset, leaderEpoch)),
+                        config,
+                        nowMillis);
+            }
+            return new AppendOutcome(offset, contents.tail().endOffset(), admitted.isEmpty());
         } finally {
             lock.unlock();
         }
@@ -193,34 +222,16 @@ final class LogWriter {
         lock.lock();
         try {
             requireOpen();
-            requireEmpty(offset);
+            AppendChecks.requireEmpty(contents, offset);
             writtenDown.run();
             deleteEmptySegment();
             contents.segments(SegmentList.empty());
             contents.tail(LogTail.empty(offset));
             contents.logStartOffset(offset);
-            producers = new ProducerTable();
-            producers.mayHaveForgotten();
-            producerRoom.hold(producers);
+            producers.replace(new ProducerTable());
+            producers.table().mayHaveForgotten();
         } finally {
             lock.unlock();
-        }
-    }
-
-    private void requireEmpty(long offset) {
-        LogTail tail = contents.tail();
-        boolean empty =
-                contents.segments().sizeBytes() == 0
-                        && contents.logStartOffset() == tail.endOffset();
-        if (!empty || offset < tail.endOffset()) {
-            throw new RejectedException(
-                    ErrorCode.OFFSET_OUT_OF_RANGE,
-                    "a log with offsets "
-                            + contents.logStartOffset()
-                            + " to "
-                            + tail.endOffset()
-                            + " cannot begin at "
-                            + offset);
         }
     }
 
@@ -250,9 +261,10 @@ final class LogWriter {
         }
         boolean indexGrew = false;
         for (int i = 0; i < run.size(); i++) {
-            indexGrew |= noteAppended(run.get(i).header(), active, nowMillis);
+            producers.appended(run.get(i), nowMillis);
+            indexGrew |= noteAppended(run.get(i).header(), active);
         }
-        producerRoom.hold(producers);
+        producers.changed();
         noteUnsynced(active, bytes);
         if (indexGrew) {
             listener.indexGrew();
@@ -260,10 +272,10 @@ final class LogWriter {
     }
 
     /** Moves the log's end behind a batch that is in the file; whether the index grew by it. */
-    private boolean noteAppended(RecordBatchHeader header, Segment active, long nowMillis) {
+    private boolean noteAppended(RecordBatchHeader header, Segment active) {
         LogTail before = contents.tail();
         long mark = services.takenBytes().getAndAdd(header.sizeBytes());
-        producers.appended(header, nowMillis);
+
         boolean indexGrew = index.appended(header, before, active.generation(), mark);
         contents.tail(before.plus(header));
         return indexGrew;
@@ -307,14 +319,16 @@ final class LogWriter {
     private Segment activeFor(int batchBytes, LogConfig config, long nowMillis) {
         SegmentList segments = contents.segments();
         RollPolicy policy = new RollPolicy(config.segmentBytes(), config.segmentAge());
-        if (!segments.isEmpty() && !policy.rollsBefore(batchBytes, segments.last(), nowMillis)) {
+        if (!segments.isEmpty()
+                && !producers.fillsSegment()
+                && !policy.rollsBefore(batchBytes, segments.last(), nowMillis)) {
             return segments.last();
         }
-        return roll(nowMillis);
+        return roll(nowMillis).begun();
     }
 
     /** Seals the active segment, if there is one, and begins the next. */
-    private Segment roll(long nowMillis) {
+    private Roll roll(long nowMillis) {
         SegmentList segments = contents.segments();
         LogTail tail = contents.tail();
         Segment next;
@@ -330,10 +344,11 @@ final class LogWriter {
         }
         contents.segments(segments.plus(next));
         contents.tail(tail.rolled());
+        Roll roll = new Roll(next, producers.rolled(tail.endOffset()));
         if (!segments.isEmpty()) {
-            listener.rolled(new Roll(next, producers.snapshot(tail.endOffset())));
+            listener.rolled(segments.last(), roll);
         }
-        return next;
+        return roll;
     }
 
     /**
@@ -349,9 +364,9 @@ final class LogWriter {
             if (contents.tail().endOffset() != logEndOffset) {
                 return Optional.empty();
             }
-            Segment begun = roll(nowMillis);
-            unsynced.add(begun);
-            return Optional.of(new Roll(begun, producers.snapshot(logEndOffset)));
+            Roll roll = roll(nowMillis);
+            unsynced.add(roll.begun());
+            return Optional.of(roll);
         } finally {
             lock.unlock();
         }
@@ -383,16 +398,6 @@ final class LogWriter {
         index.segmentsReplaced(range);
     }
 
-    /** Base offsets of the batches that their producers may repeat. */
-    Set<Long> rememberedBatches() {
-        lock.lock();
-        try {
-            return producers.rememberedBatches();
-        } finally {
-            lock.unlock();
-        }
-    }
-
     /** Whether the log is not closed, deleted or in quarantine. */
     boolean isOpen() {
         return ended == null;
@@ -417,34 +422,11 @@ final class LogWriter {
                             unsynced,
                             syncsDirectory,
                             segments.isEmpty() ? 0 : segments.last().startedMillis(),
-                            !producers.isBlank());
+                            !producers.table().isBlank());
             unsynced = new ArrayList<>();
             unsyncedBytes = 0;
             directoryChanged &= !syncsDirectory;
             return taken;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** Forgets silent producers. */
-    void expireProducers(long nowMillis) {
-        lock.lock();
-        try {
-            producers.expire(nowMillis, services.config().producerExpiry());
-            producerRoom.hold(producers);
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** The producers as of the log's end; empty if there is nothing to keep. */
-    Optional<ProducerSnapshot> producerSnapshot() {
-        lock.lock();
-        try {
-            return producers.isBlank()
-                    ? Optional.empty()
-                    : Optional.of(producers.snapshot(contents.tail().endOffset()));
         } finally {
             lock.unlock();
         }
@@ -457,8 +439,7 @@ final class LogWriter {
         lock.lock();
         try {
             requireOpen();
-            producers = cut.run();
-            producerRoom.hold(producers);
+            producers.replace(cut.run());
             unsynced.retainAll(contents.segments().all());
             Segment last = contents.segments().last();
             if (!unsynced.contains(last)) {
@@ -480,7 +461,7 @@ final class LogWriter {
         lock.lock();
         try {
             ended = answer;
-            producerRoom.leave();
+            producers.release();
             blocks.end();
         } finally {
             lock.unlock();

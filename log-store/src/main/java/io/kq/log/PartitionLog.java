@@ -56,6 +56,9 @@ public interface PartitionLog {
     /** Takes new settings; they hold from the next append on. */
     void configure(LogConfig config);
 
+    /** Its markers, last stable offset and aborted transactions. */
+    TransactionLog transactions();
+
     /** Validates and rewrites batches by the current settings, before they are appended. */
     BatchValidator validator();
 
@@ -69,7 +72,8 @@ public interface PartitionLog {
      * @param nowMillis wall clock, for rolling by time and producer expiry
      * @throws io.kq.protocol.RejectedException CORRUPT_BATCH, MESSAGE_TOO_LARGE,
      *     UNSUPPORTED_COMPRESSION, OUT_OF_ORDER_SEQUENCE, FENCED_PRODUCER_EPOCH,
-     *     FENCED_LEADER_EPOCH, INVALID_ARGUMENT, DISK_FULL, STORAGE_FAULT; nothing was appended
+     *     FENCED_LEADER_EPOCH, INVALID_TXN_STATE, INVALID_ARGUMENT, DISK_FULL, STORAGE_FAULT;
+     *     nothing was appended
      */
     default AppendOutcome append(BatchBytes batch, int leaderEpoch, long nowMillis) {
         return appendRun(List.of(batch), leaderEpoch, nowMillis).get(0);
@@ -202,13 +206,14 @@ public interface PartitionLog {
     Optional<DirtyRange> dirtyRange(CompactionPolicy policy, long upperBound, long nowMillis);
 
     /**
-     * Removes records that a later one with the same key supersedes, and tombstones whose time is
-     * over, from sealed segments. Offsets, order, leader epochs and what is known of producers
-     * stay; offsets of which no record is left are covered by batches without records. A crash at
-     * any point leaves each segment as it was or as it is after. Blocking, for as long as the
-     * throttle wants; also beside appends. One pass at a time: another waits for it.
+     * Removes records that a later one with the same key supersedes, aborted records, and
+     * tombstones and markers whose time is over, from sealed segments. Offsets, order, leader
+     * epochs and what is known of producers stay; offsets of which no record is left are covered by
+     * batches without records. A crash at any point leaves each segment as it was or as it is
+     * after. Blocking, for as long as the throttle wants; also beside appends. One pass at a time:
+     * another waits for it.
      *
-     * @param upperBound the high watermark: no record is looked at that is not below it
+     * @param upperBound the high watermark: only records below its last stable offset are looked at
      * @param nowMillis wall clock
      * @return what was done; empty if it was not worth it
      * @throws io.kq.protocol.RejectedException STORAGE_FAULT; DISK_FULL if there is no room for new

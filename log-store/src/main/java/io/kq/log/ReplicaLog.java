@@ -9,6 +9,7 @@ import io.kq.log.index.PartitionIndex;
 import io.kq.log.io.StorageFaultException;
 import io.kq.log.layout.PartitionCheckpoint;
 import io.kq.log.layout.PartitionProperties;
+import io.kq.log.producer.AppendOrigin;
 import io.kq.log.producer.ProducerSnapshot;
 import io.kq.log.producer.ProducerState;
 import io.kq.log.producer.ProducerTable;
@@ -20,6 +21,7 @@ import io.kq.log.retention.RetentionPolicy;
 import io.kq.log.segment.LogContents;
 import io.kq.log.segment.LogTail;
 import io.kq.log.segment.RecentBytes;
+import io.kq.log.segment.Segment;
 import io.kq.log.slice.LogSlice;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -59,6 +61,7 @@ final class ReplicaLog implements PartitionLog {
     private final FlushSchedule flushSchedule;
     private final LogHead head;
     private final LogCompactor compactor;
+    private final ReplicaTransactions transactions;
 
     /** The store's whole checkpoint is written; before a cut. */
     private final Checkpointing checkpointing;
@@ -118,12 +121,13 @@ final class ReplicaLog implements PartitionLog {
         this.syncer = new LogSyncer(directory, services, contents, writer, recovered);
         this.lookups = new LogLookups(contents, reader, index, reads);
         this.flushSchedule = new FlushSchedule(contents, syncer, services);
+        AbortedIndex aborted = new AbortedIndex(contents, writer.producers(), syncer);
+        this.transactions = new ReplicaTransactions(this, contents, writer, aborted, reads);
         SegmentChoice choice = new SegmentChoice(contents, reader, reads, index);
         this.head =
                 new LogHead(directory, services, contents, choice, writer, syncer, checkpointing);
         this.compactor =
-                new LogCompactor(
-                        directory, services, contents, choice, writer, syncer, checkpointing);
+                new LogCompactor(directory, services, transactions, choice, syncer, checkpointing);
         if (!recovered.report().clean()) {
             queueIndexing();
             queueSync();
@@ -174,6 +178,15 @@ final class ReplicaLog implements PartitionLog {
         config = replaced;
     }
 
+    LogConfig config() {
+        return config;
+    }
+
+    @Override
+    public TransactionLog transactions() {
+        return transactions;
+    }
+
     @Override
     public BatchValidator validator() {
         return new BatchValidator(config, services.lookPace());
@@ -181,7 +194,7 @@ final class ReplicaLog implements PartitionLog {
 
     @Override
     public List<AppendOutcome> appendRun(List<BatchBytes> batches, int epoch, long nowMillis) {
-        return writer.appendRun(batches, epoch, config, nowMillis);
+        return writer.appendRun(batches, AppendOrigin.PRODUCER, epoch, config, nowMillis);
     }
 
     @Override
@@ -248,8 +261,9 @@ final class ReplicaLog implements PartitionLog {
     @Override
     public Map<Long, ProducerState> producers() {
         // The background sync expires producers too, but visits only logs that have grown.
-        writer.expireProducers(services.clock().epochMillis());
-        return writer.producerSnapshot().map(ProducerSnapshot::producers).orElse(Map.of());
+        writer.producers()
+                .expire(services.clock().epochMillis(), services.config().producerExpiry());
+        return writer.producers().snapshot().map(ProducerSnapshot::producers).orElse(Map.of());
     }
 
     @Override
@@ -380,7 +394,8 @@ final class ReplicaLog implements PartitionLog {
         if (ended != null) {
             return;
         }
-        writer.expireProducers(services.clock().epochMillis());
+        writer.producers()
+                .expire(services.clock().epochMillis(), services.config().producerExpiry());
         syncer.syncForNobody();
     }
 
@@ -465,7 +480,8 @@ final class ReplicaLog implements PartitionLog {
         }
 
         @Override
-        public void rolled(LogWriter.Roll roll) {
+        public void rolled(Segment sealed, LogWriter.Roll roll) {
+            transactions.aborted().sealed(sealed, roll.producers().transactions());
             services.housekeeping().later(() -> keepProducers(roll));
         }
     }

@@ -1,5 +1,6 @@
 package io.kq.broker.fetch;
 
+import io.kq.broker.partition.Isolation;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,8 @@ public record FetchTarget(
         int bytesMax,
         @Nullable UUID topicId,
         int leaderEpoch,
-        int lastEpoch) {
+        int lastEpoch,
+        Isolation isolation) {
 
     /** Of a reader that knows of no leader epoch. */
     public static final int NO_EPOCH = -1;

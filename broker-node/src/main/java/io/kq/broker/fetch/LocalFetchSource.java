@@ -26,6 +26,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
 
     private final PartitionLeader leader;
     private final FetchTarget target;
+    private final LocalRead reads;
     private final FetchSink sink;
     private final Runnable wake;
     private final Executor background;
@@ -61,6 +62,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
         this.budget = budget;
         this.leader = leader;
         this.target = target;
+        this.reads = new LocalRead(target, leader);
         this.sink = sink;
         this.wake = wake;
         this.background = background;
@@ -103,10 +105,11 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
         if (reading != null) {
             return reading.isDone();
         }
-        return cursor != null
-                || cold != null
-                || resigned != null
-                || offset < leader.reads().readableEnd();
+        return cursor != null || cold != null || resigned != null || offset < readableEnd();
+    }
+
+    private long readableEnd() {
+        return leader.reads().readableEnd(target.isolation());
     }
 
     @Override
@@ -174,11 +177,11 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
         if (over != null) {
             throw over;
         }
-        if (offset >= leader.reads().readableEnd()) {
+        if (offset >= readableEnd()) {
             return null;
         }
         if (leader.reads().isHot(offset)) {
-            return leader.reads().read(offset, bytesMax);
+            return reads.read(offset, bytesMax);
         }
         readCold(Math.max(coldBytes, bytesMax));
         coldBytes = COLD_BYTES;
@@ -190,9 +193,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
         int readBytes = nearDamage ? 1 : bytesMax;
         coldRead =
                 new ColdRead(
-                        () -> leader.reads().read(from, readBytes),
-                        leader.partition().toString(),
-                        wake);
+                        () -> reads.read(from, readBytes), leader.partition().toString(), wake);
         background.execute(coldRead);
     }
 
@@ -242,7 +243,8 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
         if (open.isAtEnd()) {
             dropCursor();
         }
-        return records.isEmpty()
+        // After a marker or aborted records, the consumer must still learn that it is at the end.
+        return records.isEmpty() && offset < readableEnd()
                 ? 0
                 : sink.plain(target, records, offset, leader.reads().watermarks());
     }

@@ -135,7 +135,7 @@ final class LongPoll implements PartitionWatcher {
                 return PartitionRead.plain(
                         target, List.of(), 0, target.offset(), leader.reads().watermarks());
             }
-            return read(leader, target, (int) Math.min(target.bytesMax(), left));
+            return records(part, (int) Math.min(target.bytesMax(), left));
         } catch (RejectedException reason) {
             return PartitionRead.failed(target, reason);
         } catch (IOException e) {
@@ -147,16 +147,16 @@ final class LongPoll implements PartitionWatcher {
         }
     }
 
-    private PartitionRead read(PartitionLeader leader, FetchTarget target, int bytesMax)
-            throws IOException {
-        LogSlice slice = leader.reads().read(target.offset(), bytesMax);
+    private PartitionRead records(LocalRead part, int bytesMax) throws IOException {
+        FetchTarget target = part.target();
+        LogSlice slice = part.read(target.offset(), bytesMax);
         int reservedCopy = 0;
         try (slice) {
             reservedCopy = budget.reserveCopy(slice.sizeBytes());
             if (!slice.isHot()) {
                 slice.verify();
             }
-            Watermarks marks = leader.reads().watermarks();
+            Watermarks marks = part.leader().reads().watermarks();
             ByteBuffer bytes = ByteBuffer.allocate(slice.sizeBytes());
             slice.read(0, bytes);
             bytes.flip();

@@ -1,9 +1,11 @@
 package io.kq.broker.fetch;
 
 import io.kq.log.io.FileRange;
+import io.kq.log.producer.AbortedTransaction;
 import io.kq.log.slice.LogSlice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A slice that reports when it is closed, which a connection does as soon as it has sent it. */
@@ -52,6 +54,11 @@ record ObservedSlice(LogSlice slice, Runnable closed) implements LogSlice {
     @Override
     public @Nullable FileRange inFile(int position, int count) throws IOException {
         return slice.inFile(position, count);
+    }
+
+    @Override
+    public List<AbortedTransaction> abortedTransactions() {
+        return slice.abortedTransactions();
     }
 
     @Override

@@ -78,14 +78,17 @@ public final class ReadAhead {
      *
      * @return null if it was not read ahead
      */
-    @Nullable LogSlice take(PartitionLeader leader, long offset, int bytesMax) {
-        Expected next = expected.remove(leader);
+    @Nullable LogSlice take(SliceRequest request, int bytesMax) {
+        Expected next = expected.remove(request.leader());
         if (next == null) {
             return null;
         }
         next.expiry.cancel(false);
-        predictable = next.request.offset() == offset;
-        if (next.request.offset() == offset && next.request.bytesMax() == bytesMax) {
+        boolean continues =
+                next.request.offset() == request.offset()
+                        && next.request.isolation() == request.isolation();
+        predictable = continues;
+        if (continues && next.request.bytesMax() == bytesMax) {
             return next.take();
         }
         next.discard();

@@ -1,5 +1,6 @@
 package io.kq.broker.fetch;
 
+import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.Watermarks;
 import io.kq.log.PartitionLog.EpochEnd;
 import io.kq.log.slice.EmptySlice;
@@ -27,10 +28,8 @@ public record SliceRead(
         return new SliceRead(new EmptySlice(-1), UNKNOWN, null, failure);
     }
 
-    /**
-     * Whether waiting would not add to it: it is an error, or stops short of the high watermark.
-     */
-    boolean isFinal() {
-        return failure != null || divergence != null || slice.nextOffset() < marks.highWatermark();
+    /** Whether waiting would not add to it: it is an error, or stops short of the end. */
+    boolean isFinal(Isolation isolation) {
+        return failure != null || divergence != null || slice.nextOffset() < marks.end(isolation);
     }
 }

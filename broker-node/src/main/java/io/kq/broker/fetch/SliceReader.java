@@ -66,7 +66,7 @@ final class SliceReader {
                 SliceRead read = read(request);
                 reads.add(read);
                 totalBytes += read.slice().sizeBytes();
-                ready |= read.isFinal();
+                ready |= read.isFinal(request.isolation());
             }
             if (!ready && totalBytes < limits.bytesMin()) {
                 return Optional.empty();
@@ -104,7 +104,7 @@ final class SliceReader {
     }
 
     private LogSlice fitting(SliceRequest request, Watermarks marks) throws IOException {
-        if (full || request.offset() >= marks.highWatermark()) {
+        if (full || request.offset() >= marks.end(request.isolation())) {
             return new EmptySlice(request.offset());
         }
         long roomBytes = Math.max(0, limits.bytesMax() - totalBytes);
@@ -122,13 +122,12 @@ final class SliceReader {
     }
 
     private @Nullable LogSlice takeReadAhead(SliceRequest request, Watermarks marks, int bytesMax) {
-        LogSlice slice =
-                ahead == null ? null : ahead.take(request.leader(), request.offset(), bytesMax);
+        LogSlice slice = ahead == null ? null : ahead.take(request, bytesMax);
         if (slice == null) {
             return null;
         }
         // It may have been loaded a moment after these watermarks were sampled.
-        if (slice.nextOffset() > marks.highWatermark()) {
+        if (slice.nextOffset() > marks.end(request.isolation())) {
             slice.close();
             return null;
         }
@@ -143,7 +142,9 @@ final class SliceReader {
             return read;
         }
         int bytesMax = Math.min(request.bytesMax(), limits.bytesMax());
-        SliceRequest next = new SliceRequest(request.leader(), slice.nextOffset(), bytesMax, -1);
+        SliceRequest next =
+                new SliceRequest(
+                        request.leader(), slice.nextOffset(), bytesMax, -1, request.isolation());
         ReadAhead target = ahead;
         return new SliceRead(
                 new ObservedSlice(slice, () -> target.expect(next, limits.sendsFiles())),
@@ -160,11 +161,13 @@ final class SliceReader {
             throws IOException {
         long offset = request.offset();
         while (true) {
-            LogSlice slice = request.leader().reads().read(offset, marks, bytesMax);
+            LogSlice slice =
+                    request.leader().reads().read(offset, marks, request.isolation(), bytesMax);
             boolean returned = false;
             try {
                 returned =
-                        slice.nextOffset() >= marks.highWatermark() || !hasOnlyEmptyBatches(slice);
+                        slice.nextOffset() >= marks.end(request.isolation())
+                                || !hasOnlyEmptyBatches(slice);
                 if (returned) {
                     return slice;
                 }
@@ -205,7 +208,11 @@ final class SliceReader {
             LogSlice first =
                     request.leader()
                             .reads()
-                            .read(Math.max(request.offset(), slice.baseOffset()), read.marks(), 1);
+                            .read(
+                                    Math.max(request.offset(), slice.baseOffset()),
+                                    read.marks(),
+                                    request.isolation(),
+                                    1);
             return verify(request, first)
                     .map(SliceRead::failed)
                     .orElseGet(() -> new SliceRead(first, read.marks(), null, null));

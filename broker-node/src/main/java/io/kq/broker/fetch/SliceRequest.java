@@ -1,5 +1,6 @@
 package io.kq.broker.fetch;
 
+import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.PartitionLeader;
 
 /**
@@ -8,7 +9,8 @@ import io.kq.broker.partition.PartitionLeader;
  * @param bytesMax exceeded only by the first batch of the whole poll
  * @param lastEpoch of the record before {@code offset}; negative: not known
  */
-public record SliceRequest(PartitionLeader leader, long offset, int bytesMax, int lastEpoch) {
+public record SliceRequest(
+        PartitionLeader leader, long offset, int bytesMax, int lastEpoch, Isolation isolation) {
 
     /** Whether it can be read on an event loop. */
     boolean isInMemory() {
@@ -17,6 +19,7 @@ public record SliceRequest(PartitionLeader leader, long offset, int bytesMax, in
 
     /** Whether a read would return records or an error. */
     boolean hasNews() {
-        return offset < leader.reads().highWatermark() || leader.reads().hasNews(offset);
+        return offset < leader.reads().committedWatermarks().end(isolation)
+                || leader.reads().hasNews(offset, isolation);
     }
 }

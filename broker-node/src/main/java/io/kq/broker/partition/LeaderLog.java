@@ -11,6 +11,7 @@ import io.kq.log.slice.LogSlice;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
+import io.kq.protocol.record.RecordBatchHeader;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,13 @@ public final class LeaderLog {
     /** The state's, for any thread. */
     private volatile long highWatermark;
 
+    /**
+     * The last stable offset if it is below the high watermark, else {@link Long#MAX_VALUE}.
+     * Written before the high watermark and read after it, so that the smaller of the two is always
+     * stable.
+     */
+    private volatile long firstUnstable = Long.MAX_VALUE;
+
     /** No controller answers: another node may lead, and have more (rule 28). */
     private volatile boolean controllerLost;
 
@@ -59,13 +67,35 @@ public final class LeaderLog {
         this.log = log;
         this.highWatermark = highWatermark;
         this.startMoved = startMoved;
+        publishStable(highWatermark);
     }
 
     /** What the leader knows now, under its lock. */
     void publish(long committedEnd, boolean readable, boolean withoutController) {
         controllerLost = withoutController;
+        publishStable(committedEnd);
         highWatermark = committedEnd;
         readableEnd = readable ? committedEnd : -1;
+    }
+
+    private void publishStable(long committedEnd) {
+        long stable = log.transactions().lastStableOffset(committedEnd);
+        long unstable = stable < committedEnd ? stable : Long.MAX_VALUE;
+        if (unstable != firstUnstable) {
+            firstUnstable = unstable;
+        }
+    }
+
+    /** Retention and DeleteRecords do not wait for transactions, so the log start can be later. */
+    private long stableEnd(long committedEnd) {
+        long unstable = firstUnstable;
+        return unstable >= committedEnd
+                ? committedEnd
+                : Math.min(committedEnd, Math.max(unstable, log.logStartOffset()));
+    }
+
+    private long end(long committedEnd, Isolation isolation) {
+        return isolation == Isolation.READ_COMMITTED ? stableEnd(committedEnd) : committedEnd;
     }
 
     /** The epoch is over, with this reason for those who ask. */
@@ -85,10 +115,28 @@ public final class LeaderLog {
         return readableEnd;
     }
 
+    /** The same at an isolation level. */
+    public long readableEnd(Isolation isolation) {
+        return end(readableEnd, isolation);
+    }
+
+    /**
+     * The same without markers at the end, for consumer lag: a consumer that has committed the last
+     * record is not behind.
+     */
+    public long recordsEnd() {
+        return log.transactions().withoutLastMarkers(readableEnd);
+    }
+
+    /** Whether a transactional batch needs its coordinator's confirmation. */
+    public boolean needsEnlisting(RecordBatchHeader header) {
+        return log.transactions().needsEnlisting(header);
+    }
+
     /** What readers are told beside the data. Meaningless while {@link #readableEnd} is -1. */
     public Watermarks watermarks() {
         long end = readableEnd;
-        return new Watermarks(end, end, log.logStartOffset());
+        return new Watermarks(end, stableEnd(end), log.logStartOffset());
     }
 
     /**
@@ -103,6 +151,13 @@ public final class LeaderLog {
         return log.read(offset, Math.max(readableEnd, log.logStartOffset()), maxBytes);
     }
 
+    /** The same up to the last stable offset, with the slice's aborted transactions. */
+    public LogSlice readCommitted(long offset, int maxBytes) {
+        checkOffset(offset);
+        long end = Math.max(stableEnd(readableEnd), log.logStartOffset());
+        return log.transactions().readCommitted(offset, end, maxBytes);
+    }
+
     /**
      * The watermarks of what this leader knows to be committed. Until {@link #readableEnd} is
      * known, the high watermark may be lower than one that the previous leader reported.
@@ -110,13 +165,15 @@ public final class LeaderLog {
     public Watermarks committedWatermarks() {
         long start = log.logStartOffset();
         long end = Math.max(start, highWatermark);
-        return new Watermarks(end, end, start);
+        return new Watermarks(end, stableEnd(end), start);
     }
 
-    /** As {@link #read(long, int)}, up to the high watermark of {@link #committedWatermarks}. */
-    public LogSlice read(long offset, Watermarks marks, int maxBytes) {
+    /** As {@link #read(long, int)}, up to an end in {@link #committedWatermarks}. */
+    public LogSlice read(long offset, Watermarks marks, Isolation isolation, int maxBytes) {
         checkOffset(offset);
-        return log.read(offset, marks.highWatermark(), maxBytes);
+        return isolation == Isolation.READ_COMMITTED
+                ? log.transactions().readCommitted(offset, marks.lastStableOffset(), maxBytes)
+                : log.read(offset, marks.highWatermark(), maxBytes);
     }
 
     /**
@@ -281,9 +338,9 @@ public final class LeaderLog {
     }
 
     /** Whether a reader at {@code offset} has something to be told: data, or an error. */
-    public boolean hasNews(long offset) {
+    public boolean hasNews(long offset, Isolation isolation) {
         return over != null
-                || offset < readableEnd
+                || offset < readableEnd(isolation)
                 || offset < log.logStartOffset()
                 || offset > log.logEndOffset();
     }
@@ -308,14 +365,19 @@ public final class LeaderLog {
         return end;
     }
 
+    /** The high watermark or the last stable offset. Throws as {@link #latestOffset()}. */
+    public long latestOffset(Isolation isolation) {
+        return end(latestOffset(), isolation);
+    }
+
     /** The first committed record that is at least as young. Blocking. */
-    public Optional<TimestampAndOffset> findByTimestamp(long timestampMillis) {
-        return log.findByTimestamp(timestampMillis, latestOffset());
+    public Optional<TimestampAndOffset> findByTimestamp(long timestampMillis, Isolation isolation) {
+        return log.findByTimestamp(timestampMillis, latestOffset(isolation));
     }
 
     /** The first committed record with the largest timestamp. Blocking. */
-    public Optional<TimestampAndOffset> findMaxTimestamp() {
-        return log.findMaxTimestamp(latestOffset());
+    public Optional<TimestampAndOffset> findMaxTimestamp(Isolation isolation) {
+        return log.findMaxTimestamp(latestOffset(isolation));
     }
 
     /**

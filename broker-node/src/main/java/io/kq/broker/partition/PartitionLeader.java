@@ -149,7 +149,7 @@ public final class PartitionLeader implements PartitionRoute {
         lock.lock();
         try {
             checkMayAppend(offers.get(0));
-            done = log.appendRun(Offer.batches(offers), leaderEpoch, turn.nowMillis());
+            done = Offer.append(offers, log, leaderEpoch, turn.nowMillis());
             for (int i = 0; i < done.size(); i++) {
                 offers.get(i).waitIn(acks, done.get(i), deadlineNanos);
             }

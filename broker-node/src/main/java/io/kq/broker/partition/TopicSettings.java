@@ -9,6 +9,7 @@ import io.kq.log.TimestampBounds;
 import io.kq.log.compaction.CompactionPolicy;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.config.TopicConfig;
@@ -77,7 +78,8 @@ final class TopicSettings {
     }
 
     /** How the topic's partitions are compacted; empty: not at all. */
-    private static Optional<CompactionPolicy> compaction(TopicImage topic, LogConfig defaults) {
+    private static Optional<CompactionPolicy> compaction(
+            TopicImage topic, int partition, LogConfig defaults) {
         Map<String, String> set = topic.configs();
         return isCompacted(set)
                 ? Optional.of(
@@ -87,8 +89,14 @@ final class TopicSettings {
                                 TopicConfig.MAX_COMPACTION_LAG_MS.number(set),
                                 TopicConfig.DELETE_RETENTION_MS.number(set),
                                 number(TopicConfig.SEGMENT_BYTES, set, defaults.segmentBytes()),
-                                segmentAge(set, defaults.segmentAge()).toMillis()))
+                                segmentAge(set, defaults.segmentAge()).toMillis(),
+                                hasReplicaBehind(topic.partitions().get(partition))))
                 : Optional.empty();
+    }
+
+    /** A replica that has a transaction's records and never gets its marker could not end it. */
+    private static boolean hasReplicaBehind(PartitionImage partition) {
+        return !partition.isr().containsAll(partition.replicas());
     }
 
     /** Those of the partitions hosted here that are to be compacted. */
@@ -100,7 +108,8 @@ final class TopicSettings {
         hosted.forEach(
                 (id, here) ->
                         image.topic(id.topicId())
-                                .flatMap(topic -> compaction(topic, defaults))
+                                .filter(topic -> id.partition() < topic.partitions().size())
+                                .flatMap(topic -> compaction(topic, id.partition(), defaults))
                                 .flatMap(here::compacted)
                                 .ifPresent(compacted::add));
         return compacted;

@@ -4,8 +4,13 @@ package io.kq.broker.partition;
  * What a reader is told of a partition beside its data.
  *
  * @param highWatermark first offset that is not committed yet
- * @param lastStableOffset first offset of an open transaction, else the high watermark; without
- *     transactions always the latter
+ * @param lastStableOffset first offset of a transaction whose marker is not below the high
+ *     watermark, else the high watermark
  * @param logStartOffset first offset that still exists
  */
-public record Watermarks(long highWatermark, long lastStableOffset, long logStartOffset) {}
+public record Watermarks(long highWatermark, long lastStableOffset, long logStartOffset) {
+    /** Exclusive end of what a consumer may read. */
+    public long end(Isolation isolation) {
+        return isolation == Isolation.READ_COMMITTED ? lastStableOffset : highWatermark;
+    }
+}

@@ -4,6 +4,7 @@ import io.kq.log.BatchValidator;
 import io.kq.log.LogConfig;
 import io.kq.log.LogConfig.Flush;
 import io.kq.log.PartitionLog;
+import io.kq.log.TransactionLog;
 import io.kq.log.compaction.CompactionMeans;
 import io.kq.log.compaction.CompactionPolicy;
 import io.kq.log.compaction.CompactionReport;
@@ -46,6 +47,7 @@ public final class MemoryLog implements PartitionLog {
     private final List<Stored> batches = new ArrayList<>();
     private final Map<Long, List<Stored>> byProducer = new HashMap<>();
     private final List<Waiter> waiters = new ArrayList<>();
+    private final TransactionLog transactions = new NoTransactions(this);
     private LogConfig config;
     private long start;
     private volatile long end;
@@ -365,6 +367,11 @@ public final class MemoryLog implements PartitionLog {
     @Override
     public long batchTimestampAt(long offset) {
         throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public TransactionLog transactions() {
+        return transactions;
     }
 
     @Override

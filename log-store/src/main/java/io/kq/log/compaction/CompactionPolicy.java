@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param deleteRetentionMillis a tombstone stays for so long after a pass first met it
  * @param segmentBytes neighbours become one segment as long as they had no more together
  * @param segmentAgeMillis the active segment is closed for a pass once its first batch is this old
+ * @param keepsMarkers no marker is removed, because a replica may not have it yet
  */
 public record CompactionPolicy(
         double minDirtyRatio,
@@ -20,7 +21,26 @@ public record CompactionPolicy(
         long maxLagMillis,
         long deleteRetentionMillis,
         long segmentBytes,
-        long segmentAgeMillis) {
+        long segmentAgeMillis,
+        boolean keepsMarkers) {
+
+    /** A policy for a partition whose replicas are all in sync. */
+    public CompactionPolicy(
+            double minDirtyRatio,
+            long minLagMillis,
+            long maxLagMillis,
+            long deleteRetentionMillis,
+            long segmentBytes,
+            long segmentAgeMillis) {
+        this(
+                minDirtyRatio,
+                minLagMillis,
+                maxLagMillis,
+                deleteRetentionMillis,
+                segmentBytes,
+                segmentAgeMillis,
+                false);
+    }
 
     /** A policy under which only {@code maxLagMillis} closes the active segment. */
     public CompactionPolicy(

@@ -16,8 +16,7 @@ import java.util.function.LongPredicate;
  * <ul>
  *   <li>the last one of each key, and all that come after the range whose keys are known;
  *   <li>a tombstone until its delete horizon, which the first pass that meets it sets (KIP-534);
- *   <li>all that have no key: nothing can take their place;
- *   <li>all of a control batch.
+ *   <li>all that have no key: nothing can take their place.
  * </ul>
  *
  * A batch that a producer may repeat stays without its records, so that the repetition is known.
@@ -64,8 +63,26 @@ public final class RecordChoice {
     }
 
     /** Whether all of the batch stays, whatever is in it. */
-    public boolean staysUnread(RecordBatchHeader header) {
-        return header.baseOffset() >= toOffset || header.isControl();
+    boolean isBeyondRange(RecordBatchHeader header) {
+        return header.baseOffset() >= toOffset;
+    }
+
+    /** Judges a marker of whose transaction no batch is left. It expires as a tombstone does. */
+    BatchVerdict judgeMarker(RecordBatchHeader header) {
+        if (remembered.test(header.baseOffset())) {
+            return new Stays();
+        }
+        OptionalLong horizon = header.deleteHorizonMillis();
+        if (horizon.isPresent() && nowMillis >= horizon.getAsLong()) {
+            return new Goes(header.recordCount());
+        }
+        tombstonesDueMillis =
+                Math.min(tombstonesDueMillis, horizon.orElseGet(this::horizonFromNow));
+        BitSet all = new BitSet();
+        all.set(0, header.recordCount());
+        return horizon.isPresent()
+                ? new Stays()
+                : new Shrinks(all, OptionalLong.of(horizonFromNow()), 0);
     }
 
     /**
@@ -123,7 +140,7 @@ public final class RecordChoice {
         return horizon < nowMillis ? Long.MAX_VALUE : horizon;
     }
 
-    private BatchVerdict withoutRecords(RecordBatchHeader header, int removed) {
+    BatchVerdict withoutRecords(RecordBatchHeader header, int removed) {
         if (!header.isIdempotent() || !remembered.test(header.baseOffset())) {
             return new Goes(removed);
         }

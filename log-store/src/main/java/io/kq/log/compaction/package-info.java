@@ -3,7 +3,7 @@
  * io.kq.log.compaction.CompactionPolicy} (when, and which segments), {@link
  * io.kq.log.compaction.RecordChoice} (which records), {@link io.kq.log.compaction.KeyOffsets} (the
  * last offset of each key). Any thread, never blocks by itself; time is passed in. May call
- * protocol.
+ * log.producer, protocol.
  */
 @NullMarked
 package io.kq.log.compaction;

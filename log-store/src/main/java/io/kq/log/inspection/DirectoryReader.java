@@ -194,8 +194,9 @@ public final class DirectoryReader {
             Optional<ProducerSnapshot> snapshot = files.read(offsets.get(i));
             if (snapshot.isPresent()) {
                 List<ProducerOnDisk> producers = new ArrayList<>();
+                Map<Long, Long> open = snapshot.get().transactions().open();
                 new TreeMap<>(snapshot.get().producers())
-                        .forEach((id, state) -> producers.add(producer(id, state)));
+                        .forEach((id, state) -> producers.add(producer(id, state, open)));
                 return producers;
             }
         }
@@ -223,12 +224,13 @@ public final class DirectoryReader {
         }
     }
 
-    private static ProducerOnDisk producer(long id, ProducerState state) {
+    private static ProducerOnDisk producer(long id, ProducerState state, Map<Long, Long> open) {
         return new ProducerOnDisk(
                 id,
                 state.epoch(),
-                state.last().lastSequence(),
-                state.last().nextOffset() - 1,
-                state.lastAppendMillis());
+                state.lastSequence(),
+                state.lastOffset(),
+                state.lastAppendMillis(),
+                open.getOrDefault(id, -1L));
     }
 }

@@ -9,9 +9,19 @@ import java.util.Map;
  * @param forgetful some producer may have been forgotten
  * @param producers by producer id
  */
-public record ProducerSnapshot(long offset, boolean forgetful, Map<Long, ProducerState> producers) {
+public record ProducerSnapshot(
+        long offset,
+        boolean forgetful,
+        Map<Long, ProducerState> producers,
+        TransactionSnapshot transactions) {
 
     public ProducerSnapshot {
         producers = Map.copyOf(producers);
+    }
+
+    /** Whether the log has had a transactional batch or a marker that still matters. */
+    boolean hasTransactions() {
+        return !transactions.equals(TransactionSnapshot.NONE)
+                || producers.values().stream().anyMatch(state -> state.lastMarker() != null);
     }
 }

@@ -1,5 +1,6 @@
 package io.kq.log.producer;
 
+import io.kq.log.producer.ProducerState.LastMarker;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -14,6 +15,9 @@ import java.util.zip.CRC32C;
  * The bytes of a producer snapshot: magic, version, offset, flags, count, then per producer id,
  * epoch, time of its last append and its last batches; a CRC-32C of all that in the last four
  * bytes. All numbers big-endian. Pure.
+ *
+ * <p>Version 2 adds each producer's last marker, and the transactions after the producers. Only a
+ * log with transactions uses it, so a node that predates them can read all others.
  */
 final class ProducerSnapshotCodec {
 
@@ -21,6 +25,9 @@ final class ProducerSnapshotCodec {
     private static final int MAGIC = 0x4b515053;
 
     private static final byte VERSION = 1;
+    private static final byte VERSION_TRANSACTIONS = 2;
+    private static final int MARKER_BYTES = 8 + 4;
+    private static final LastMarker NO_MARKER = new LastMarker(-1, -1);
     private static final int FRAME_BYTES = 4 + 1 + 8 + 1 + 4 + 4;
     private static final int PRODUCER_BYTES = 8 + 2 + 8 + 1;
     private static final int BATCH_BYTES = 4 + 4 + 8 + 8;
@@ -28,25 +35,41 @@ final class ProducerSnapshotCodec {
     private ProducerSnapshotCodec() {}
 
     static byte[] encode(ProducerSnapshot snapshot) {
+        boolean transactional = snapshot.hasTransactions();
         int size = FRAME_BYTES;
+        if (transactional) {
+            size += MARKER_BYTES * snapshot.producers().size();
+            size += TransactionSnapshotCodec.sizeBytes(snapshot.transactions());
+        }
         for (ProducerState state : snapshot.producers().values()) {
             size += PRODUCER_BYTES + BATCH_BYTES * state.lastBatches().size();
         }
         ByteBuffer out = ByteBuffer.allocate(size);
-        out.putInt(MAGIC).put(VERSION).putLong(snapshot.offset());
+        out.putInt(MAGIC)
+                .put(transactional ? VERSION_TRANSACTIONS : VERSION)
+                .putLong(snapshot.offset());
         out.put((byte) (snapshot.forgetful() ? 1 : 0)).putInt(snapshot.producers().size());
-        new TreeMap<>(snapshot.producers()).forEach((id, state) -> put(out, id, state));
+        new TreeMap<>(snapshot.producers())
+                .forEach((id, state) -> put(out, id, state, transactional));
+        if (transactional) {
+            TransactionSnapshotCodec.put(out, snapshot.transactions());
+        }
         CRC32C crc = new CRC32C();
         crc.update(out.array(), 0, out.position());
         return out.putInt((int) crc.getValue()).array();
     }
 
-    private static void put(ByteBuffer out, long producerId, ProducerState state) {
+    private static void put(
+            ByteBuffer out, long producerId, ProducerState state, boolean transactional) {
         out.putLong(producerId).putShort(state.epoch()).putLong(state.lastAppendMillis());
         out.put((byte) state.lastBatches().size());
         for (SequencedBatch batch : state.lastBatches()) {
             out.putInt(batch.baseSequence()).putInt(batch.lastSequence());
             out.putLong(batch.baseOffset()).putLong(batch.nextOffset());
+        }
+        if (transactional) {
+            LastMarker marker = state.lastMarker() == null ? NO_MARKER : state.lastMarker();
+            out.putLong(marker.offset()).putInt(marker.coordinatorEpoch());
         }
     }
 
@@ -58,9 +81,12 @@ final class ProducerSnapshotCodec {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         CRC32C crc = new CRC32C();
         crc.update(bytes, 0, bytes.length - 4);
-        if (in.getInt(bytes.length - 4) != (int) crc.getValue()
-                || in.getInt() != MAGIC
-                || in.get() != VERSION) {
+        if (in.getInt(bytes.length - 4) != (int) crc.getValue() || in.getInt() != MAGIC) {
+            return Optional.empty();
+        }
+        byte version = in.get();
+        boolean transactional = version == VERSION_TRANSACTIONS;
+        if (version != VERSION && !transactional) {
             return Optional.empty();
         }
         try {
@@ -69,15 +95,17 @@ final class ProducerSnapshotCodec {
             int count = in.getInt();
             Map<Long, ProducerState> producers = new HashMap<>();
             for (int i = 0; i < count; i++) {
-                producers.put(in.getLong(), get(in));
+                producers.put(in.getLong(), get(in, transactional));
             }
-            return Optional.of(new ProducerSnapshot(offset, forgetful, producers));
+            TransactionSnapshot transactions =
+                    transactional ? TransactionSnapshotCodec.get(in) : TransactionSnapshot.NONE;
+            return Optional.of(new ProducerSnapshot(offset, forgetful, producers, transactions));
         } catch (BufferUnderflowException | IllegalArgumentException malformed) {
             return Optional.empty();
         }
     }
 
-    private static ProducerState get(ByteBuffer in) {
+    private static ProducerState get(ByteBuffer in, boolean transactional) {
         short epoch = in.getShort();
         long lastAppendMillis = in.getLong();
         int count = in.get();
@@ -85,6 +113,8 @@ final class ProducerSnapshotCodec {
         for (int i = 0; i < count; i++) {
             batches.add(new SequencedBatch(in.getInt(), in.getInt(), in.getLong(), in.getLong()));
         }
-        return new ProducerState(epoch, batches, lastAppendMillis);
+        LastMarker marker = transactional ? new LastMarker(in.getLong(), in.getInt()) : NO_MARKER;
+        return new ProducerState(
+                epoch, batches, lastAppendMillis, marker.equals(NO_MARKER) ? null : marker);
     }
 }

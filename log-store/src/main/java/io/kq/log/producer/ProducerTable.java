@@ -3,7 +3,9 @@ package io.kq.log.producer;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.RecordBatchHeader;
+import io.kq.protocol.record.TransactionMarker;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The idempotent producers of one partition and what they sent last (KIP-98). Belongs to whoever
@@ -23,12 +26,20 @@ import java.util.Set;
  * first sequence is taken, as Kafka does since KIP-360.
  */
 public final class ProducerTable {
+    /** For so long a marker must be remembered: requests of its transaction may still arrive. */
+    private static final long MARKER_KEPT_MILLIS = Duration.ofMinutes(5).toMillis();
 
     /** Who was heard of last is last. */
     private final Map<Long, ProducerState> producers = new LinkedHashMap<>(16, 0.75f, true);
 
     /** Some producer may have been forgotten. Never goes back to false. */
     private boolean forgetful;
+
+    /** Null until the log has a transaction. */
+    private @Nullable TransactionLedger ledger;
+
+    /** The time of the last append. */
+    private long appendedMillis;
 
     /** The state in a snapshot. */
     public static ProducerTable from(ProducerSnapshot snapshot) {
@@ -37,6 +48,9 @@ public final class ProducerTable {
                 .sorted(Comparator.comparingLong(known -> known.getValue().lastAppendMillis()))
                 .forEach(known -> table.producers.put(known.getKey(), known.getValue()));
         table.forgetful = snapshot.forgetful();
+        if (snapshot.hasTransactions()) {
+            table.ledger = new TransactionLedger(snapshot.transactions());
+        }
         return table;
     }
 
@@ -44,9 +58,55 @@ public final class ProducerTable {
      * Judges a client's batch against what its producer sent before.
      *
      * @return the earlier batch that this one repeats; empty if it is new and may be appended
-     * @throws RejectedException OUT_OF_ORDER_SEQUENCE, FENCED_PRODUCER_EPOCH
+     * @throws RejectedException OUT_OF_ORDER_SEQUENCE, FENCED_PRODUCER_EPOCH, INVALID_TXN_STATE
      */
+    public Optional<SequencedBatch> judge(RecordBatchHeader header, AppendOrigin origin) {
+        Optional<SequencedBatch> repeated = judgeSequence(header);
+        if (repeated.isEmpty() && (ledger != null || header.isTransactional())) {
+            rulesFor(header.producerId()).check(header, origin);
+        }
+        return repeated;
+    }
+
+    /** The same for a batch that cannot open a transaction. */
     public Optional<SequencedBatch> judge(RecordBatchHeader header) {
+        return judge(header, AppendOrigin.PRODUCER);
+    }
+
+    /**
+     * Judges the coordinator's or an operator's marker.
+     *
+     * @return the marker to append; empty if the log already has its effect
+     * @throws RejectedException FENCED_PRODUCER_EPOCH, TRANSACTION_COORDINATOR_FENCED, only for an
+     *     operator
+     */
+    public Optional<TransactionMarker> judge(TransactionMarker marker, AppendOrigin origin) {
+        TransactionRules rules = rulesFor(marker.producerId());
+        return origin instanceof AppendOrigin.Operator
+                ? rules.fromOperator(marker)
+                : rules.fromCoordinator(marker);
+    }
+
+    /**
+     * Whether a transactional batch needs its coordinator's confirmation. One that is fenced does
+     * not: it is rejected anyway.
+     */
+    public boolean needsEnlisting(RecordBatchHeader header) {
+        TransactionRules rules = rulesFor(header.producerId());
+        ProducerState known = rules.known();
+        return !rules.continues(header)
+                && (known == null || header.producerEpoch() >= known.epoch());
+    }
+
+    private TransactionRules rulesFor(long producerId) {
+        return new TransactionRules(producers.get(producerId), isOpen(producerId));
+    }
+
+    private boolean isOpen(long producerId) {
+        return ledger != null && ledger.isOpen(producerId);
+    }
+
+    private Optional<SequencedBatch> judgeSequence(RecordBatchHeader header) {
         if (!header.isIdempotent()) {
             return Optional.empty();
         }
@@ -72,7 +132,10 @@ public final class ProducerTable {
             requireFirst(header, header.baseSequence() == 0, "sequence 0 for a new epoch");
             return Optional.empty();
         }
-        return judgeNext(header, known);
+        // Only a marker is known, and batches before it may have been forgotten.
+        return forgetful && known.lastBatches().isEmpty()
+                ? Optional.empty()
+                : judgeNext(header, known);
     }
 
     /** Whether any table that has just taken {@code last} is certain to judge {@code next} new. */
@@ -80,12 +143,13 @@ public final class ProducerTable {
         return !next.isIdempotent()
                 || (next.producerId() == last.producerId()
                         && next.producerEpoch() == last.producerEpoch()
+                        && next.isTransactional() == last.isTransactional()
                         && next.baseSequence() == Sequence.after(last.lastSequence()));
     }
 
     private static Optional<SequencedBatch> judgeNext(
             RecordBatchHeader header, ProducerState known) {
-        int expected = Sequence.after(known.last().lastSequence());
+        int expected = Sequence.after(known.lastSequence());
         if (header.baseSequence() == expected) {
             return Optional.empty();
         }
@@ -101,17 +165,21 @@ public final class ProducerTable {
 
     private static void requireFirst(RecordBatchHeader header, boolean holds, String expected) {
         if (!holds) {
-            throw new RejectedException(
-                    ErrorCode.OUT_OF_ORDER_SEQUENCE,
-                    "producer "
-                            + header.producerId()
-                            + " epoch "
-                            + header.producerEpoch()
-                            + ": expected "
-                            + expected
-                            + ", got sequence "
-                            + header.baseSequence());
+            throw outOfOrder(header, expected);
         }
+    }
+
+    static RejectedException outOfOrder(RecordBatchHeader header, String expected) {
+        return new RejectedException(
+                ErrorCode.OUT_OF_ORDER_SEQUENCE,
+                "producer "
+                        + header.producerId()
+                        + " epoch "
+                        + header.producerEpoch()
+                        + ": expected "
+                        + expected
+                        + ", got sequence "
+                        + header.baseSequence());
     }
 
     /** Remembers a batch that was appended: judged before, or found in the log, or replicated. */
@@ -131,13 +199,91 @@ public final class ProducerTable {
                 producer,
                 known != null && known.epoch() == header.producerEpoch()
                         ? known.plus(batch, nowMillis)
-                        : new ProducerState(header.producerEpoch(), List.of(batch), nowMillis));
+                        : new ProducerState(
+                                header.producerEpoch(),
+                                List.of(batch),
+                                nowMillis,
+                                known == null ? null : known.lastMarker()));
+        appendedMillis = nowMillis;
+        if (header.isTransactional()) {
+            ledger().onBatch(header.producerId(), header.baseOffset());
+        }
     }
 
-    /** Forgets producers that were silent for {@code expiry}. */
+    /** Remembers a marker that was appended, found in the log, or replicated. */
+    public void appended(TransactionMarker marker, long offset, long nowMillis) {
+        Long producer = marker.producerId();
+        producers.put(
+                producer, ProducerState.after(producers.get(producer), marker, offset, nowMillis));
+        appendedMillis = nowMillis;
+        ledger().onMarker(marker, offset);
+    }
+
+    private TransactionLedger ledger() {
+        if (ledger == null) {
+            ledger = new TransactionLedger(TransactionSnapshot.NONE);
+        }
+        return ledger;
+    }
+
+    /** The batches that follow are in the segment that starts at this offset. */
+    public void onSegmentStart(long baseOffset) {
+        if (ledger != null) {
+            ledger.onSegmentStart(baseOffset);
+        }
+    }
+
+    /** If not, the last stable offset is the high watermark, and nothing is aborted. */
+    public boolean hasTransactions() {
+        return ledger != null;
+    }
+
+    /**
+     * The first offset of the oldest transaction whose marker is not below the high watermark, or
+     * else the high watermark. Markers below it count as replicated from now on.
+     */
+    public long lastStableOffset(long highWatermark) {
+        return ledger == null ? highWatermark : ledger.lastStableOffset(highWatermark);
+    }
+
+    /** Where the records below {@code endOffset} end, if the log's newest markers follow them. */
+    public long withoutLastMarkers(long endOffset) {
+        return ledger == null ? endOffset : ledger.withoutLastMarkers(endOffset);
+    }
+
+    /** The first offset of each open transaction, by producer id. */
+    public Map<Long, Long> openTransactions() {
+        return ledger == null ? Map.of() : ledger.open();
+    }
+
+    /** The offset of the newest marker that aborted records; -1: there is none. */
+    public long lastAbortOffset() {
+        return ledger == null ? -1 : ledger.lastAbortOffset();
+    }
+
+    /** How many transactions were aborted in the active segment. */
+    public int abortCount() {
+        return ledger == null ? 0 : ledger.aborts().size();
+    }
+
+    /** Those of them that overlap {@code [fromOffset, toOffset)}, in the order of their markers. */
+    public List<AbortedTransaction> aborts(long fromOffset, long toOffset) {
+        List<AbortedTransaction> found = new ArrayList<>();
+        if (ledger != null) {
+            AbortedTransaction.collect(ledger.aborts(), fromOffset, toOffset, found);
+        }
+        return found;
+    }
+
+    /** Forgets producers that were silent for {@code expiry} and have no open transaction. */
     public void expire(long nowMillis, Duration expiry) {
         long oldest = nowMillis - expiry.toMillis();
-        if (producers.values().removeIf(state -> state.lastAppendMillis() < oldest)) {
+        if (producers
+                .entrySet()
+                .removeIf(
+                        known ->
+                                known.getValue().lastAppendMillis() < oldest
+                                        && !isOpen(known.getKey()))) {
             forgetful = true;
         }
     }
@@ -146,14 +292,21 @@ public final class ProducerTable {
         return producers.size();
     }
 
-    /** Forgets those that have been silent longest, until so many are left. */
+    /** Forgets those that have been silent longest, until so many are left or none may go. */
     void forgetAllBut(int count) {
-        Iterator<Long> silent = producers.keySet().iterator();
-        while (producers.size() > count) {
-            silent.next();
-            silent.remove();
-            forgetful = true;
+        Iterator<Map.Entry<Long, ProducerState>> silent = producers.entrySet().iterator();
+        while (producers.size() > count && silent.hasNext()) {
+            Map.Entry<Long, ProducerState> known = silent.next();
+            if (!isOpen(known.getKey()) && !hasRecentMarker(known.getValue())) {
+                silent.remove();
+                forgetful = true;
+            }
         }
+    }
+
+    private boolean hasRecentMarker(ProducerState state) {
+        return state.lastMarker() != null
+                && appendedMillis - state.lastAppendMillis() < MARKER_KEPT_MILLIS;
     }
 
     /** Takes note that producers may exist that it knows nothing of. */
@@ -166,17 +319,24 @@ public final class ProducerTable {
         return producers.isEmpty() && !forgetful;
     }
 
-    /** Base offsets of all batches that it would know again. */
+    /** Base offsets of all batches that it would know again, and of the last markers. */
     public Set<Long> rememberedBatches() {
         Set<Long> offsets = new HashSet<>();
         for (ProducerState state : producers.values()) {
             state.lastBatches().forEach(batch -> offsets.add(batch.baseOffset()));
+            if (state.lastMarker() != null) {
+                offsets.add(state.lastMarker().offset());
+            }
         }
         return offsets;
     }
 
     /** The state as a value. */
     public ProducerSnapshot snapshot(long offset) {
-        return new ProducerSnapshot(offset, forgetful, producers);
+        return new ProducerSnapshot(
+                offset,
+                forgetful,
+                producers,
+                ledger == null ? TransactionSnapshot.NONE : ledger.snapshot());
     }
 }

@@ -10,6 +10,7 @@ import io.kq.log.segment.LogTail;
 import io.kq.log.segment.Segment;
 import io.kq.log.segment.SegmentList;
 import io.kq.protocol.record.RecordBatchHeader;
+import io.kq.protocol.record.TransactionMarker;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -116,12 +117,22 @@ final class SegmentWalk {
                 // Compaction keeps the batches of producers that are known, and only those.
                 producers.mayHaveForgotten();
             }
+            producers.onSegmentStart(segment.baseOffset());
             while (scanner.next()) {
                 RecordBatchHeader header = scanner.header();
-                if (scanner.endPosition() > knownBytes(segment, durable) && !scanner.crcMatches()) {
+                // A flipped bit in a durable batch must not open or decide a transaction.
+                boolean trusted =
+                        scanner.endPosition() <= knownBytes(segment, durable)
+                                && !header.isTransactional();
+                if (!trusted && !scanner.crcMatches()) {
                     return BatchRules.CRC_PROBLEM;
                 }
-                producers.appended(header, nowMillis);
+                TransactionMarker marker = scanner.marker().orElse(null);
+                if (marker == null) {
+                    producers.appended(header, nowMillis);
+                } else {
+                    producers.appended(marker, header.baseOffset(), nowMillis);
+                }
                 tail = tail.plus(header);
                 scannedBytes += header.sizeBytes();
             }

@@ -2,8 +2,10 @@ package io.kq.log.segment;
 
 import io.kq.log.io.LogBytes;
 import io.kq.protocol.record.RecordBatchHeader;
+import io.kq.protocol.record.TransactionMarker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -158,6 +160,15 @@ public final class BatchScanner {
             at += count;
         }
         return (int) crc.getValue() == header().crc();
+    }
+
+    /** The marker that the batch is; empty for any other batch. */
+    public Optional<TransactionMarker> marker() throws IOException {
+        int size = header().sizeBytes();
+        boolean fits = header().isControl() && size <= buffer.capacity() && fill(size);
+        return fits
+                ? TransactionMarker.read(buffer.slice((int) (position - bufferPosition), size))
+                : Optional.empty();
     }
 
     private boolean fill(int bytes) throws IOException {

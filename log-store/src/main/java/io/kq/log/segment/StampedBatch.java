@@ -2,11 +2,13 @@ package io.kq.log.segment;
 
 import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.record.RecordBatchHeader;
+import io.kq.protocol.record.TransactionMarker;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A batch as it goes to the file.
@@ -14,10 +16,11 @@ import java.util.zip.CRC32C;
  * @param header what its first 61 bytes say
  * @param parts its bytes, for one gathering write; those of the sender are not copied, and stay the
  *     sender's
+ * @param marker null unless the batch ends a transaction
  */
 @SuppressWarnings("ArrayRecordComponent")
-public record StampedBatch(RecordBatchHeader header, ByteBuffer[] parts) {
-
+public record StampedBatch(
+        RecordBatchHeader header, ByteBuffer[] parts, @Nullable TransactionMarker marker) {
     private static final short LOG_APPEND_TIME = 0x08;
 
     /** With the offset and epoch that the leader gives it, which no CRC covers. */
@@ -38,7 +41,7 @@ public record StampedBatch(RecordBatchHeader header, ByteBuffer[] parts) {
                         sent.producerEpoch(),
                         sent.baseSequence(),
                         sent.recordCount());
-        return new StampedBatch(header, batch.stampedWith(header));
+        return new StampedBatch(header, batch.stampedWith(header), markerOf(batch));
     }
 
     /**
@@ -60,12 +63,18 @@ public record StampedBatch(RecordBatchHeader header, ByteBuffer[] parts) {
         RecordBatchHeader header =
                 timed(sent, baseOffset, leaderEpoch, nowMillis, (int) crc.getValue());
         header.write(parts[0], parts[0].position());
-        return new StampedBatch(header, parts);
+        return new StampedBatch(header, parts, markerOf(batch));
     }
 
     /** As another leader stamped it. */
     public static StampedBatch asSent(BatchBytes batch) {
-        return new StampedBatch(batch.header(), batch.views());
+        return new StampedBatch(batch.header(), batch.views(), markerOf(batch));
+    }
+
+    private static @Nullable TransactionMarker markerOf(BatchBytes batch) {
+        return batch.header().isControl()
+                ? TransactionMarker.read(batch.toContiguous()).orElse(null)
+                : null;
     }
 
     /** Of all these together. */

@@ -1,9 +1,11 @@
 package io.kq.log.slice;
 
 import io.kq.log.io.FileRange;
+import io.kq.log.producer.AbortedTransaction;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +80,11 @@ public interface LogSlice extends AutoCloseable {
      */
     default @Nullable FileRange inFile(int position, int count) throws IOException {
         return null;
+    }
+
+    /** For a slice that was read as committed: the aborted transactions with batches in it. */
+    default List<AbortedTransaction> abortedTransactions() {
+        return List.of();
     }
 
     @Override

@@ -146,13 +146,10 @@ class RecordChoiceTest {
     }
 
     @Test
-    void batchesBehindTheRangeAndControlBatchesAreNotLookedInto() {
+    void batchesBehindTheRangeAreNotLookedInto() {
         ByteBuffer batch = batch("a");
-        assertThat(choice().staysUnread(RecordBatchHeader.read(batch, 0))).isFalse();
+        assertThat(choice().isBeyondRange(RecordBatchHeader.read(batch, 0))).isFalse();
         batch.putLong(RecordBatchHeader.BASE_OFFSET_POSITION, END);
-        assertThat(choice().staysUnread(RecordBatchHeader.read(batch, 0))).isTrue();
-        batch.putLong(RecordBatchHeader.BASE_OFFSET_POSITION, 10);
-        batch.putShort(RecordBatchHeader.ATTRIBUTES_POSITION, (short) 0x30);
-        assertThat(choice().staysUnread(RecordBatchHeader.read(batch, 0))).isTrue();
+        assertThat(choice().isBeyondRange(RecordBatchHeader.read(batch, 0))).isTrue();
     }
 }

@@ -79,6 +79,7 @@ public final class ProduceFrame implements AutoCloseable {
      * @param acks never UNSPECIFIED
      * @param topicId the topic's id, if the sender named it
      * @param timeoutMillis how long to wait for in-sync replicas, default resolved
+     * @param transactionalId empty: the batch is in no transaction
      * @param problem what makes the batch unusable on its own: to be answered for this batch, the
      *     stream goes on
      */
@@ -89,6 +90,7 @@ public final class ProduceFrame implements AutoCloseable {
             Acks acks,
             @Nullable UUID topicId,
             int timeoutMillis,
+            String transactionalId,
             @Nullable BatchBytes packed,
             @Nullable Records plain,
             @Nullable RejectedException problem) {
@@ -118,6 +120,7 @@ public final class ProduceFrame implements AutoCloseable {
                     acks(head.getAcks()),
                     usable ? topicId(head.getTopicId()) : null,
                     timeoutMillis(head.getTimeoutMs()),
+                    head.getTransactionalId(),
                     usable && packed != null ? BatchBytes.owning(packed) : null,
                     usable && packed == null ? head.getPlain() : null,
                     problem);

@@ -88,7 +88,9 @@ final class DescribeProducersHandler implements ApiHandler<DescribeProducersRequ
                                         .setProducerEpoch(producer.epoch())
                                         .setLastSequence(producer.lastSequence())
                                         .setLastTimestamp(producer.lastTimestampMillis())
-                                        .setCoordinatorEpoch(-1))
+                                        .setCoordinatorEpoch(producer.coordinatorEpoch())
+                                        .setCurrentTxnStartOffset(
+                                                producer.transactionStartOffset()))
                 .toList();
     }
 }

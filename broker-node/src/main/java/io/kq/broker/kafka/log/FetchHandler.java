@@ -9,6 +9,7 @@ import io.kq.broker.kafka.KafkaConnection;
 import io.kq.broker.kafka.KafkaRequest;
 import io.kq.broker.kafka.Reply;
 import io.kq.broker.kafka.ServedApi;
+import io.kq.broker.partition.Isolation;
 import io.kq.broker.request.log.FetchPartition;
 import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.log.PartitionRef;
@@ -45,6 +46,7 @@ final class FetchHandler implements ApiHandler<FetchRequestData> {
 
     @Override
     public CompletionStage<Reply> handle(KafkaRequest<FetchRequestData> request) {
+        Isolation isolation = Partitions.isolation(request.body().isolationLevel());
         KafkaConnection connection = request.connection();
         FetchSession.Plan plan =
                 connection
@@ -61,6 +63,7 @@ final class FetchHandler implements ApiHandler<FetchRequestData> {
                 operations.fetch(
                         request.context(),
                         partitions,
+                        isolation,
                         limits(request.body(), connection),
                         connection.eventLoop(),
                         ahead);

@@ -6,6 +6,7 @@ import io.kq.broker.kafka.SliceRecords;
 import io.kq.broker.request.log.PartitionRef;
 import io.kq.kafka.shaded.common.Uuid;
 import io.kq.kafka.shaded.common.message.FetchResponseData;
+import io.kq.kafka.shaded.common.message.FetchResponseData.AbortedTransaction;
 import io.kq.kafka.shaded.common.message.FetchResponseData.FetchableTopicResponse;
 import io.kq.kafka.shaded.common.message.FetchResponseData.NodeEndpoint;
 import io.kq.kafka.shaded.common.message.FetchResponseData.PartitionData;
@@ -61,7 +62,7 @@ final class FetchResponse {
         if (error == Errors.NONE && read.slice().sizeBytes() > 0) {
             SliceRecords records = new SliceRecords(read.slice());
             slices.add(records);
-            partition.setRecords(records);
+            partition.setRecords(records).setAbortedTransactions(aborted(read));
             return;
         }
         read.slice().close();
@@ -82,6 +83,19 @@ final class FetchResponse {
                                             .setLeaderId(hint.nodeId())
                                             .setLeaderEpoch(hint.leaderEpoch()));
         }
+    }
+
+    private static List<AbortedTransaction> aborted(SliceRead read) {
+        if (read.slice().abortedTransactions().isEmpty()) {
+            return List.of();
+        }
+        return read.slice().abortedTransactions().stream()
+                .map(
+                        one ->
+                                new AbortedTransaction()
+                                        .setProducerId(one.producerId())
+                                        .setFirstOffset(one.firstOffset()))
+                .toList();
     }
 
     private Errors error(PartitionRef ref, @Nullable RejectedException failure) {

@@ -5,6 +5,7 @@ import io.kq.broker.kafka.ErrorMapping;
 import io.kq.broker.kafka.KafkaRequest;
 import io.kq.broker.kafka.Reply;
 import io.kq.broker.kafka.ServedApi;
+import io.kq.broker.partition.Isolation;
 import io.kq.broker.request.log.ListedOffset;
 import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.log.OffsetLookups;
@@ -27,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** ListOffsets. Without transactions, both isolation levels see up to the high watermark. */
+/** ListOffsets. */
 final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData> {
 
     private static final int LEADER_EPOCH_VERSION = 4;
@@ -61,6 +62,7 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData> {
     @Override
     public CompletionStage<Reply> handle(KafkaRequest<ListOffsetsRequestData> request) {
         short version = request.version();
+        Isolation isolation = Partitions.isolation(request.body().isolationLevel());
         Set<PartitionRef> duplicates = duplicates(request.body());
         OffsetLookups lookups = operations.offsets(request.context());
         ListOffsetsResponseData response = new ListOffsetsResponseData();
@@ -86,7 +88,9 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData> {
                             fill(
                                     result,
                                     lookups.findWithEpoch(
-                                            ref, partition.currentLeaderEpoch(), spec),
+                                            ref,
+                                            partition.currentLeaderEpoch(),
+                                            spec.within(isolation)),
                                     version));
                 }
             }

@@ -3,6 +3,7 @@ package io.kq.broker.kafka.log;
 import io.kq.broker.kafka.ErrorMapping;
 import io.kq.broker.kafka.KafkaRequest;
 import io.kq.broker.kafka.Reply;
+import io.kq.broker.partition.Isolation;
 import io.kq.broker.request.log.PartitionRef;
 import io.kq.kafka.shaded.common.Uuid;
 import io.kq.kafka.shaded.common.protocol.ApiMessage;
@@ -29,6 +30,22 @@ final class Partitions {
                                 topicId.getLeastSignificantBits()),
                         partition)
                 : PartitionRef.byName(topic, partition);
+    }
+
+    /**
+     * The isolation level with this id.
+     *
+     * @throws RejectedException INVALID_ARGUMENT
+     */
+    static Isolation isolation(byte id) {
+        return switch (id) {
+            case 0 -> Isolation.READ_UNCOMMITTED;
+            case 1 -> Isolation.READ_COMMITTED;
+            default ->
+                    throw new RejectedException(
+                            ErrorCode.INVALID_ARGUMENT,
+                            "the isolation level must be 0 or 1, not " + id);
+        };
     }
 
     /** Kafka's code for a rejection of the partition. */

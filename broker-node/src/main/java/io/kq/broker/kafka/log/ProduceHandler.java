@@ -12,6 +12,7 @@ import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.log.PendingProduce;
 import io.kq.broker.request.log.ProduceCommand;
 import io.kq.broker.request.log.ProducePipeline;
+import io.kq.broker.request.log.TransactionClaim;
 import io.kq.kafka.shaded.common.message.ProduceRequestData;
 import io.kq.kafka.shaded.common.message.ProduceRequestData.PartitionProduceData;
 import io.kq.kafka.shaded.common.message.ProduceRequestData.TopicProduceData;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Produce. The batches are appended from the connection's buffer, in the order of the requests. */
 final class ProduceHandler implements ApiHandler<ProduceRequestData> {
+
+    /** From this version on, the leader adds the partition to the transaction (KIP-890). */
+    private static final int IMPLICIT_ADD_VERSION = 12;
 
     private static final int TOPIC_ID_VERSION = 13;
 
@@ -55,7 +59,8 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData> {
         }
         Duration timeout = Duration.ofMillis(Math.max(0, request.body().timeoutMs()));
         ProduceCommand command =
-                new ProduceCommand(batches(request), acks, timeout, request.sizeBytes());
+                new ProduceCommand(
+                        batches(request), acks, timeout, request.sizeBytes(), transaction(request));
         KafkaConnection connection = request.connection();
         PendingProduce pending =
                 connection
@@ -81,6 +86,14 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData> {
                 .filter(partition -> partition.records() == null)
                 .forEach(partition -> partition.setRecords(MemoryRecords.EMPTY));
         return request.errorReply(error, message);
+    }
+
+    private static @Nullable TransactionClaim transaction(
+            KafkaRequest<ProduceRequestData> request) {
+        String id = request.body().transactionalId();
+        return id == null
+                ? null
+                : new TransactionClaim(id, request.version() < IMPLICIT_ADD_VERSION);
     }
 
     private static @Nullable Acks acks(short acks) {

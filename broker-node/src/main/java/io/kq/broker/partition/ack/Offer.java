@@ -1,6 +1,8 @@
 package io.kq.broker.partition.ack;
 
+import io.kq.log.PartitionLog;
 import io.kq.log.PartitionLog.AppendOutcome;
+import io.kq.log.producer.AppendOrigin;
 import io.kq.protocol.record.BatchBytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,15 +21,24 @@ public record Offer(
         Acks wanted,
         long timeoutNanos,
         @Nullable AckListener listener,
-        boolean needsMinIsr) {
+        boolean needsMinIsr,
+        AppendOrigin origin) {
 
-    /** An offer that is rejected below {@code min.insync.replicas}. */
+    /** A producer's offer that is rejected below {@code min.insync.replicas}. */
     public Offer(BatchBytes batch, Acks wanted, long timeoutNanos, @Nullable AckListener listener) {
-        this(batch, wanted, timeoutNanos, listener, true);
+        this(batch, wanted, timeoutNanos, listener, true, AppendOrigin.PRODUCER);
     }
 
-    /** Of all these. */
-    public static List<BatchBytes> batches(List<Offer> offers) {
+    /** Appends the first of some {@linkplain #isLike like} offers, and those that join it. */
+    public static List<AppendOutcome> append(
+            List<Offer> offers, PartitionLog log, int leaderEpoch, long nowMillis) {
+        AppendOrigin origin = offers.get(0).origin;
+        return origin instanceof AppendOrigin.Producer
+                ? log.appendRun(batches(offers), leaderEpoch, nowMillis)
+                : log.transactions().append(batches(offers), origin, leaderEpoch, nowMillis);
+    }
+
+    private static List<BatchBytes> batches(List<Offer> offers) {
         List<BatchBytes> batches = new ArrayList<>(offers.size());
         for (int i = 0; i < offers.size(); i++) {
             batches.add(offers.get(i).batch());
@@ -35,11 +46,17 @@ public record Offer(
         return batches;
     }
 
+    /** The same offer of these bytes, on this authority. */
+    public Offer with(BatchBytes bytes, AppendOrigin authority) {
+        return new Offer(bytes, wanted, timeoutNanos, listener, needsMinIsr, authority);
+    }
+
     /** Whether it asks for the same as {@code other}. */
     public boolean isLike(Offer other) {
         return wanted == other.wanted
                 && timeoutNanos == other.timeoutNanos
-                && needsMinIsr == other.needsMinIsr;
+                && needsMinIsr == other.needsMinIsr
+                && origin.equals(other.origin);
     }
 
     /** It was taken: whoever waits for it stands in {@code queue}. */

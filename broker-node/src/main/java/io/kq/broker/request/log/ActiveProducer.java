@@ -6,25 +6,41 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An idempotent producer of a partition, as every in-sync replica describes it.
+ * An idempotent or transactional producer of a partition, as every in-sync replica describes it.
  *
- * @param lastTimestampMillis the largest timestamp in its last batch; -1 if that is deleted
+ * @param lastSequence -1 if it has no record in this epoch
+ * @param lastTimestampMillis the largest timestamp in its last batch or marker; -1 if that is
+ *     deleted
+ * @param coordinatorEpoch of its last marker; -1 if it has none
+ * @param transactionStartOffset the first offset of its open transaction; -1 if it has none
  */
-public record ActiveProducer(long id, short epoch, int lastSequence, long lastTimestampMillis) {
+public record ActiveProducer(
+        long id,
+        short epoch,
+        int lastSequence,
+        long lastTimestampMillis,
+        int coordinatorEpoch,
+        long transactionStartOffset) {
 
     /** The producers of a log, by id. Blocking. */
     static List<ActiveProducer> of(PartitionLog log) {
-        return log.producers().entrySet().stream()
+        // States first: if a transaction ends in between, they are too old to abort the next one.
+        Map<Long, ProducerState> states = log.producers();
+        Map<Long, Long> open = log.transactions().openTransactions();
+        return states.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .map(producer -> of(log, producer.getKey(), producer.getValue()))
+                .map(producer -> of(log, producer.getKey(), producer.getValue(), open))
                 .toList();
     }
 
-    private static ActiveProducer of(PartitionLog log, long id, ProducerState state) {
+    private static ActiveProducer of(
+            PartitionLog log, long id, ProducerState state, Map<Long, Long> open) {
         return new ActiveProducer(
                 id,
                 state.epoch(),
-                state.last().lastSequence(),
-                log.batchTimestampAt(state.last().nextOffset() - 1));
+                state.lastSequence(),
+                log.batchTimestampAt(state.lastOffset()),
+                state.coordinatorEpoch(),
+                open.getOrDefault(id, -1L));
     }
 }

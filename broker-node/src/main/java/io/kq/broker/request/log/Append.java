@@ -4,14 +4,21 @@ import io.kq.broker.partition.ack.AckListener;
 import io.kq.broker.partition.ack.Acks;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One batch that a producer wants appended. It gets exactly one outcome.
  *
  * @param batch must stay valid until the turn of its {@link BatchAppender} ends
  * @param timeoutNanos how long the acknowledgement may take
+ * @param transaction authorized; null unless the batch is transactional
  */
-public record Append(BatchBytes batch, Acks acks, long timeoutNanos, Listener listener) {
+public record Append(
+        BatchBytes batch,
+        Acks acks,
+        long timeoutNanos,
+        Listener listener,
+        @Nullable TransactionClaim transaction) {
 
     /** Receives the outcome. Any thread, never under a lock; must not block. */
     public interface Listener extends AckListener {

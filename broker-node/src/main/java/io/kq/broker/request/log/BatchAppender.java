@@ -5,6 +5,7 @@ import io.kq.broker.partition.Turn;
 import io.kq.broker.partition.ack.Acks;
 import io.kq.broker.partition.ack.Offer;
 import io.kq.broker.request.LogTraffic;
+import io.kq.log.producer.AppendOrigin;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.MessageLimits;
@@ -27,6 +28,7 @@ public final class BatchAppender {
 
     private final LogResources resources;
     private final ProduceRules rules;
+    private final TransactionGate gate;
     private final Turn turn;
 
     /** The batches that wait for the end of the turn, in the order of their first arrival. */
@@ -40,9 +42,10 @@ public final class BatchAppender {
     /** Batches with the same acks and timeout, for one partition. */
     private record Write(List<Offer> offers, List<Append.Listener> listeners) {}
 
-    BatchAppender(LogResources resources, ProduceRules rules) {
+    BatchAppender(LogResources resources, ProduceRules rules, TransactionGate gate) {
         this.resources = resources;
         this.rules = rules;
+        this.gate = gate;
         this.turn = new Turn(resources.clock());
     }
 
@@ -82,7 +85,23 @@ public final class BatchAppender {
                         acks,
                         append.timeoutNanos(),
                         acks == Acks.NONE ? null : append.listener(),
-                        rules.needsMinIsr(acks));
+                        rules.needsMinIsr(acks),
+                        AppendOrigin.PRODUCER);
+        TransactionClaim transaction = append.transaction();
+        if (transaction != null && gate.mustHold(leader, stored.header())) {
+            flush(leader);
+            gate.hold(leader, offer, append.listener(), transaction);
+            return;
+        }
+        add(leader, offer, append.listener());
+        // A recompressed batch takes memory that no request was charged for.
+        if (stored.sizeBytes() != append.batch().sizeBytes()) {
+            flush(leader);
+        }
+    }
+
+    /** Adds a batch that has passed every check but those of its log. */
+    void add(PartitionLeader leader, Offer offer, Append.Listener listener) {
         Write write =
                 writes.computeIfAbsent(
                         leader, first -> new Write(new ArrayList<>(), new ArrayList<>()));
@@ -90,10 +109,8 @@ public final class BatchAppender {
             flush(leader, write);
         }
         write.offers().add(offer);
-        write.listeners().add(append.listener());
-        // A recompressed batch takes memory that no request was charged for.
-        if (write.offers().size() == WRITE_BATCHES_MAX
-                || stored.sizeBytes() != append.batch().sizeBytes()) {
+        write.listeners().add(listener);
+        if (write.offers().size() == WRITE_BATCHES_MAX) {
             flush(leader, write);
         }
     }
@@ -121,6 +138,13 @@ public final class BatchAppender {
             writes.forEach(this::flush);
         } finally {
             writes.clear();
+        }
+    }
+
+    private void flush(PartitionLeader leader) {
+        Write write = writes.get(leader);
+        if (write != null) {
+            flush(leader, write);
         }
     }
 

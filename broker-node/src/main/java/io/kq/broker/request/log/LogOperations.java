@@ -5,6 +5,7 @@ import io.kq.broker.fetch.FetchTarget;
 import io.kq.broker.fetch.PartitionReads;
 import io.kq.broker.fetch.PollLimits;
 import io.kq.broker.fetch.ReadAhead;
+import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.request.LogTraffic;
 import io.kq.broker.request.Operation;
@@ -31,20 +32,41 @@ public final class LogOperations implements AutoCloseable {
     /** Each connection has at most one batch in the queue. */
     private static final int VALIDATIONS_WAITING_MAX = 10_000;
 
+    /** Batches that wait for the transaction coordinator may take this fraction of the heap. */
+    private static final int HELD_HEAP_FRACTION = 16;
+
     private final LogResources resources;
     private final Producers producers;
+    private final Markers markers;
+    private final TransactionGate gate;
     private final ExecutorService validators;
+
+    /** Operations of a node without a transaction coordinator. */
+    public LogOperations(
+            PartitionRegistry registry,
+            MetadataSource metadata,
+            ProducerIds producerIds,
+            Clock clock) {
+        this(registry, metadata, producerIds, TransactionEnlister.NONE, clock);
+    }
 
     /** Operations on the partitions of {@code registry}, which the caller closes before this. */
     public LogOperations(
             PartitionRegistry registry,
             MetadataSource metadata,
             ProducerIds producerIds,
+            TransactionEnlister enlister,
             Clock clock) {
         this.resources =
                 new LogResources(
                         registry, metadata, new PartitionReads(registry), new LogTraffic(), clock);
-        this.producers = new Producers(resources, producerIds);
+        this.markers = new Markers(resources);
+        this.producers = new Producers(resources, producerIds, markers);
+        this.gate =
+                new TransactionGate(
+                        enlister,
+                        this::appender,
+                        Runtime.getRuntime().maxMemory() / HELD_HEAP_FRACTION);
         int threads = Math.max(2, Runtime.getRuntime().availableProcessors() / 2);
         this.validators = Threads.refusing("kq-validate", threads, VALIDATIONS_WAITING_MAX);
     }
@@ -77,12 +99,16 @@ public final class LogOperations implements AutoCloseable {
 
     /** An appender for one produce stream, by {@link ProduceRules#GRPC}. */
     public BatchAppender appender() {
-        return new BatchAppender(resources, ProduceRules.GRPC);
+        return new BatchAppender(resources, ProduceRules.GRPC, gate);
     }
 
     /** A pipeline for the produce requests of the connection that runs on {@code loop}. */
     public ProducePipeline pipeline(ScheduledExecutorService loop) {
-        return new ProducePipeline(resources, loop, validators);
+        return new ProducePipeline(
+                resources,
+                new BatchAppender(resources, ProduceRules.KAFKA, gate),
+                loop,
+                validators);
     }
 
     /** A fetch stream, whose subscriptions end when their permission is revoked. */
@@ -111,10 +137,11 @@ public final class LogOperations implements AutoCloseable {
     public SliceFetch fetch(
             RequestContext context,
             List<FetchPartition> partitions,
+            Isolation isolation,
             PollLimits limits,
             ScheduledExecutorService loop,
             ReadAhead ahead) {
-        return new SliceFetch(resources, context, partitions, limits, loop, ahead);
+        return new SliceFetch(resources, context, partitions, isolation, limits, loop, ahead);
     }
 
     /** The read-ahead for the fetches of the connection that runs on {@code loop}. */
@@ -133,6 +160,15 @@ public final class LogOperations implements AutoCloseable {
 
     public Producers producers() {
         return producers;
+    }
+
+    public Markers markers() {
+        return markers;
+    }
+
+    /** For the transaction coordinator: writes markers here, or through {@code remote}. */
+    public MarkerWriter markers(RemoteMarkers remote) {
+        return (partition, marker) -> markers.write(partition, marker, remote);
     }
 
     /** The newest metadata, by which requests are routed. */

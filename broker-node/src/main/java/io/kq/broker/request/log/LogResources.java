@@ -4,6 +4,9 @@ import io.kq.broker.fetch.PartitionReads;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.request.LogTraffic;
 import io.kq.metadata.MetadataSource;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
 import io.kq.runtime.Clock;
 
 /** What the operations of this package share. */
@@ -12,4 +15,21 @@ record LogResources(
         MetadataSource metadata,
         PartitionReads reads,
         LogTraffic traffic,
-        Clock clock) {}
+        Clock clock) {
+
+    /**
+     * An older node would replicate transactional batches without tracking them, and would append
+     * forwarded plain records outside their transaction.
+     *
+     * @throws RejectedException UPGRADE_NEEDED
+     */
+    void requireTransactions() {
+        if (metadata.image().cluster().metadataVersion() < FeatureLevel.METADATA_TRANSACTIONS) {
+            throw new RejectedException(
+                    ErrorCode.UPGRADE_NEEDED,
+                    "transactions need metadata version "
+                            + FeatureLevel.METADATA_TRANSACTIONS
+                            + "; run 'kq cluster upgrade'");
+        }
+    }
+}

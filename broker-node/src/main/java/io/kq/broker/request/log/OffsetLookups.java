@@ -111,9 +111,10 @@ public final class OffsetLookups {
     private static TimestampAndOffset search(LeaderLog log, OffsetSpec spec) {
         return switch (spec.kind()) {
             case EARLIEST -> new TimestampAndOffset(-1, log.earliestOffset());
-            case LATEST -> new TimestampAndOffset(-1, log.latestOffset());
-            case TIMESTAMP -> log.findByTimestamp(spec.timestampMillis()).orElse(NOT_FOUND);
-            case MAX_TIMESTAMP -> log.findMaxTimestamp().orElse(NOT_FOUND);
+            case LATEST -> new TimestampAndOffset(-1, log.latestOffset(spec.isolation()));
+            case TIMESTAMP ->
+                    log.findByTimestamp(spec.timestampMillis(), spec.isolation()).orElse(NOT_FOUND);
+            case MAX_TIMESTAMP -> log.findMaxTimestamp(spec.isolation()).orElse(NOT_FOUND);
             case TIERED -> NOT_FOUND;
         };
     }

@@ -1,12 +1,13 @@
 package io.kq.broker.request.log;
 
+import io.kq.broker.partition.Isolation;
+
 /**
  * The offset that a lookup asks for.
  *
  * @param timestampMillis of {@link Kind#TIMESTAMP}
  */
-public record OffsetSpec(Kind kind, long timestampMillis) {
-
+public record OffsetSpec(Kind kind, long timestampMillis, Isolation isolation) {
     public static final OffsetSpec EARLIEST = new OffsetSpec(Kind.EARLIEST, -1);
     public static final OffsetSpec LATEST = new OffsetSpec(Kind.LATEST, -1);
     public static final OffsetSpec MAX_TIMESTAMP = new OffsetSpec(Kind.MAX_TIMESTAMP, -1);
@@ -16,7 +17,7 @@ public record OffsetSpec(Kind kind, long timestampMillis) {
     public enum Kind {
         /** The log start offset. */
         EARLIEST,
-        /** The high watermark. */
+        /** The high watermark, or the last stable offset for a caller that reads committed. */
         LATEST,
         /** The first record with at least a given timestamp. */
         TIMESTAMP,
@@ -24,6 +25,15 @@ public record OffsetSpec(Kind kind, long timestampMillis) {
         MAX_TIMESTAMP,
         /** A position in tiered storage, which no partition has. */
         TIERED
+    }
+
+    private OffsetSpec(Kind kind, long timestampMillis) {
+        this(kind, timestampMillis, Isolation.READ_UNCOMMITTED);
+    }
+
+    /** The same lookup among the records that an isolation level reaches. */
+    public OffsetSpec within(Isolation level) {
+        return new OffsetSpec(kind, timestampMillis, level);
     }
 
     /** The first record with at least this timestamp. */

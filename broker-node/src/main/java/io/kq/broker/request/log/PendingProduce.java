@@ -3,14 +3,17 @@ package io.kq.broker.request.log;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.Resource;
 import io.kq.log.PartitionLog.AppendOutcome;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request in a {@link ProducePipeline}. Its batches get their outcomes on any thread; everything
@@ -37,6 +40,8 @@ public final class PendingProduce {
     private boolean inUse = true;
 
     private boolean abandoned;
+    private boolean transactionChecked;
+    private @Nullable RejectedException transactionDenial;
 
     PendingProduce(LogResources resources, RequestContext context, ProduceCommand command) {
         this.resources = resources;
@@ -90,6 +95,21 @@ public final class PendingProduce {
         return new Batch(nextIndex++);
     }
 
+    /** A denial is audited once for the request. */
+    private TransactionClaim authorizedTransaction() {
+        TransactionClaim transaction = Objects.requireNonNull(command.transaction());
+        if (!transactionChecked) {
+            transactionChecked = true;
+            Resource id = Resource.transactionalId(transaction.transactionalId());
+            transactionDenial = context.check(Operation.WRITE_TRANSACTION, id).orElse(null);
+        }
+        if (transactionDenial != null) {
+            throw transactionDenial;
+        }
+        resources.requireTransactions();
+        return transaction;
+    }
+
     /** One batch of the request. */
     final class Batch implements Append.Listener {
 
@@ -107,8 +127,11 @@ public final class PendingProduce {
         /** Decodes the batch and checks its header, or throws its rejection. */
         Append toAppend() {
             BatchBytes bytes = command.batches().get(index).bytes().get();
-            ProduceRules.KAFKA.check(bytes.header(), command.acks());
-            return new Append(bytes, command.acks(), command.timeout().toNanos(), this);
+            ProduceRules.KAFKA.check(bytes.header(), command.acks(), command.transaction() != null);
+            TransactionClaim transaction =
+                    bytes.header().isTransactional() ? authorizedTransaction() : null;
+            return new Append(
+                    bytes, command.acks(), command.timeout().toNanos(), this, transaction);
         }
 
         @Override

@@ -5,14 +5,21 @@ import io.kq.protocol.record.BatchBytes;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request to a {@link ProducePipeline}.
  *
  * @param timeout how long an acknowledgement may take
  * @param sizeBytes what the request is charged to the caller's quota
+ * @param transaction null: the request has no transactional id
  */
-public record ProduceCommand(List<Batch> batches, Acks acks, Duration timeout, int sizeBytes) {
+public record ProduceCommand(
+        List<Batch> batches,
+        Acks acks,
+        Duration timeout,
+        int sizeBytes,
+        @Nullable TransactionClaim transaction) {
 
     /**
      * One batch of the request.

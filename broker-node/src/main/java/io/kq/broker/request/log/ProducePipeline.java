@@ -51,11 +51,15 @@ public final class ProducePipeline {
     /** A routed batch that is left to a worker. */
     private record Deferred(PendingProduce request, PartitionLeader leader, Append append) {}
 
-    ProducePipeline(LogResources resources, ScheduledExecutorService loop, Executor workers) {
+    ProducePipeline(
+            LogResources resources,
+            BatchAppender appender,
+            ScheduledExecutorService loop,
+            Executor workers) {
         this.resources = resources;
         this.loop = loop;
         this.workers = workers;
-        this.appender = new BatchAppender(resources, ProduceRules.KAFKA);
+        this.appender = appender;
     }
 
     /**

@@ -27,6 +27,11 @@ public final class ProduceRoute {
 
     private @Nullable PartitionLeader leader;
 
+    /** Of the last transactional batch. */
+    private @Nullable Authorized transaction;
+
+    private record Authorized(TransactionClaim claim, Permit permit) {}
+
     ProduceRoute(LogResources resources, RequestContext context, TopicPartition partition) {
         this.resources = resources;
         this.context = context;
@@ -56,6 +61,27 @@ public final class ProduceRoute {
             return Optional.empty();
         }
         return Optional.of((RemoteLeader) route);
+    }
+
+    /**
+     * Authorizes the transactional id of the next batch, before it is appended or forwarded.
+     *
+     * @throws RejectedException the caller is denied; UPGRADE_NEEDED
+     */
+    public TransactionClaim authorize(String transactionalId) {
+        Authorized known = transaction;
+        if (known == null || !known.claim().transactionalId().equals(transactionalId)) {
+            known =
+                    new Authorized(
+                            new TransactionClaim(transactionalId, false),
+                            context.permit(
+                                    Operation.WRITE_TRANSACTION,
+                                    Resource.transactionalId(transactionalId)));
+            transaction = known;
+        }
+        known.permit().require();
+        resources.requireTransactions();
+        return known.claim();
     }
 
     PartitionLeader leader() {

@@ -5,7 +5,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.RecordBatchHeader;
 
-/** What a producer may ask for. The protocols differ only in how they treat acks 0 and 1. */
+/** What a producer may ask for. The protocols differ mainly in how they treat acks 0 and 1. */
 public enum ProduceRules {
 
     /** Nothing is acknowledged that consumers cannot see, or that a retry could duplicate. */
@@ -17,19 +17,39 @@ public enum ProduceRules {
     /**
      * Checks a batch by its header, before it is routed.
      *
-     * @throws RejectedException INVALID_ARGUMENT, UNSUPPORTED
+     * @param hasTransactionalId whether its request has one
+     * @throws RejectedException INVALID_ARGUMENT, PERMISSION_DENIED
      */
-    public void check(RecordBatchHeader header, Acks acks) {
+    public void check(RecordBatchHeader header, Acks acks, boolean hasTransactionalId) {
         if (header.isControl()) {
             throw new RejectedException(
                     ErrorCode.INVALID_ARGUMENT, "clients cannot write control batches");
         }
         if (header.isTransactional()) {
+            checkTransactional(header, hasTransactionalId);
+        } else if (hasTransactionalId && this == GRPC) {
             throw new RejectedException(
-                    ErrorCode.UNSUPPORTED, "transactions are not supported yet");
+                    ErrorCode.INVALID_ARGUMENT,
+                    "a packed batch with a transactional id needs the transactional attribute");
         }
         if (header.isIdempotent()) {
             checkIdempotent(acks);
+        }
+    }
+
+    private void checkTransactional(RecordBatchHeader header, boolean hasTransactionalId) {
+        if (!hasTransactionalId) {
+            String problem = "a transactional batch needs a transactional id";
+            // Kafka treats a missing id as one that nobody is authorized for.
+            throw this == GRPC
+                    ? new RejectedException(ErrorCode.INVALID_ARGUMENT, problem)
+                    : new RejectedException(ErrorCode.PERMISSION_DENIED, problem)
+                            .with("resource_type", "transactional_id");
+        }
+        if (!header.isIdempotent() || header.producerEpoch() < 0) {
+            throw new RejectedException(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "a transactional batch needs a producer id and epoch");
         }
     }
 

@@ -5,6 +5,8 @@ import io.kq.broker.partition.RemoteLeader;
 import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
 import io.kq.log.PartitionLog;
+import io.kq.log.producer.ProducerState;
+import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
@@ -20,10 +22,12 @@ public final class Producers {
 
     private final LogResources resources;
     private final ProducerIds ids;
+    private final Markers markers;
 
-    Producers(LogResources resources, ProducerIds ids) {
+    Producers(LogResources resources, ProducerIds ids, Markers markers) {
         this.resources = resources;
         this.ids = ids;
+        this.markers = markers;
     }
 
     /**
@@ -57,6 +61,60 @@ public final class Producers {
         // Describing a partition's producers waits for the lock of its log, and reads from it.
         resources.reads().lookUp(() -> lookups.forEach(Runnable::run));
         return results;
+    }
+
+    /**
+     * The open transactions of the partitions that this node leads. Waits for their logs' locks.
+     */
+    public List<OpenTransaction> openTransactions() {
+        List<OpenTransaction> open = new ArrayList<>();
+        for (TopicImage topic : resources.metadata().image().topics().values()) {
+            for (int index = 0; index < topic.partitions().size(); index++) {
+                TopicIdPartition partition = new TopicIdPartition(topic.id(), index);
+                resources
+                        .registry()
+                        .logOf(partition)
+                        .filter(
+                                log ->
+                                        !log.transactions().openTransactions().isEmpty()
+                                                && leads(partition))
+                        .ifPresent(log -> addOpen(log, open));
+            }
+        }
+        return open;
+    }
+
+    private boolean leads(TopicIdPartition partition) {
+        try {
+            return resources.registry().leaderOf(partition).isLeading();
+        } catch (RejectedException notLedHere) {
+            return false;
+        }
+    }
+
+    private static void addOpen(PartitionLog log, List<OpenTransaction> open) {
+        // States first: if a transaction ends in between, they are too old to abort the next one.
+        Map<Long, ProducerState> states = log.producers();
+        log.transactions()
+                .openTransactions()
+                .forEach(
+                        (producerId, startOffset) -> {
+                            ProducerState state = states.get(producerId);
+                            if (state != null) {
+                                open.add(
+                                        new OpenTransaction(
+                                                log.partition(),
+                                                producerId,
+                                                state.epoch(),
+                                                state.coordinatorEpoch(),
+                                                startOffset));
+                            }
+                        });
+    }
+
+    /** Aborts one of {@link #openTransactions}. Completes when the marker is replicated. */
+    public CompletableFuture<Void> abort(OpenTransaction transaction) {
+        return markers.abort(transaction);
     }
 
     private PartitionLog replica(PartitionRouter router, PartitionRef ref) {

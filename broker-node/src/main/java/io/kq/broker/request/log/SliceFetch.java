@@ -5,6 +5,7 @@ import io.kq.broker.fetch.ReadAhead;
 import io.kq.broker.fetch.SlicePoll;
 import io.kq.broker.fetch.SliceRead;
 import io.kq.broker.fetch.SliceRequest;
+import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
@@ -45,6 +46,7 @@ public final class SliceFetch {
             LogResources resources,
             RequestContext context,
             List<FetchPartition> partitions,
+            Isolation isolation,
             PollLimits limits,
             ScheduledExecutorService loop,
             ReadAhead ahead) {
@@ -57,7 +59,11 @@ public final class SliceFetch {
                 PartitionLeader leader = router.leader(wanted.partition(), wanted.currentEpoch());
                 routed.add(
                         new SliceRequest(
-                                leader, wanted.offset(), wanted.bytesMax(), wanted.lastEpoch()));
+                                leader,
+                                wanted.offset(),
+                                wanted.bytesMax(),
+                                wanted.lastEpoch(),
+                                isolation));
                 rejections.add(null);
             } catch (RejectedException rejection) {
                 rejections.add(rejection);

@@ -105,6 +105,8 @@ final class AccessTable {
                 DESCRIBE_PRODUCERS,
                 ListProducersRequest::getTopic);
         cluster(ReplicaServiceGrpc.getListReplicasMethod(), DESCRIBE_CLUSTER);
+
+        cluster(LogServiceGrpc.getWriteAbortMarkerMethod(), ALTER_CLUSTER);
     }
 
     private static void topics() {

@@ -82,12 +82,17 @@ final class ReplicaPages {
     }
 
     private static PartitionProducer producer(ActiveProducer producer) {
-        return PartitionProducer.newBuilder()
-                .setProducerId(producer.id())
-                .setProducerEpoch(producer.epoch())
-                .setLastSequence(producer.lastSequence())
-                .setLastTimestampMs(producer.lastTimestampMillis())
-                .build();
+        PartitionProducer.Builder described =
+                PartitionProducer.newBuilder()
+                        .setProducerId(producer.id())
+                        .setProducerEpoch(producer.epoch())
+                        .setLastSequence(producer.lastSequence())
+                        .setLastTimestampMs(producer.lastTimestampMillis())
+                        .setCoordinatorEpoch(producer.coordinatorEpoch());
+        if (producer.transactionStartOffset() >= 0) {
+            described.setTransactionStartOffset(producer.transactionStartOffset());
+        }
+        return described.build();
     }
 
     private static TopicPartition partition(String token) {

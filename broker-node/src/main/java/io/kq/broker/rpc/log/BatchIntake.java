@@ -6,6 +6,7 @@ import io.kq.broker.request.log.Append;
 import io.kq.broker.request.log.BatchAppender;
 import io.kq.broker.request.log.ProduceRoute;
 import io.kq.broker.request.log.ProduceRules;
+import io.kq.broker.request.log.TransactionClaim;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
@@ -76,6 +77,8 @@ final class BatchIntake {
                 lane != null
                         ? lane.route()
                         : rooms.operations().produceRoute(origin.context(), partition);
+        TransactionClaim transaction =
+                isTransactional(entry) ? route.authorize(entry.transactionalId()) : null;
         Optional<RemoteLeader> remote = route.resolve(entry.topicId());
         if (lane == null) {
             lane = new ProduceLane(route);
@@ -87,12 +90,15 @@ final class BatchIntake {
         }
         pending.stand(lane);
         long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(entry.timeoutMillis());
-        appender.add(route, new Append(batch(entry), acks(entry), timeoutNanos, pending));
+        appender.add(
+                route, new Append(batch(entry), acks(entry), timeoutNanos, pending, transaction));
     }
 
     private BatchBytes batch(ProduceFrame.Entry entry) {
         BatchBytes packed = entry.packed();
-        return packed == null ? PlainRecords.pack(plain(entry), appender.nowMillis()) : packed;
+        return packed == null
+                ? PlainRecords.pack(plain(entry), isTransactional(entry), appender.nowMillis())
+                : packed;
     }
 
     private void forward(
@@ -118,10 +124,16 @@ final class BatchIntake {
         }
         BatchBytes packed = entry.packed();
         if (packed != null) {
-            ProduceRules.GRPC.check(packed.header(), acks(entry));
+            ProduceRules.GRPC.check(packed.header(), acks(entry), isTransactional(entry));
         } else if (plain(entry).hasProducerId()) {
             ProduceRules.GRPC.checkIdempotent(acks(entry));
+        } else if (isTransactional(entry)) {
+            throw invalid("records with a transactional id need a producer id and epoch");
         }
+    }
+
+    private static boolean isTransactional(ProduceFrame.Entry entry) {
+        return !entry.transactionalId().isEmpty();
     }
 
     private static Records plain(ProduceFrame.Entry entry) {

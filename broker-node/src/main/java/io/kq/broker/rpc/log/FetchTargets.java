@@ -1,6 +1,7 @@
 package io.kq.broker.rpc.log;
 
 import io.kq.broker.fetch.FetchTarget;
+import io.kq.broker.partition.Isolation;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.TopicIds;
@@ -29,9 +30,8 @@ final class FetchTargets {
         if (subscription.getFormat() == RecordFormat.UNRECOGNIZED) {
             throw invalid("format has the unknown value " + subscription.getFormatValue());
         }
-        if (subscription.getIsolation() == IsolationLevel.UNRECOGNIZED) {
-            throw invalid("isolation has the unknown value " + subscription.getIsolationValue());
-        }
+        Isolation isolation =
+                isolation(subscription.getIsolation(), subscription.getIsolationValue());
         int idSize = subscription.getTopicId().size();
         if (idSize != 0 && idSize != TopicIds.SIZE_BYTES) {
             throw invalid("topic_id must be 16 bytes, not " + idSize);
@@ -50,7 +50,22 @@ final class FetchTargets {
                 Math.max(
                         epoch(subscription.hasLeaderEpoch(), subscription.getLeaderEpoch()),
                         lastEpoch),
-                lastEpoch);
+                lastEpoch,
+                isolation);
+    }
+
+    /**
+     * An isolation level and its number on the wire.
+     *
+     * @throws RejectedException INVALID_ARGUMENT
+     */
+    static Isolation isolation(IsolationLevel level, int number) {
+        if (level == IsolationLevel.UNRECOGNIZED) {
+            throw invalid("isolation has the unknown value " + number);
+        }
+        return level == IsolationLevel.ISOLATION_LEVEL_READ_COMMITTED
+                ? Isolation.READ_COMMITTED
+                : Isolation.READ_UNCOMMITTED;
     }
 
     private static int epoch(boolean known, int epoch) {
@@ -77,6 +92,9 @@ final class FetchTargets {
                                         ? RecordFormat.RECORD_FORMAT_PACKED
                                         : RecordFormat.RECORD_FORMAT_PLAIN)
                         .setMaxBytes(target.bytesMax());
+        if (target.isolation() == Isolation.READ_COMMITTED) {
+            subscription.setIsolation(IsolationLevel.ISOLATION_LEVEL_READ_COMMITTED);
+        }
         if (target.topicId() != null) {
             subscription.setTopicId(TopicIds.toBytes(target.topicId()));
         }

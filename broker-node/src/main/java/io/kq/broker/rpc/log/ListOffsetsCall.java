@@ -74,7 +74,11 @@ final class ListOffsetsCall {
             }
             return lookups.find(
                             PartitionRef.byName(query.getTopic(), query.getPartition()),
-                            spec(query))
+                            spec(query)
+                                    .within(
+                                            FetchTargets.isolation(
+                                                    query.getIsolation(),
+                                                    query.getIsolationValue())))
                     .orForward(found -> answer(query, found), leader -> forward(query, leader));
         } catch (RejectedException invalid) {
             return CompletableFuture.failedFuture(invalid);

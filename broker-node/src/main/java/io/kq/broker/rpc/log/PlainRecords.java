@@ -12,6 +12,7 @@ import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.v1.Header;
 import io.kq.v1.Record;
 import io.kq.v1.Records;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ final class PlainRecords {
      * @param nowMillis for records without a timestamp
      * @throws RejectedException INVALID_ARGUMENT
      */
-    static BatchBytes pack(Records records, long nowMillis) {
+    static BatchBytes pack(Records records, boolean transactional, long nowMillis) {
         if (records.getRecordsCount() == 0) {
             throw invalid("a batch must have at least one record");
         }
@@ -45,12 +46,16 @@ final class PlainRecords {
             return BatchBytes.of(batch.build(CompressionCodec.NONE));
         }
         checkProducer(records);
-        return BatchBytes.of(
+        ByteBuffer packed =
                 batch.build(
                         CompressionCodec.NONE,
                         records.getProducerId(),
                         (short) records.getProducerEpoch(),
-                        records.getBaseSequence()));
+                        records.getBaseSequence());
+        if (transactional) {
+            RecordBatchBuilder.markTransactional(packed);
+        }
+        return BatchBytes.of(packed);
     }
 
     private static long timestamp(Record record, long nowMillis) {

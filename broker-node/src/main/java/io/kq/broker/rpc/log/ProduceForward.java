@@ -115,7 +115,8 @@ final class ProduceForward {
                         .setTopic(entry.topic())
                         .setPartition(entry.partition())
                         .setAcks(entry.acks() == Acks.ACKS_NONE ? Acks.ACKS_LEADER : entry.acks())
-                        .setTimeoutMs(entry.timeoutMillis());
+                        .setTimeoutMs(entry.timeoutMillis())
+                        .setTransactionalId(entry.transactionalId());
         if (entry.topicId() != null) {
             head.setTopicId(TopicIds.toBytes(entry.topicId()));
         }

@@ -108,7 +108,7 @@ final class ProduceStream extends ServerCall.Listener<ProduceFrame>
     }
 
     private void take(ProduceFrame.Entry entry) {
-        long bytes = BATCH_OVERHEAD_BYTES + payloadBytes(entry);
+        long bytes = BATCH_OVERHEAD_BYTES + payloadBytes(entry) + entry.transactionalId().length();
         boolean charged = share.tryTake(bytes);
         PendingBatch pending =
                 new PendingBatch(this, entry, charged ? bytes : 0, intake.arrivedNanos());

@@ -63,6 +63,9 @@ final class RemoteFetchSource implements CreditedSource {
     private final Queue<Piece> pieces = new ConcurrentLinkedQueue<>();
     private volatile @Nullable RejectedException failure;
 
+    /** The last piece that was added, if it has no records. Of the channel's event loop. */
+    private @Nullable Piece lastEmpty;
+
     RemoteFetchSource(
             FetchForward forward, FetchStream stream, int id, FetchTarget target, Runnable wake) {
         this.forward = forward;
@@ -83,7 +86,13 @@ final class RemoteFetchSource implements CreditedSource {
             fail(overloaded);
             return false;
         }
-        pieces.add(Piece.of(part));
+        // A piece without records takes no credit, so only the newest one is kept.
+        if (lastEmpty != null) {
+            pieces.remove(lastEmpty);
+        }
+        Piece piece = Piece.of(part);
+        lastEmpty = piece.sizeBytes() == 0 ? piece : null;
+        pieces.add(piece);
         wake.run();
         return true;
     }

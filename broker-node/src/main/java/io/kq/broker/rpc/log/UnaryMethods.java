@@ -19,6 +19,8 @@ import io.kq.v1.ListOffsetsResponse;
 import io.kq.v1.LogServiceGrpc;
 import io.kq.v1.ProduceOnceRequest;
 import io.kq.v1.ProduceOnceResponse;
+import io.kq.v1.WriteAbortMarkerRequest;
+import io.kq.v1.WriteAbortMarkerResponse;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
@@ -72,6 +74,12 @@ final class UnaryMethods extends LogServiceGrpc.LogServiceImplBase {
                                 .newId(origin.context())
                                 .thenApply(UnaryMethods::producer),
                 observer);
+    }
+
+    @Override
+    public void writeAbortMarker(
+            WriteAbortMarkerRequest request, StreamObserver<WriteAbortMarkerResponse> observer) {
+        respond((origin, share) -> new ProducerCalls(rooms, origin).abort(request), observer);
     }
 
     private static InitProducerResponse producer(long id) {

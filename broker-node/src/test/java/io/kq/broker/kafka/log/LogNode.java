@@ -4,6 +4,7 @@ import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.broker.doubles.HandMadeMetadata;
+import io.kq.broker.doubles.ManualEnlister;
 import io.kq.broker.doubles.MemoryLogStore;
 import io.kq.broker.doubles.NoOtherNodes;
 import io.kq.broker.kafka.ApiHandler;
@@ -42,6 +43,7 @@ final class LogNode implements AutoCloseable {
 
     final HandMadeMetadata metadata = new HandMadeMetadata();
     final TestPolicy policy = new TestPolicy();
+    final ManualEnlister coordinator = new ManualEnlister();
     final PartitionRegistry registry;
     final LogOperations operations;
 
@@ -65,7 +67,8 @@ final class LogNode implements AutoCloseable {
                         LogConfig.defaults(),
                         NoOtherNodes.outside());
         operations =
-                new LogOperations(registry, metadata, () -> producerIds.next(), Clock.system());
+                new LogOperations(
+                        registry, metadata, () -> producerIds.next(), coordinator, Clock.system());
         metadata.broker(1, 2001, 1);
         metadata.broker(2, 2002, 1);
         registry.registered(1);

@@ -9,6 +9,7 @@ import io.kq.broker.doubles.MemoryLogStore;
 import io.kq.broker.fetch.PollLimits;
 import io.kq.broker.fetch.ReadAhead;
 import io.kq.broker.fetch.SliceRead;
+import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.request.TestPolicy;
 import io.kq.broker.request.log.FetchPartition;
@@ -72,7 +73,15 @@ class ReadAheadTest {
         return CompletableFuture.completedFuture(node.policy.context(TestPolicy.ROOT))
                 .thenComposeAsync(
                         context ->
-                                node.operations.fetch(context, wanted, limits, loop, ahead).start(),
+                                node.operations
+                                        .fetch(
+                                                context,
+                                                wanted,
+                                                Isolation.READ_UNCOMMITTED,
+                                                limits,
+                                                loop,
+                                                ahead)
+                                        .start(),
                         loop)
                 .join()
                 .reads()

@@ -5,6 +5,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.kq.broker.doubles.HandMadeMetadata;
+import io.kq.broker.doubles.ManualEnlister;
 import io.kq.broker.doubles.MemoryLogStore;
 import io.kq.broker.doubles.NoOtherNodes;
 import io.kq.broker.partition.PartitionRegistry;
@@ -33,10 +34,11 @@ import java.util.concurrent.atomic.AtomicLong;
 final class TestNode implements AutoCloseable, NodeChannels {
 
     final List<String> faults = new CopyOnWriteArrayList<>();
+    final ManualEnlister coordinator = new ManualEnlister();
     final LogStore store;
     final PartitionRegistry registry;
     final LogService service;
-    private final LogOperations operations;
+    final LogOperations operations;
 
     private final int id;
     private final EventLoopGroup loops;
@@ -63,6 +65,7 @@ final class TestNode implements AutoCloseable, NodeChannels {
                         registry,
                         metadata,
                         () -> CompletableFuture.completedFuture(nextProducer.getAndIncrement()),
+                        coordinator,
                         Clock.system());
         this.service =
                 new LogService(
@@ -76,6 +79,7 @@ final class TestNode implements AutoCloseable, NodeChannels {
         this.server =
                 TunedTransport.server(builder, loops)
                         .addService(service.bindService())
+                        .addService(new MarkerService(operations))
                         .intercept(new NodeGate())
                         .build()
                         .start();

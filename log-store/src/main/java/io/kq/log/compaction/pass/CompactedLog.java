@@ -2,12 +2,14 @@ package io.kq.log.compaction.pass;
 
 import io.kq.log.io.OpenFiles;
 import io.kq.log.layout.Replacement;
+import io.kq.log.producer.AbortedBatches;
 import io.kq.log.segment.Segment;
 import io.kq.log.segment.SegmentList;
 import io.kq.protocol.RejectedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongPredicate;
 
 /** What a pass of compaction may ask of the log that it works on. */
@@ -29,6 +31,12 @@ public interface CompactedLog {
      * @param endOffset of the segments that the pass writes anew: all of that is committed
      */
     LongPredicate rememberedBatches(long endOffset) throws IOException;
+
+    /** The batches of aborted transactions between two offsets below the last stable offset. */
+    AbortedBatches abortedBatches(long fromOffset, long toOffset) throws IOException;
+
+    /** The producers that have an open transaction in the snapshot at a segment's start. */
+    Set<Long> openTransactionsAt(long segmentBaseOffset) throws IOException;
 
     /** False once what the pass has read proves nothing any more: the log was cut, or is closed. */
     boolean isCurrent();

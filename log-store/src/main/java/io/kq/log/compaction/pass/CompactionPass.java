@@ -7,6 +7,7 @@ import io.kq.log.compaction.DirtyRange;
 import io.kq.log.compaction.KeyOffsets;
 import io.kq.log.compaction.RecordChoice;
 import io.kq.log.compaction.TombstoneSchedule;
+import io.kq.log.compaction.TransactionChoice;
 import io.kq.log.segment.Segment;
 import io.kq.log.segment.SegmentList;
 import java.io.IOException;
@@ -54,7 +55,7 @@ public final class CompactionPass {
             List<SourceSegment> dirty = sealedBelow(range.toOffset());
             KnownKeys keys =
                     KnownKeys.read(
-                            reader, dirty, range, KeyOffsets.capacityOf(means.keyMapBytes()));
+                            log, reader, dirty, range, KeyOffsets.capacityOf(means.keyMapBytes()));
             List<SourceSegment> sources = sealedBelow(keys.toOffset());
             RecordChoice choice =
                     new RecordChoice(
@@ -63,8 +64,9 @@ public final class CompactionPass {
                             log.rememberedBatches(endOf(sources)),
                             nowMillis,
                             policy.deleteRetentionMillis());
+            TransactionChoice transactions = new TransactionChoice(choice, policy.keepsMarkers());
             for (List<SourceSegment> group : groups(sources)) {
-                report = rewrite(group, choice, report);
+                report = rewrite(group, transactions, report);
             }
             tombstones =
                     Optional.of(
@@ -81,8 +83,10 @@ public final class CompactionPass {
     }
 
     private CompactionReport rewrite(
-            List<SourceSegment> group, RecordChoice choice, CompactionReport before)
+            List<SourceSegment> group, TransactionChoice choice, CompactionReport before)
             throws IOException {
+        long base = group.get(0).segment().baseOffset();
+        choice.beginGroup(log.openTransactionsAt(base), log.abortedBatches(base, endOf(group)));
         GroupRewrite rewrite = new GroupRewrite(log, reader, choice, means.throttle(), group);
         if (!rewrite.changesSomething()) {
             return before;

@@ -4,9 +4,8 @@ import io.kq.log.compaction.BatchVerdict;
 import io.kq.log.compaction.BatchVerdict.Empties;
 import io.kq.log.compaction.BatchVerdict.Goes;
 import io.kq.log.compaction.BatchVerdict.Shrinks;
-import io.kq.log.compaction.BatchVerdict.Stays;
-import io.kq.log.compaction.RecordChoice;
 import io.kq.log.compaction.Throttle;
+import io.kq.log.compaction.TransactionChoice;
 import io.kq.log.layout.Replacement;
 import io.kq.log.layout.SegmentName;
 import io.kq.log.segment.Segment;
@@ -26,7 +25,7 @@ final class GroupRewrite {
 
     private final CompactedLog log;
     private final SourceReader reader;
-    private final RecordChoice choice;
+    private final TransactionChoice choice;
     private final Throttle throttle;
     private final List<SourceSegment> group;
 
@@ -36,7 +35,7 @@ final class GroupRewrite {
     GroupRewrite(
             CompactedLog log,
             SourceReader reader,
-            RecordChoice choice,
+            TransactionChoice choice,
             Throttle throttle,
             List<SourceSegment> group) {
         this.log = log;
@@ -61,13 +60,15 @@ final class GroupRewrite {
     }
 
     private boolean changes(RecordBatchHeader header, ByteBuffer bytes) {
-        if (choice.staysUnread(header)) {
-            return false;
-        }
-        return SourceReader.records(bytes)
-                .map(choice::judge)
-                .filter(verdict -> verdict instanceof Shrinks || verdict.removedCount() > 0)
-                .isPresent();
+        BatchVerdict verdict = choice.judge(header, records(header, bytes));
+        // An empty transactional batch must really go: its marker may go after it.
+        return verdict instanceof Shrinks
+                || verdict.removedCount() > 0
+                || (verdict instanceof Goes && header.isTransactional());
+    }
+
+    private Optional<RecordReader> records(RecordBatchHeader header, ByteBuffer bytes) {
+        return choice.reads(header) ? SourceReader.records(bytes) : Optional.empty();
     }
 
     /**
@@ -78,6 +79,7 @@ final class GroupRewrite {
      */
     Segment run() throws IOException {
         requireRoom();
+        choice.rewindGroup();
         Replacement replacement = replacement();
         CleanedFile file =
                 CleanedFile.create(log, log.directory().resolve(replacement.unfinishedName()));
@@ -128,9 +130,8 @@ final class GroupRewrite {
     }
 
     private boolean rewrite(RecordBatchHeader header, ByteBuffer bytes, CleanedFile file) {
-        Optional<RecordReader> records =
-                choice.staysUnread(header) ? Optional.empty() : SourceReader.records(bytes);
-        BatchVerdict verdict = records.map(choice::judge).orElse(new Stays());
+        Optional<RecordReader> records = records(header, bytes);
+        BatchVerdict verdict = choice.judge(header, records);
         removedCount += verdict.removedCount();
         long before = file.sizeBytes();
         ByteBuffer kept = kept(verdict, header, bytes, records.orElse(null));

@@ -3,6 +3,7 @@ package io.kq.log.compaction.pass;
 import io.kq.log.compaction.DirtyRange;
 import io.kq.log.compaction.KeyDigest;
 import io.kq.log.compaction.KeyOffsets;
+import io.kq.log.producer.AbortedBatches;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.record.RecordReader;
 import java.io.IOException;
@@ -27,14 +28,24 @@ final class KnownKeys {
         this.offsets = new KeyOffsets((int) Math.min(capacityMax, recordsMax));
     }
 
-    /** Reads the range. */
+    /** Reads the range. An aborted record supersedes nothing. */
     static KnownKeys read(
-            SourceReader reader, List<SourceSegment> sources, DirtyRange range, int capacityMax)
+            CompactedLog log,
+            SourceReader reader,
+            List<SourceSegment> sources,
+            DirtyRange range,
+            int capacityMax)
             throws IOException {
         KnownKeys known = new KnownKeys(range, capacityMax);
         for (SourceSegment source : sources) {
-            if (source.endOffset() > range.fromOffset()
-                    && !reader.forEach(source, range.fromOffset(), known::take)) {
+            if (source.endOffset() <= range.fromOffset()) {
+                continue;
+            }
+            AbortedBatches aborted =
+                    log.abortedBatches(source.segment().baseOffset(), source.endOffset());
+            SourceReader.Each take =
+                    (header, bytes) -> aborted.contains(header) || known.take(header, bytes);
+            if (!reader.forEach(source, range.fromOffset(), take)) {
                 break;
             }
         }

@@ -1,0 +1,181 @@
+package io.kq.broker.request.log;
+
+import io.kq.broker.partition.PartitionLeader;
+import io.kq.broker.partition.PartitionRoute;
+import io.kq.broker.partition.RemoteLeader;
+import io.kq.broker.partition.Turn;
+import io.kq.broker.partition.ack.AckListener;
+import io.kq.broker.partition.ack.Acks;
+import io.kq.broker.partition.ack.Offer;
+import io.kq.broker.request.Change;
+import io.kq.broker.request.Operation;
+import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.Resource;
+import io.kq.log.PartitionLog.AppendOutcome;
+import io.kq.log.producer.AppendOrigin;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.record.TransactionMarker;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Ends transactions in partitions, for their coordinator or for an operator. Any thread. */
+public final class Markers {
+    /** How long a leader waits for its followers. */
+    private static final Duration ACK_TIMEOUT = Duration.ofSeconds(5);
+
+    private static final Duration CALL_TIMEOUT = ACK_TIMEOUT.plusSeconds(1);
+
+    private final LogResources resources;
+
+    Markers(LogResources resources) {
+        this.resources = resources;
+    }
+
+    /** {@link MarkerWriter#write} */
+    CompletableFuture<Void> write(
+            TopicIdPartition partition, TransactionMarker marker, RemoteMarkers remote) {
+        try {
+            PartitionRoute route = route(partition);
+            return route instanceof PartitionLeader leader
+                    ? append(leader, marker, AppendOrigin.COORDINATOR)
+                    : remote.write(
+                            ((RemoteLeader) route).nodeId(), partition, marker, CALL_TIMEOUT);
+        } catch (RejectedException rejection) {
+            return CompletableFuture.failedFuture(rejection);
+        }
+    }
+
+    /** As {@link MarkerWriter#write}, for a coordinator on another node. */
+    public CompletableFuture<Void> writeLocally(
+            TopicIdPartition partition, TransactionMarker marker) {
+        return locally(partition, marker, AppendOrigin.COORDINATOR);
+    }
+
+    /** Aborts a transaction in a partition that this node leads, for the node itself. */
+    CompletableFuture<Void> abort(OpenTransaction open) {
+        TransactionMarker marker =
+                new TransactionMarker(
+                        open.producerId(), open.producerEpoch(), false, open.coordinatorEpoch());
+        return locally(open.partition(), marker, AppendOrigin.OPERATOR);
+    }
+
+    /**
+     * Aborts a hanging transaction in one partition, without its coordinator (KIP-664). Succeeds if
+     * none is open. The abort is audited.
+     *
+     * @param marker with the epochs that {@link Producers#describe} has returned
+     * @throws RejectedException PERMISSION_DENIED
+     */
+    public Routed<Void> abort(RequestContext context, PartitionRef ref, TransactionMarker marker) {
+        context.require(Operation.ALTER_CLUSTER);
+
+        String topic = String.valueOf(ref.topic());
+        Routed<Void> result;
+        try {
+            if (marker.commit()) {
+                throw new RejectedException(
+                        ErrorCode.INVALID_ARGUMENT,
+                        "only the coordinator can commit a transaction");
+            }
+            PartitionRoute route = PartitionRouter.locate(resources, context, topic, ref);
+            result =
+                    route instanceof PartitionLeader leader
+                            ? Routed.local(append(leader, marker, AppendOrigin.OPERATOR))
+                            : Routed.remote((RemoteLeader) route);
+        } catch (RejectedException rejection) {
+            result = Routed.local(CompletableFuture.failedFuture(rejection));
+        }
+        Change change =
+                new Change(
+                        Operation.ALTER_CLUSTER,
+                        List.of(Resource.CLUSTER),
+                        () ->
+                                "abort the transaction of producer "
+                                        + marker.producerId()
+                                        + " epoch "
+                                        + marker.producerEpoch()
+                                        + " in "
+                                        + topic
+                                        + "-"
+                                        + ref.partition(),
+                        false);
+        CompletableFuture<?> unused = context.audited(change, result::withoutForwarding);
+        return result;
+    }
+
+    private CompletableFuture<Void> locally(
+            TopicIdPartition partition, TransactionMarker marker, AppendOrigin origin) {
+        try {
+            PartitionRoute route = route(partition);
+            return route instanceof PartitionLeader leader
+                    ? append(leader, marker, origin)
+                    : CompletableFuture.failedFuture(((RemoteLeader) route).notLeader());
+        } catch (RejectedException rejection) {
+            // The caller knows the partition, so this node's metadata may only be behind.
+            boolean unknown = rejection.code().isUnknownPartition();
+            return CompletableFuture.failedFuture(unknown ? notReady(rejection) : rejection);
+        }
+    }
+
+    private static RejectedException notReady(RejectedException cause) {
+        return new RejectedException(ErrorCode.NOT_READY, cause.getMessage());
+    }
+
+    private PartitionRoute route(TopicIdPartition partition) {
+        String topic = resources.metadata().image().topicNames().get(partition.topicId());
+        if (topic == null) {
+            throw new RejectedException(
+                    ErrorCode.TOPIC_NOT_FOUND,
+                    "there is no topic with the id " + partition.topicId());
+        }
+        return resources.registry().route(topic, partition.partition(), partition.topicId());
+    }
+
+    private CompletableFuture<Void> append(
+            PartitionLeader leader, TransactionMarker marker, AppendOrigin origin) {
+        resources.requireTransactions();
+        if (marker.producerId() < 0 || marker.producerEpoch() < 0) {
+            throw new RejectedException(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "invalid producer: id "
+                            + marker.producerId()
+                            + ", epoch "
+                            + marker.producerEpoch());
+        }
+        Replicated replicated = new Replicated(new CompletableFuture<>());
+        Turn turn = new Turn(resources.clock());
+        turn.begin();
+        try {
+            Offer offer =
+                    new Offer(
+                            marker.toBatch(turn.nowMillis()),
+                            Acks.ALL,
+                            ACK_TIMEOUT.toNanos(),
+                            replicated,
+                            true,
+                            origin);
+            leader.append(List.of(offer), turn);
+        } finally {
+            turn.end();
+        }
+        return replicated.result();
+    }
+
+    private record Replicated(CompletableFuture<Void> result) implements AckListener {
+        @Override
+        public void onAcknowledged(AppendOutcome outcome, long logStartOffset) {
+            result.complete(null);
+        }
+
+        @Override
+        public void onAbandoned(RejectedException reason) {
+            result.completeExceptionally(reason);
+        }
+
+        @Override
+        public void onTurnEnd() {}
+    }
+}

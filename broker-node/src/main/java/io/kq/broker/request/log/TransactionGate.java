@@ -1,0 +1,226 @@
+package io.kq.broker.request.log;
+
+import io.kq.broker.partition.PartitionLeader;
+import io.kq.broker.partition.ack.Offer;
+import io.kq.log.producer.AppendOrigin;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.record.BatchBytes;
+import io.kq.protocol.record.RecordBatchHeader;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Holds the batch that would open a transaction in a partition until the coordinator has confirmed
+ * it (KIP-890). Later batches of that producer for that partition wait behind it, on any
+ * connection; nothing else does. Any thread; never blocks.
+ */
+final class TransactionGate {
+    private static final Logger LOG = LoggerFactory.getLogger(TransactionGate.class);
+
+    /** A producer has five batches in flight, and may repeat them on new connections. */
+    static final int LANE_BATCHES_MAX = 64;
+
+    /** What a held batch costs beside its bytes, about. */
+    private static final int BATCH_OVERHEAD_BYTES = 512;
+
+    private final TransactionEnlister enlister;
+    private final Supplier<BatchAppender> appenders;
+    private final long heldBytesMax;
+    private final FirstSequences firstSequences = new FirstSequences();
+
+    /** A lane exists until all its batches are in the log or rejected. Changed under this. */
+    private final Map<Lane, Deque<Held>> lanes = new ConcurrentHashMap<>();
+
+    /** Guarded by this. */
+    private long heldBytes;
+
+    private record Lane(PartitionLeader leader, long producerId) {}
+
+    /** A batch with its own copy of its bytes. */
+    private record Held(Offer offer, Append.Listener listener, TransactionClaim claim) {
+        RecordBatchHeader header() {
+            return offer.batch().header();
+        }
+
+        boolean isOfSameTransaction(Held other) {
+            return claim.equals(other.claim)
+                    && header().producerEpoch() == other.header().producerEpoch();
+        }
+    }
+
+    TransactionGate(
+            TransactionEnlister enlister, Supplier<BatchAppender> appenders, long heldBytesMax) {
+        this.enlister = enlister;
+        this.appenders = appenders;
+        this.heldBytesMax = heldBytesMax;
+    }
+
+    /** Whether a transactional batch must be passed to {@link #hold}. */
+    boolean mustHold(PartitionLeader leader, RecordBatchHeader header) {
+        return lanes.containsKey(new Lane(leader, header.producerId()))
+                || leader.reads().needsEnlisting(header);
+    }
+
+    /**
+     * Takes a batch, whose listener then gets its outcome.
+     *
+     * @throws RejectedException OVERLOADED; the listener is not called
+     */
+    void hold(
+            PartitionLeader leader, Offer offer, Append.Listener listener, TransactionClaim claim) {
+        BatchBytes copy = BatchBytes.of(offer.batch().toContiguous());
+        Offer owned =
+                offer.with(offer.batch().isValidated() ? copy.validated() : copy, offer.origin());
+        Lane lane = new Lane(leader, copy.header().producerId());
+        if (enqueue(lane, new Held(owned, listener, claim))) {
+            advance(lane);
+        }
+    }
+
+    /** Returns whether the lane is new. */
+    private synchronized boolean enqueue(Lane lane, Held batch) {
+        Deque<Held> waiting = lanes.get(lane);
+        boolean full = heldBytes > 0 && heldBytes + cost(batch) > heldBytesMax;
+        if (full || (waiting != null && waiting.size() >= LANE_BATCHES_MAX)) {
+            throw new RejectedException(
+                    ErrorCode.OVERLOADED,
+                    "too many batches are waiting for the transaction coordinator");
+        }
+        heldBytes += cost(batch);
+        lanes.computeIfAbsent(lane, created -> new ArrayDeque<>()).add(batch);
+        return waiting == null;
+    }
+
+    private static long cost(Held batch) {
+        return BATCH_OVERHEAD_BYTES
+                + batch.offer().batch().sizeBytes()
+                + 2L * batch.claim().transactionalId().length();
+    }
+
+    /** The first batches that one confirmation covers. If there are none, the lane ends. */
+    private synchronized List<Held> takeRun(Lane lane) {
+        Deque<Held> waiting = lanes.getOrDefault(lane, new ArrayDeque<>());
+        List<Held> run = new ArrayList<>();
+        while (!waiting.isEmpty()
+                && (run.isEmpty() || waiting.getFirst().isOfSameTransaction(run.get(0)))) {
+            run.add(waiting.removeFirst());
+        }
+        if (run.isEmpty()) {
+            lanes.remove(lane);
+        }
+        return run;
+    }
+
+    private synchronized void release(List<Held> run) {
+        run.forEach(batch -> heldBytes -= cost(batch));
+    }
+
+    /** Works through a lane until it is empty or waits. One thread at a time does so. */
+    private void advance(Lane lane) {
+        for (List<Held> next = takeRun(lane); !next.isEmpty(); next = takeRun(lane)) {
+            List<Held> run = next;
+            CompletableFuture<?> done =
+                    authority(lane, run.get(0))
+                            .handle((origin, failure) -> finish(lane, run, origin, failure));
+            if (!done.isDone()) {
+                CompletableFuture<?> unused = done.whenComplete((result, bug) -> advance(lane));
+                return;
+            }
+        }
+    }
+
+    private CompletableFuture<AppendOrigin> authority(Lane lane, Held first) {
+        PartitionLeader leader = lane.leader();
+        RecordBatchHeader header = first.header();
+        if (!leader.isLeading() || !leader.reads().needsEnlisting(header)) {
+            return CompletableFuture.completedFuture(AppendOrigin.PRODUCER);
+        }
+        TransactionClaim claim = first.claim();
+        TopicIdPartition partition =
+                new TopicIdPartition(leader.topicId(), leader.partition().partition());
+        // With an epoch for each transaction, each transaction's sequences start at 0.
+        int sequenceMax =
+                claim.verifyOnly()
+                        ? firstSequences.offer(partition, leader.leaderEpoch(), header)
+                        : 0;
+        return CompletableFuture.completedFuture(claim.transactionalId())
+                .thenCompose(
+                        id ->
+                                enlister.enlist(
+                                        id,
+                                        header.producerId(),
+                                        header.producerEpoch(),
+                                        partition,
+                                        claim.verifyOnly()))
+                .thenApply(
+                        number -> {
+                            firstSequences.confirm(partition, leader.leaderEpoch(), header);
+                            return new AppendOrigin.Enlisted(number, sequenceMax);
+                        });
+    }
+
+    private boolean finish(
+            Lane lane, List<Held> run, @Nullable AppendOrigin origin, @Nullable Throwable failure) {
+        try {
+            if (origin == null) {
+                RejectedException rejection = unconfirmed(failure);
+                run.forEach(batch -> batch.listener().onRejected(rejection));
+            } else {
+                append(lane.leader(), run, origin);
+            }
+            run.forEach(batch -> batch.listener().onTurnEnd());
+        } catch (RuntimeException bug) {
+            LOG.error(
+                    "Could not append transactional batches partition={}",
+                    lane.leader().partition(),
+                    bug);
+        } finally {
+            release(run);
+        }
+        return true;
+    }
+
+    private void append(PartitionLeader leader, List<Held> run, AppendOrigin origin) {
+        BatchAppender appender = appenders.get();
+        appender.begin();
+        try {
+            for (Held batch : run) {
+                appender.add(
+                        leader,
+                        batch.offer().with(batch.offer().batch(), origin),
+                        batch.listener());
+            }
+        } finally {
+            appender.end();
+        }
+    }
+
+    /** Nothing was appended. Producers do not retry a coordinator's errors from a leader. */
+    private static RejectedException unconfirmed(@Nullable Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (!(cause instanceof RejectedException rejection)) {
+            LOG.error("Could not ask the transaction coordinator", cause);
+            return new RejectedException(ErrorCode.INTERNAL, "a bug in kq; see the node's log");
+        }
+        if (rejection.code().isRetriable() || rejection.code() == ErrorCode.DEADLINE_EXCEEDED) {
+            return new RejectedException(
+                    ErrorCode.NOT_ENOUGH_REPLICAS,
+                    "the transaction coordinator has not confirmed the partition: "
+                            + rejection.getMessage());
+        }
+        return new RejectedException(
+                rejection.code(), rejection.getMessage(), true, rejection.metadata());
+    }
+}

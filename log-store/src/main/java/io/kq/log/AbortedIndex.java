@@ -1,0 +1,126 @@
+package io.kq.log;
+
+import io.kq.log.producer.AbortedTransaction;
+import io.kq.log.producer.ProducerTable;
+import io.kq.log.producer.TransactionSnapshot;
+import io.kq.log.recovery.TransactionScan;
+import io.kq.log.segment.LogContents;
+import io.kq.log.segment.Segment;
+import io.kq.log.segment.SegmentList;
+import java.io.IOException;
+import java.lang.ref.SoftReference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds a log's aborted transactions. Those of the active segment are in the producer table. Those
+ * of a sealed segment are in the producer snapshot at its end, or else are rebuilt from its
+ * batches. Any thread; blocks unless the segments were used or written recently.
+ */
+final class AbortedIndex {
+    private final LogContents contents;
+    private final LogProducers producers;
+    private final LogSyncer syncer;
+
+    /** Null until it is needed, which it is not in most logs. Guarded by this. */
+    private @Nullable Map<Segment, Cached> cache;
+
+    /**
+     * The transactions at the end of a sealed segment.
+     *
+     * @param cutCount of the log when they were read: a truncation can reopen the segment
+     */
+    private record Cached(int cutCount, SoftReference<TransactionSnapshot> transactions) {}
+
+    AbortedIndex(LogContents contents, LogProducers producers, LogSyncer syncer) {
+        this.contents = contents;
+        this.producers = producers;
+        this.syncer = syncer;
+    }
+
+    /**
+     * The aborted transactions that overlap {@code [fromOffset, toOffset)}, in the order of their
+     * markers. The result is valid only if the log still has these segments afterwards.
+     */
+    List<AbortedTransaction> find(SegmentList segments, long fromOffset, long toOffset)
+            throws IOException {
+        long lastAbortOffset = producers.find(ProducerTable::lastAbortOffset);
+        if (fromOffset >= toOffset || fromOffset > lastAbortOffset) {
+            return List.of();
+        }
+        List<AbortedTransaction> found = new ArrayList<>();
+        List<Segment> all = segments.all();
+        for (int i = Math.max(0, segments.floorIndex(fromOffset)); i + 1 < all.size(); i++) {
+            TransactionSnapshot atEnd = sealed(all, i);
+            atEnd.collectAborts(fromOffset, toOffset, found);
+            long end = all.get(i + 1).baseOffset();
+            if (end > lastAbortOffset || (end >= toOffset && !atEnd.hasOpenBelow(toOffset))) {
+                return found;
+            }
+        }
+        found.addAll(producers.find(table -> table.aborts(fromOffset, toOffset)));
+        return found;
+    }
+
+    /** A segment was sealed, and its snapshot is not written yet. Under the log's lock. */
+    void sealed(Segment segment, TransactionSnapshot atEnd) {
+        if (producers.hasTransactions()) {
+            remember(segment, contents.cutCount(), atEnd);
+        }
+    }
+
+    private TransactionSnapshot sealed(List<Segment> all, int index) throws IOException {
+        int cuts = contents.cutCount();
+        Segment segment = all.get(index);
+        Optional<TransactionSnapshot> known = cached(segment);
+        if (known.isPresent()) {
+            return known.get();
+        }
+        // The snapshot can list transactions whose markers compaction has removed.
+        if (segment.generation() == 0) {
+            known =
+                    syncer.transactionsAt(all.get(index + 1).baseOffset())
+                            .filter(atEnd -> atEnd.abortsFrom() <= segment.baseOffset());
+        }
+        return known.isPresent() ? remember(segment, cuts, known.get()) : rebuild(all, index, cuts);
+    }
+
+    /** Scans from the nearest segment start at which the open transactions are known. */
+    private TransactionSnapshot rebuild(List<Segment> all, int index, int cuts) throws IOException {
+        int first = index;
+        Optional<TransactionSnapshot> known = atStart(all, first);
+        while (known.isEmpty() && first > 0) {
+            known = atStart(all, --first);
+        }
+        TransactionSnapshot state = known.orElse(TransactionSnapshot.NONE);
+        for (Segment segment : all.subList(first, index + 1)) {
+            state = remember(segment, cuts, TransactionScan.of(segment, state));
+        }
+        return state;
+    }
+
+    private Optional<TransactionSnapshot> atStart(List<Segment> all, int index) throws IOException {
+        Optional<TransactionSnapshot> known =
+                index == 0 ? Optional.empty() : cached(all.get(index - 1));
+        return known.isPresent() ? known : syncer.transactionsAt(all.get(index).baseOffset());
+    }
+
+    private synchronized Optional<TransactionSnapshot> cached(Segment segment) {
+        return Optional.ofNullable(cache == null ? null : cache.get(segment))
+                .filter(cached -> cached.cutCount() == contents.cutCount())
+                .map(cached -> cached.transactions().get());
+    }
+
+    private synchronized TransactionSnapshot remember(
+            Segment segment, int cuts, TransactionSnapshot atEnd) {
+        if (cache == null) {
+            cache = new WeakHashMap<>();
+        }
+        cache.put(segment, new Cached(cuts, new SoftReference<>(atEnd)));
+        return atEnd;
+    }
+}

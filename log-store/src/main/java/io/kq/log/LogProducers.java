@@ -1,0 +1,119 @@
+package io.kq.log;
+
+import io.kq.log.producer.ProducerRoom;
+import io.kq.log.producer.ProducerSnapshot;
+import io.kq.log.producer.ProducerTable;
+import io.kq.log.segment.LogContents;
+import io.kq.log.segment.StampedBatch;
+import io.kq.protocol.record.TransactionMarker;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.function.Function;
+
+/**
+ * A log's producer table and its share of the node's memory, guarded by the lock of its {@link
+ * LogWriter}. Methods take that lock unless they say that the caller holds it.
+ */
+final class LogProducers {
+    /** The aborts of the active segment are kept in memory, so this many seal it. */
+    static final int SEGMENT_ABORTS_MAX = 4096;
+
+    private final Lock lock;
+    private final LogContents contents;
+    private final ProducerRoom.Share room;
+    private ProducerTable table;
+
+    /** Lets a log without transactions answer without the lock. */
+    private volatile boolean transactional;
+
+    LogProducers(Lock lock, LogContents contents, ProducerRoom.Share room, ProducerTable table) {
+        this.lock = lock;
+        this.contents = contents;
+        this.room = room;
+        this.table = table;
+        table.onSegmentStart(contents.tail().segmentBaseOffset());
+        changed();
+    }
+
+    /** The caller holds the lock. */
+    ProducerTable table() {
+        return table;
+    }
+
+    /** The caller holds the lock. */
+    void replace(ProducerTable replacement) {
+        table = replacement;
+        changed();
+    }
+
+    /** The caller holds the lock, and calls {@link #changed} after the last batch of a write. */
+    void appended(StampedBatch batch, long nowMillis) {
+        TransactionMarker marker = batch.marker();
+        if (marker == null) {
+            table.appended(batch.header(), nowMillis);
+        } else {
+            table.appended(marker, batch.header().baseOffset(), nowMillis);
+        }
+    }
+
+    /** The caller holds the lock. */
+    void changed() {
+        room.hold(table);
+        if (transactional != table.hasTransactions()) {
+            transactional = table.hasTransactions();
+        }
+    }
+
+    /** Whether the next batch needs a new segment. The caller holds the lock. */
+    boolean fillsSegment() {
+        return table.abortCount() >= SEGMENT_ABORTS_MAX;
+    }
+
+    /** Returns the state at the end of the segment that was sealed. The caller holds the lock. */
+    ProducerSnapshot rolled(long baseOffset) {
+        ProducerSnapshot snapshot = table.snapshot(baseOffset);
+        table.onSegmentStart(baseOffset);
+        return snapshot;
+    }
+
+    /** The log has ended. The caller holds the lock. */
+    void release() {
+        room.leave();
+    }
+
+    /** Never blocks. */
+    boolean hasTransactions() {
+        return transactional;
+    }
+
+    /** What {@code query} finds in the table, which it must not keep. */
+    <T> T find(Function<ProducerTable, T> query) {
+        lock.lock();
+        try {
+            return query.apply(table);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The producers as of the log's end; empty if there is nothing to keep. */
+    Optional<ProducerSnapshot> snapshot() {
+        return find(
+                known ->
+                        known.isBlank()
+                                ? Optional.empty()
+                                : Optional.of(known.snapshot(contents.tail().endOffset())));
+    }
+
+    /** Forgets silent producers. */
+    void expire(long nowMillis, Duration expiry) {
+        lock.lock();
+        try {
+            table.expire(nowMillis, expiry);
+            changed();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package io.kq.log;
+
+import io.kq.log.PartitionLog.AppendOutcome;
+import io.kq.log.producer.AbortedTransaction;
+import io.kq.log.producer.AppendOrigin;
+import io.kq.log.producer.ProducerTable;
+import io.kq.log.segment.LogContents;
+import io.kq.log.segment.SegmentList;
+import io.kq.log.slice.CommittedSlice;
+import io.kq.log.slice.LogSlice;
+import io.kq.protocol.record.BatchBytes;
+import io.kq.protocol.record.RecordBatchHeader;
+import io.kq.protocol.record.TransactionMarker;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The transactions of a {@link ReplicaLog}. */
+record ReplicaTransactions(
+        ReplicaLog log,
+        LogContents contents,
+        LogWriter writer,
+        AbortedIndex aborted,
+        GuardedReads reads)
+        implements TransactionLog {
+
+    @Override
+    public boolean needsEnlisting(RecordBatchHeader header) {
+        return writer.producers().find(table -> table.needsEnlisting(header));
+    }
+
+    @Override
+    public List<AppendOutcome> append(
+            List<BatchBytes> batches, AppendOrigin origin, int leaderEpoch, long nowMillis) {
+        if (origin instanceof AppendOrigin.Producer || origin instanceof AppendOrigin.Enlisted) {
+            return writer.appendRun(batches, origin, leaderEpoch, log.config(), nowMillis);
+        }
+        TransactionMarker marker =
+                TransactionMarker.read(batches.get(0).toContiguous()).orElseThrow();
+        return List.of(writer.appendMarker(marker, origin, leaderEpoch, log.config(), nowMillis));
+    }
+
+    @Override
+    public long lastStableOffset(long highWatermark) {
+        LogProducers producers = writer.producers();
+        if (!producers.hasTransactions()) {
+            return highWatermark;
+        }
+        return producers.find(table -> table.lastStableOffset(highWatermark));
+    }
+
+    @Override
+    public LogSlice readCommitted(long fromOffset, long upperBound, int maxBytes) {
+        if (!writer.producers().hasTransactions()) {
+            return log.read(fromOffset, upperBound, maxBytes);
+        }
+        return reads.looking(
+                damages -> {
+                    LogSlice slice = null;
+                    while (slice == null) {
+                        slice = tryRead(fromOffset, upperBound, maxBytes);
+                    }
+                    return slice;
+                });
+    }
+
+    /**
+     * Null if the segments changed meanwhile. The list must describe the very bytes of the slice:
+     * with a missing entry a consumer returns aborted records, and with an entry whose marker
+     * compaction has removed it drops committed ones.
+     */
+    private @Nullable LogSlice tryRead(long fromOffset, long upperBound, int maxBytes)
+            throws IOException {
+        long compactedTo = contents.compactedTo();
+        SegmentList segments = contents.segments();
+        LogSlice slice = log.read(fromOffset, upperBound, maxBytes);
+        boolean returned = false;
+        try {
+            // Compaction has removed every aborted record below that offset.
+            long from = Math.max(slice.baseOffset(), compactedTo);
+            List<AbortedTransaction> found = aborted.find(segments, from, slice.nextOffset());
+            returned = segments.equals(contents.segments());
+            if (!returned) {
+                return null;
+            }
+            return found.isEmpty() ? slice : new CommittedSlice(slice, found);
+        } finally {
+            if (!returned) {
+                slice.close();
+            }
+        }
+    }
+
+    @Override
+    public Map<Long, Long> openTransactions() {
+        LogProducers producers = writer.producers();
+        return producers.hasTransactions()
+                ? producers.find(ProducerTable::openTransactions)
+                : Map.of();
+    }
+
+    @Override
+    public long withoutLastMarkers(long endOffset) {
+        LogProducers producers = writer.producers();
+        return producers.hasTransactions()
+                ? producers.find(table -> table.withoutLastMarkers(endOffset))
+                : endOffset;
+    }
+}

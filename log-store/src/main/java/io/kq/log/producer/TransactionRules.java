@@ -1,0 +1,108 @@
+package io.kq.log.producer;
+
+import io.kq.log.producer.AppendOrigin.Enlisted;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.record.RecordBatchHeader;
+import io.kq.protocol.record.TransactionMarker;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which batches and markers a leader appends, given what it knows of their producer (ADR 67). Pure.
+ *
+ * @param known null: the producer is unknown
+ * @param open whether its transaction is open in this log
+ */
+record TransactionRules(@Nullable ProducerState known, boolean open) {
+
+    /** Whether a transactional batch adds to the transaction that is open. */
+    boolean continues(RecordBatchHeader header) {
+        return open && known != null && known.epoch() == header.producerEpoch();
+    }
+
+    /**
+     * Checks a batch that is new and in sequence.
+     *
+     * @throws RejectedException INVALID_TXN_STATE, OUT_OF_ORDER_SEQUENCE
+     */
+    void check(RecordBatchHeader header, AppendOrigin origin) {
+        if (!header.isTransactional()) {
+            if (open) {
+                throw invalid(
+                        header, "has an open transaction, but the batch is not transactional");
+            }
+            return;
+        }
+        if (continues(header)) {
+            return;
+        }
+        // If the marker came first, nothing would ever end what this batch opens.
+        if (!(origin instanceof Enlisted enlisted)
+                || enlisted.transactionNumber() <= lastNumber()) {
+            throw invalid(header, "sent a batch of a transaction that has ended");
+        }
+        boolean isFirst = known == null || known.lastBatches().isEmpty();
+        if (isFirst && header.baseSequence() > enlisted.firstSequenceMax()) {
+            throw ProducerTable.outOfOrder(header, "sequence " + enlisted.firstSequenceMax());
+        }
+    }
+
+    /** A copy of a marker that is in the log could end the producer's next transaction. */
+    Optional<TransactionMarker> fromCoordinator(TransactionMarker marker) {
+        return marker.coordinatorEpoch() > lastNumber() ? Optional.of(marker) : Optional.empty();
+    }
+
+    /**
+     * The marker for an operator's abort; empty if no transaction is open. It repeats the last
+     * number, so that the coordinator's next marker still counts as new.
+     *
+     * @throws RejectedException FENCED_PRODUCER_EPOCH, TRANSACTION_COORDINATOR_FENCED: the operator
+     *     has seen another transaction than the one that is open
+     */
+    Optional<TransactionMarker> fromOperator(TransactionMarker abort) {
+        if (known != null && abort.producerEpoch() != known.epoch()) {
+            throw new RejectedException(
+                    ErrorCode.FENCED_PRODUCER_EPOCH,
+                    "producer "
+                            + abort.producerId()
+                            + " has epoch "
+                            + known.epoch()
+                            + ", not "
+                            + abort.producerEpoch());
+        }
+        if (abort.coordinatorEpoch() < lastNumber()) {
+            throw new RejectedException(
+                    ErrorCode.TRANSACTION_COORDINATOR_FENCED,
+                    "producer "
+                            + abort.producerId()
+                            + " has coordinator epoch "
+                            + lastNumber()
+                            + ", not "
+                            + abort.coordinatorEpoch());
+        }
+        return open
+                ? Optional.of(
+                        new TransactionMarker(
+                                abort.producerId(),
+                                abort.producerEpoch(),
+                                false,
+                                Math.max(0, lastNumber())))
+                : Optional.empty();
+    }
+
+    private int lastNumber() {
+        return known == null ? ProducerState.NO_COORDINATOR_EPOCH : known.coordinatorEpoch();
+    }
+
+    private static RejectedException invalid(RecordBatchHeader header, String problem) {
+        return new RejectedException(
+                ErrorCode.INVALID_TXN_STATE,
+                "producer "
+                        + header.producerId()
+                        + " epoch "
+                        + header.producerEpoch()
+                        + " "
+                        + problem);
+    }
+}
