@@ -20,7 +20,7 @@ const byTime = (a, b) => b.timestampMs - a.timestampMs || b.offset - a.offset;
 
 export default function messages(app, name) {
   const own = path("topics", name);
-  const form = { start: "latest", at: "", partition: "", key: "", value: "" };
+  const form = { start: "latest", at: "", partition: "", key: "", value: "", isolation: "" };
   const write = producer(app, name, () => search());
   let records = [];
   let pages = [];
@@ -36,7 +36,7 @@ export default function messages(app, name) {
       offset: { offset: form.at },
       time: { since: form.at && new Date(form.at).getTime() },
     }[form.start];
-    return { ...from, partition: form.partition, key: form.key, value: form.value, limit: LIMIT };
+    return { ...from, partition: form.partition, key: form.key, value: form.value, isolation: form.isolation, limit: LIMIT };
   }
 
   /**
@@ -90,10 +90,10 @@ export default function messages(app, name) {
     const rest = pages.filter((one) => (back ? Number(one.fromOffset) > Number(one.logStartOffset) : Number(one.nextOffset) < Number(one.logEndOffset)));
     if (!rest.length) return null;
     const at = pages.map((one) => `${one.partition}:${back ? one.fromOffset : one.nextOffset}`).join(",");
-    const { partition, key, value } = form;
+    const { partition, key, value, isolation } = form;
     return h("button", {
       type: "button", class: "quiet", disabled: busy,
-      onclick: () => read({ [back ? "before" : "at"]: at, partition, key, value, limit: LIMIT }, true),
+      onclick: () => read({ [back ? "before" : "at"]: at, partition, key, value, isolation, limit: LIMIT }, true),
     }, back ? "Load older" : "Load newer");
   }
 
@@ -115,6 +115,8 @@ export default function messages(app, name) {
         h("input", { type: start.type, min: 0, step: form.start === "offset" ? 1 : "any", oninput: set("at") })),
       h("label", { class: "field" }, h("span", {}, "Key contains"), h("input", { type: "search", spellcheck: "false", oninput: set("key") })),
       h("label", { class: "field" }, h("span", {}, "Value contains"), h("input", { type: "text", spellcheck: "false", oninput: set("value") })),
+      h("label", { class: "field" }, h("span", {}, "Transactions"), h("select", { onchange: set("isolation") },
+        choice("", "All records"), choice("read_committed", "Committed only"))),
       h("button", { type: "submit", class: "main", disabled: busy }, busy ? "Reading…" : "Show"));
   }
 
@@ -127,7 +129,8 @@ export default function messages(app, name) {
       offset: form.partition === "" ? ["--from-beginning"] : ["--offset", form.at || "earliest"],
       time: form.at ? ["--since", new Date(form.at).toISOString()] : ["--from-beginning"],
     }[form.start];
-    const all = line(["consume", "--topic", name, ...where, ...start, "--until-end", "-f", "%p %o %k=%v\\n"], app.address());
+    const level = form.isolation ? ["--isolation-level", form.isolation] : [];
+    const all = line(["consume", "--topic", name, ...where, ...start, ...level, "--until-end", "-f", "%p %o %k=%v\\n"], app.address());
     return form.start === "latest" ? `${all} | tail -n ${LIMIT}` : all;
   }
 

@@ -14,8 +14,14 @@ public interface HostedPartitions {
      */
     Optional<Map<Integer, Long>> lags(TopicIdPartition partition);
 
-    /** Where readers of a partition find its end; empty: it is not led here, or not known yet. */
+    /**
+     * Where the committed records of a partition end, without trailing markers; empty: it is not
+     * led here, or not known yet.
+     */
     OptionalLong readableEnd(TopicIdPartition partition);
+
+    /** How many offsets the last stable offset is below the high watermark; 0 if not led here. */
+    long stableLag(TopicIdPartition partition);
 
     /**
      * When the record at {@code offset} was written, by its producer's clock and to the batch;

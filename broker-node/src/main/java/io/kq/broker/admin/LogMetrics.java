@@ -27,6 +27,7 @@ final class LogMetrics {
     private final int topicRowsMax;
     private final List<Column> columns;
     private final MultiGauge topicBytes;
+    private final StableOffsetMetrics stableOffsets;
 
     /** As of the last {@link #refresh}. */
     private volatile List<DirectoryReport> reports = List.of();
@@ -48,6 +49,7 @@ final class LogMetrics {
         this.directories = sources.directories();
         this.topicRowsMax = topicRowsMax;
         this.columns = columns(registry);
+        this.stableOffsets = new StableOffsetMetrics(registry, sources, topicRowsMax);
         this.topicBytes =
                 MultiGauge.builder("kq.log.topic.bytes")
                         .description("Size of a topic's replicas on this node; largest topics only")
@@ -123,6 +125,7 @@ final class LogMetrics {
     void refresh() {
         List<DirectoryReport> now = directories.get();
         reports = now;
+        stableOffsets.refresh();
         for (Column column : columns) {
             column.gauge()
                     .register(

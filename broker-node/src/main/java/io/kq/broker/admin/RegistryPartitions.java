@@ -33,9 +33,17 @@ record RegistryPartitions(PartitionRegistry registry) implements HostedPartition
     @Override
     public OptionalLong readableEnd(TopicIdPartition partition) {
         return leader(partition).stream()
-                .mapToLong(leader -> leader.reads().readableEnd())
+                .mapToLong(leader -> leader.reads().recordsEnd())
                 .filter(end -> end >= 0)
                 .findFirst();
+    }
+
+    @Override
+    public long stableLag(TopicIdPartition partition) {
+        return leader(partition)
+                .map(leader -> leader.reads().committedWatermarks())
+                .map(marks -> marks.highWatermark() - marks.lastStableOffset())
+                .orElse(0L);
     }
 
     @Override

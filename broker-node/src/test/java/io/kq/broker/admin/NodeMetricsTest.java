@@ -111,6 +111,14 @@ class NodeMetricsTest {
     }
 
     @Test
+    void anOpenTransactionShowsAsLagOfTheLastStableOffset() {
+        assertThat(samples())
+                .containsEntry("kq_log_stable_offset_lag_max_records", 4.0)
+                .containsEntry(
+                        "kq_log_stable_offset_lag_records{partition=\"0\",topic=\"t\"}", 4.0);
+    }
+
+    @Test
     void aCertificateThatEndsOrCannotBeReplacedShows() {
         assertThat(samples())
                 .containsEntry("kq_certificate_left_seconds", 90.0)

@@ -149,6 +149,11 @@ final class SampleNode implements HostedPartitions, Coordination {
     }
 
     @Override
+    public long stableLag(TopicIdPartition partition) {
+        return partition.partition() == 0 ? 4 : 0;
+    }
+
+    @Override
     public long sizeBytes(TopicIdPartition partition) {
         return 1000;
     }

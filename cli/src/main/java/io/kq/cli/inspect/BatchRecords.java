@@ -9,6 +9,7 @@ import io.kq.protocol.record.BatchRecord;
 import io.kq.protocol.record.CompressionCodec;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.record.RecordReader;
+import io.kq.protocol.record.TransactionMarker;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What a batch on disk says, in words. */
@@ -43,6 +45,17 @@ final class BatchRecords {
         return RecordReader.readAll(bytes, PLAIN_BYTES_MAX);
     }
 
+    /** The marker that the batch is; empty for any other batch. */
+    static Optional<TransactionMarker> marker(BatchOnDisk batch) {
+        return batch.header().isControl()
+                ? TransactionMarker.read(LogInspection.bytes(batch))
+                : Optional.empty();
+    }
+
+    static String outcome(TransactionMarker marker) {
+        return marker.commit() ? "commit" : "abort";
+    }
+
     static String codec(RecordBatchHeader header) {
         try {
             return CompressionCodec.ofId(header.codecId()).configName();
@@ -60,7 +73,10 @@ final class BatchRecords {
         if (!header.isIdempotent()) {
             return "-";
         }
-        return header.producerId() + "/" + header.producerEpoch() + "+" + header.baseSequence();
+        return header.producerId()
+                + "/"
+                + header.producerEpoch()
+                + (header.isControl() ? "" : "+" + header.baseSequence());
     }
 
     /** Text in quotes if it is text, else hexadecimal; the beginning only if it is long. */

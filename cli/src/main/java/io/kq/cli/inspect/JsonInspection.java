@@ -12,6 +12,7 @@ import io.kq.log.inspection.SegmentOnDisk;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchRecord;
 import io.kq.protocol.record.RecordBatchHeader;
+import io.kq.protocol.record.TransactionMarker;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -130,6 +131,10 @@ final class JsonInspection implements InspectPrinter {
                     json.name("lastSequence").value(producer.lastSequence());
                     json.name("lastOffset").value(producer.lastOffset());
                     json.time("lastAppend", producer.lastAppendMillis());
+                    if (producer.transactionStartOffset() >= 0) {
+                        json.name("transactionStartOffset")
+                                .value(producer.transactionStartOffset());
+                    }
                 });
         if (index) {
             listed(
@@ -215,6 +220,10 @@ final class JsonInspection implements InspectPrinter {
         json.name("producerEpoch").value(header.producerEpoch());
         json.name("baseSequence").value(header.baseSequence());
         json.name("control").value(header.isControl());
+        if (header.isTransactional()) {
+            json.name("transactional").value(true);
+            BatchRecords.marker(batch).ifPresent(this::marker);
+        }
         json.name("crcMatches").value(batch.crcMatches());
         if (!records) {
             close();
@@ -222,13 +231,20 @@ final class JsonInspection implements InspectPrinter {
         }
         parts("records");
         try {
-            BatchRecords.read(batch).forEach(this::record);
+            if (!header.isControl()) {
+                BatchRecords.read(batch).forEach(this::record);
+            }
             endParts();
         } catch (RejectedException e) {
             if (nested) {
                 json.endArray().name("unreadable").value(e.getMessage()).endObject();
             }
         }
+    }
+
+    private void marker(TransactionMarker marker) {
+        json.name("marker").value(BatchRecords.outcome(marker));
+        json.name("coordinatorEpoch").value(marker.coordinatorEpoch());
     }
 
     private void record(BatchRecord record) {

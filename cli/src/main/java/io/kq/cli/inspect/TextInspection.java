@@ -9,6 +9,7 @@ import io.kq.log.inspection.Defect;
 import io.kq.log.inspection.IndexEntry;
 import io.kq.log.inspection.LogInspection;
 import io.kq.log.inspection.PartitionOnDisk;
+import io.kq.log.inspection.ProducerOnDisk;
 import io.kq.log.inspection.SegmentOnDisk;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchRecord;
@@ -119,13 +120,30 @@ final class TextInspection implements InspectPrinter {
                                                 + "  last offset "
                                                 + producer.lastOffset()
                                                 + "  last append "
-                                                + BatchRecords.time(producer.lastAppendMillis())));
+                                                + BatchRecords.time(producer.lastAppendMillis())
+                                                + openTransaction(producer)));
         if (index) {
             LogInspection.index(partition.dataDirectory(), partition)
                     .ifPresentOrElse(
                             rows -> rows.forEach(row -> terminal.println(row(row))),
                             () -> terminal.println("  index: cannot be opened"));
         }
+    }
+
+    private static String openTransaction(ProducerOnDisk producer) {
+        long offset = producer.transactionStartOffset();
+        return offset < 0 ? "" : "  open transaction from offset " + offset;
+    }
+
+    private static String transaction(BatchOnDisk batch) {
+        return BatchRecords.marker(batch)
+                .map(
+                        marker ->
+                                "  "
+                                        + BatchRecords.outcome(marker)
+                                        + " marker, coordinator epoch "
+                                        + marker.coordinatorEpoch())
+                .orElse(batch.header().isTransactional() ? "  transactional" : "");
     }
 
     private static String row(IndexEntry row) {
@@ -177,7 +195,7 @@ final class TextInspection implements InspectPrinter {
     private static String deleteHorizon(RecordBatchHeader header) {
         return header.deleteHorizonMillis().isEmpty()
                 ? ""
-                : "  tombstones until "
+                : (header.isControl() ? "  kept until " : "  tombstones until ")
                         + BatchRecords.time(header.deleteHorizonMillis().getAsLong());
     }
 
@@ -193,8 +211,10 @@ final class TextInspection implements InspectPrinter {
                         BatchRecords.codec(header),
                         BatchRecords.time(header.maxTimestamp()),
                         BatchRecords.producer(header),
-                        (batch.crcMatches() ? "ok" : "WRONG") + deleteHorizon(header)));
-        if (records) {
+                        (batch.crcMatches() ? "ok" : "WRONG")
+                                + transaction(batch)
+                                + deleteHorizon(header)));
+        if (records && !header.isControl()) {
             records(batch);
         }
     }

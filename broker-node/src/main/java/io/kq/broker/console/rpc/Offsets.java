@@ -1,5 +1,6 @@
 package io.kq.broker.console.rpc;
 
+import io.kq.v1.IsolationLevel;
 import io.kq.v1.ListOffsetsRequest;
 import io.kq.v1.ListOffsetsResponse;
 import io.kq.v1.LogServiceGrpc;
@@ -20,12 +21,22 @@ final class Offsets {
      */
     static ListOffsetsResponse ask(
             OwnNode node, Collection<TopicPartition> partitions, String position) {
+        return ask(node, partitions, position, IsolationLevel.ISOLATION_LEVEL_UNSPECIFIED);
+    }
+
+    /** The same among the records that an isolation level reaches. */
+    static ListOffsetsResponse ask(
+            OwnNode node,
+            Collection<TopicPartition> partitions,
+            String position,
+            IsolationLevel isolation) {
         ListOffsetsRequest.Builder request = ListOffsetsRequest.newBuilder();
         for (TopicPartition partition : partitions) {
             OffsetQuery.Builder query =
                     request.addQueriesBuilder()
                             .setTopic(partition.getTopic())
-                            .setPartition(partition.getPartition());
+                            .setPartition(partition.getPartition())
+                            .setIsolation(isolation);
             switch (position) {
                 case "earliest" -> query.setEarliest(true);
                 case "latest" -> query.setLatest(true);

@@ -7,6 +7,7 @@ import io.kq.broker.console.rpc.RecordSearch.Place;
 import io.kq.broker.console.rpc.Route.Reply;
 import io.kq.internal.v1.PartitionPage;
 import io.kq.internal.v1.RecordPage;
+import io.kq.v1.IsolationLevel;
 import io.kq.v1.OffsetAnswer;
 import io.kq.v1.Record;
 import io.kq.v1.TopicPartition;
@@ -24,7 +25,8 @@ import java.util.stream.IntStream;
  * Records that are looked at. One parameter says from where: {@code offset}, {@code since}
  * (milliseconds), {@code from=earliest}, or what a former answer ended with, as {@code
  * partition:offset} pairs: {@code at} for later ones, {@code before} for earlier ones. Without any:
- * the newest ones.
+ * the newest ones. With {@code isolation=read_committed}, records of open and aborted transactions
+ * are left out.
  */
 final class RecordRoutes {
 
@@ -43,7 +45,7 @@ final class RecordRoutes {
         String topic = call.path().get(1);
         int limit = (int) Math.min(LIMIT_MAX, Math.max(1, call.number("limit").orElse(LIMIT)));
         List<Place> places = places(call, node, topic);
-        RecordSearch search = new RecordSearch(node, topic, filter(call));
+        RecordSearch search = new RecordSearch(node, topic, isolation(call), filter(call));
         if (isForwards(call)) {
             search.forwards(places, Math.max(1, limit / Math.max(1, places.size())));
         } else {
@@ -56,6 +58,15 @@ final class RecordRoutes {
                         .map(place -> place.partition + ":" + place.next)
                         .collect(Collectors.joining(","));
         return new Reply(page.build(), Map.of("at", ends));
+    }
+
+    private static IsolationLevel isolation(ApiCall call) {
+        return switch (call.parameter("isolation", "")) {
+            case "", "read_uncommitted" -> IsolationLevel.ISOLATION_LEVEL_UNSPECIFIED;
+            case "read_committed" -> IsolationLevel.ISOLATION_LEVEL_READ_COMMITTED;
+            default ->
+                    throw ApiCall.invalid("isolation must be read_committed or read_uncommitted");
+        };
     }
 
     private static boolean isForwards(ApiCall call) {
@@ -87,7 +98,8 @@ final class RecordRoutes {
     private static List<Place> places(ApiCall call, OwnNode node, String topic) {
         List<TopicPartition> partitions = partitions(call, node, topic);
         List<OffsetAnswer> starts = Offsets.ask(node, partitions, "earliest").getAnswersList();
-        List<OffsetAnswer> ends = Offsets.ask(node, partitions, "latest").getAnswersList();
+        List<OffsetAnswer> ends =
+                Offsets.ask(node, partitions, "latest", isolation(call)).getAnswersList();
         Map<Integer, Long> begins = begins(call, node, partitions);
         List<Place> places = new ArrayList<>();
         for (int i = 0; i < partitions.size(); i++) {

@@ -4,6 +4,7 @@ import io.kq.broker.console.rpc.Window.Keep;
 import io.kq.v1.Error;
 import io.kq.v1.FetchData;
 import io.kq.v1.FetchOnceRequest;
+import io.kq.v1.IsolationLevel;
 import io.kq.v1.LogServiceGrpc;
 import io.kq.v1.Record;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ final class RecordSearch {
 
     private final OwnNode node;
     private final String topic;
+    private final IsolationLevel isolation;
     private final Predicate<Record> wanted;
     private int rounds;
 
@@ -69,7 +71,8 @@ final class RecordSearch {
         }
     }
 
-    RecordSearch(OwnNode node, String topic, Predicate<Record> wanted) {
+    RecordSearch(OwnNode node, String topic, IsolationLevel isolation, Predicate<Record> wanted) {
+        this.isolation = isolation;
         this.node = node;
         this.topic = topic;
         this.wanted = wanted;
@@ -153,7 +156,8 @@ final class RecordSearch {
                     .forEach(
                             window ->
                                     request.addSubscriptions(
-                                            window.next(topic, ROUND_BYTES / open.size())));
+                                            window.next(
+                                                    topic, isolation, ROUND_BYTES / open.size())));
             for (FetchData data :
                     node.ask(LogServiceGrpc.getFetchOnceMethod(), request.build()).getDataList()) {
                 Window window = open.get(data.getPartition());

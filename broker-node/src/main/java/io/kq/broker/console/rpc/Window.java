@@ -3,6 +3,7 @@ package io.kq.broker.console.rpc;
 import io.kq.v1.Error;
 import io.kq.v1.FetchData;
 import io.kq.v1.FetchSubscription;
+import io.kq.v1.IsolationLevel;
 import io.kq.v1.Record;
 import io.kq.v1.RecordFormat;
 import java.util.ArrayDeque;
@@ -60,13 +61,14 @@ final class Window {
     }
 
     /** What to ask the partition's leader for next. */
-    FetchSubscription next(String topic, int bytesAtMost) {
+    FetchSubscription next(String topic, IsolationLevel isolation, int bytesAtMost) {
         return FetchSubscription.newBuilder()
                 .setSubscriptionId(partition)
                 .setTopic(topic)
                 .setPartition(partition)
                 .setOffset(position)
                 .setFormat(RecordFormat.RECORD_FORMAT_PLAIN)
+                .setIsolation(isolation)
                 .setMaxBytes(bytesAtMost)
                 .build();
     }

@@ -52,6 +52,15 @@ class RecordSearchTest {
     }
 
     @Test
+    void readCommittedLeavesOutOpenAndAbortedTransactions() {
+        PartitionPage page =
+                read(new SampleLog(0, 23, 10), "limit", "3", "isolation", "read_committed")
+                        .getPartitions(0);
+        assertThat(offsets(page)).containsExactly(18L, 19L, 21L);
+        assertThat(page.getLogEndOffset()).isEqualTo(22);
+    }
+
+    @Test
     void aKeyIsFoundHoweverFarBackItIs() {
         SampleLog log = new SampleLog(100, 200_000, 10);
         PartitionPage found = read(log, "partition", "1", "key", "k4321").getPartitions(0);

@@ -11,6 +11,7 @@ import io.kq.v1.FetchOnceResponse;
 import io.kq.v1.FetchSubscription;
 import io.kq.v1.GetTopicRequest;
 import io.kq.v1.GetTopicResponse;
+import io.kq.v1.IsolationLevel;
 import io.kq.v1.ListOffsetsRequest;
 import io.kq.v1.ListOffsetsResponse;
 import io.kq.v1.OffsetAnswer;
@@ -24,7 +25,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A topic {@code t} whose partitions answer as a node's do: so many bytes at a time, at least one
- * record. The record at offset n has the key {@code k<n>}.
+ * record. The record at offset n has the key {@code k<n>}. For read_committed, the last record is
+ * in an open transaction and every tenth is aborted.
  */
 final class SampleLog {
 
@@ -80,14 +82,20 @@ final class SampleLog {
     private OffsetAnswer offset(OffsetQuery query) {
         return OffsetAnswer.newBuilder()
                 .setPartition(query.getPartition())
-                .setOffset(query.getEarliest() ? start : end)
+                .setOffset(query.getEarliest() ? start : end(query.getIsolation()))
                 .build();
+    }
+
+    private long end(IsolationLevel isolation) {
+        return isolation == IsolationLevel.ISOLATION_LEVEL_READ_COMMITTED ? end - 1 : end;
     }
 
     private FetchData read(FetchSubscription subscription) {
         List<Record> records = new ArrayList<>();
         long bytes = 0;
-        for (long offset = subscription.getOffset(); offset < end; offset++) {
+        for (long offset = subscription.getOffset();
+                offset < end(subscription.getIsolation());
+                offset++) {
             if (!records.isEmpty() && bytes + valueBytes > subscription.getMaxBytes()) {
                 break;
             }
@@ -103,6 +111,9 @@ final class SampleLog {
                 FetchData.newBuilder()
                         .setPartition(subscription.getPartition())
                         .setNextOffset(subscription.getOffset() + records.size());
+        if (subscription.getIsolation() == IsolationLevel.ISOLATION_LEVEL_READ_COMMITTED) {
+            records.removeIf(record -> record.getOffset() % 10 == 0);
+        }
         data.getPlainBuilder().addAllRecords(records);
         return data.build();
     }
