@@ -7,6 +7,7 @@ import io.kq.broker.request.Operation;
 import io.kq.broker.request.Permit;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.Resource;
+import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import java.util.Objects;
@@ -66,9 +67,19 @@ public final class ProduceRoute {
     /**
      * Authorizes the transactional id of the next batch, before it is appended or forwarded.
      *
-     * @throws RejectedException the caller is denied; UPGRADE_NEEDED
+     * @throws RejectedException the caller is denied; INVALID_ARGUMENT, UPGRADE_NEEDED
      */
     public TransactionClaim authorize(String transactionalId) {
+        // The id is kept for as long as the stream lasts, and no budget is charged for that.
+        if (transactionalId.length() > TransactionClaim.ID_CHARS_MAX) {
+            throw new RejectedException(
+                            ErrorCode.INVALID_ARGUMENT,
+                            "transactional_id is "
+                                    + transactionalId.length()
+                                    + " characters long; the maximum is "
+                                    + TransactionClaim.ID_CHARS_MAX)
+                    .with("limit", Integer.toString(TransactionClaim.ID_CHARS_MAX));
+        }
         Authorized known = transaction;
         if (known == null || !known.claim().transactionalId().equals(transactionalId)) {
             known =

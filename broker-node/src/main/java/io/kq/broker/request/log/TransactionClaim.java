@@ -6,4 +6,7 @@ package io.kq.broker.request.log;
  * @param verifyOnly the client adds partitions to the transaction itself. Otherwise the leader
  *     does, and each transaction has its own producer epoch (KIP-890).
  */
-public record TransactionClaim(String transactionalId, boolean verifyOnly) {}
+public record TransactionClaim(String transactionalId, boolean verifyOnly) {
+    /** No coordinator accepts a longer transactional id. */
+    public static final int ID_CHARS_MAX = 1000;
+}

@@ -230,6 +230,7 @@ class TransactionsIT {
                                                 0,
                                                 "no attribute")),
                         producer.batch(topic, 0).setPacked(packed(0, 0)),
+                        plain(0, 0).setTransactionalId("x".repeat(1001)),
                         plain(0, 0)
                                 .setPacked(
                                         ByteString.copyFrom(
