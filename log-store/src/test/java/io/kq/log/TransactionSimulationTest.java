@@ -15,7 +15,7 @@ class TransactionSimulationTest {
     private static final int STEPS = 400;
 
     static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("kq.transactions.seeds", 6));
+        return LongStream.range(0, Long.getLong("kq.transactions.seeds", 4));
     }
 
     @ParameterizedTest

@@ -2,7 +2,14 @@ package io.kq.cli.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.log.inspection.BatchOnDisk;
+import io.kq.protocol.record.BatchBytes;
+import io.kq.protocol.record.TransactionMarker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class BatchRecordsTest {
 
@@ -10,5 +17,15 @@ class BatchRecordsTest {
     void aTimeOnAWholeSecondIsAsWideAsAnyOther() {
         assertThat(BatchRecords.time(1_000)).isEqualTo("1970-01-01T00:00:01.000Z");
         assertThat(BatchRecords.time(1_001)).isEqualTo("1970-01-01T00:00:01.001Z");
+    }
+
+    @Test
+    void aMarkerShowsItsOutcomeAndNoSequence(@TempDir Path directory) throws IOException {
+        BatchBytes bytes = new TransactionMarker(7, (short) 3, false, 41).toBatch(1_000);
+        Path file = Files.write(directory.resolve("segment"), bytes.toContiguous().array());
+        BatchOnDisk batch = new BatchOnDisk(file, 0, bytes.header(), true);
+
+        assertThat(BatchRecords.marker(batch).map(BatchRecords::outcome)).hasValue("abort");
+        assertThat(BatchRecords.producer(bytes.header())).isEqualTo("7/3");
     }
 }
