@@ -66,6 +66,18 @@ final class AbortedIndex {
         return found;
     }
 
+    /** Whether {@link #find} from this offset needs no file. Never blocks. */
+    boolean isInMemory(long fromOffset) {
+        SegmentList segments = contents.segments();
+        List<Segment> all = segments.all();
+        for (int i = Math.max(0, segments.floorIndex(fromOffset)); i + 1 < all.size(); i++) {
+            if (cached(all.get(i)).isEmpty()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** A segment was sealed, and its snapshot is not written yet. Under the log's lock. */
     void sealed(Segment segment, TransactionSnapshot atEnd) {
         if (producers.hasTransactions()) {

@@ -93,6 +93,12 @@ record ReplicaTransactions(
     }
 
     @Override
+    public boolean isHot(long fromOffset) {
+        return log.isHot(fromOffset)
+                && (!writer.producers().hasTransactions() || aborted.isInMemory(fromOffset));
+    }
+
+    @Override
     public Map<Long, Long> openTransactions() {
         LogProducers producers = writer.producers();
         return producers.hasTransactions()

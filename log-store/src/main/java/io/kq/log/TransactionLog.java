@@ -41,6 +41,9 @@ public interface TransactionLog {
      */
     LogSlice readCommitted(long fromOffset, long upperBound, int maxBytes);
 
+    /** As {@link PartitionLog#isHot}, for {@link #readCommitted}. Never blocks. */
+    boolean isHot(long fromOffset);
+
     /** The first offset of each transaction without a marker, by producer id. */
     Map<Long, Long> openTransactions();
 

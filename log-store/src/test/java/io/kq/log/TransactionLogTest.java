@@ -116,6 +116,18 @@ class TransactionLogTest {
     }
 
     @Test
+    void aCommittedReadIsNotHotIfItMayHaveToScanASegment() {
+        writeThreeTransactions();
+        Compactions.fill(log, 9, 1);
+        assertThat(log.transactions().isHot(0)).isEqualTo(log.isHot(0));
+
+        compact(Compactions.ALWAYS, NOW);
+
+        assertThat(log.transactions().isHot(0)).isFalse();
+        assertThat(log.transactions().isHot(log.logEndOffset())).isTrue();
+    }
+
+    @Test
     void manyAbortsSealASegment() {
         log.configure(LogConfig.defaults());
         int count = LogProducers.SEGMENT_ABORTS_MAX + 1;

@@ -180,7 +180,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
         if (offset >= readableEnd()) {
             return null;
         }
-        if (leader.reads().isHot(offset)) {
+        if (leader.reads().isHot(offset, target.isolation())) {
             return reads.read(offset, bytesMax);
         }
         readCold(Math.max(coldBytes, bytesMax));

@@ -14,7 +14,7 @@ public record SliceRequest(
 
     /** Whether it can be read on an event loop. */
     boolean isInMemory() {
-        return leader.reads().isHot(offset) && leader.reads().isHistoryAtHand(lastEpoch);
+        return leader.reads().isHot(offset, isolation) && leader.reads().isHistoryAtHand(lastEpoch);
     }
 
     /** Whether a read would return records or an error. */

@@ -194,6 +194,13 @@ public final class LeaderLog {
         return log.isHot(offset);
     }
 
+    /** The same at an isolation level, which may need the aborted-transaction index. */
+    public boolean isHot(long offset, Isolation isolation) {
+        return isolation == Isolation.READ_COMMITTED
+                ? log.transactions().isHot(offset)
+                : isHot(offset);
+    }
+
     /**
      * Refuses those who know of a newer leader epoch: its leader may have more than this one.
      *

@@ -34,6 +34,11 @@ record NoTransactions(PartitionLog log) implements TransactionLog {
     }
 
     @Override
+    public boolean isHot(long fromOffset) {
+        return log.isHot(fromOffset);
+    }
+
+    @Override
     public Map<Long, Long> openTransactions() {
         return Map.of();
     }
