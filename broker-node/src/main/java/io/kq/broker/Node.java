@@ -8,6 +8,7 @@ import io.kq.broker.config.LiveSettings;
 import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.Settings;
 import io.kq.broker.config.StartRefusedException;
+import io.kq.broker.config.TransactionKeys;
 import io.kq.broker.logging.Logging;
 import io.kq.broker.membership.BrokerLifecycle;
 import io.kq.broker.partition.Outside;
@@ -25,6 +26,7 @@ import io.kq.broker.rpc.replica.LeaderStreams;
 import io.kq.log.LogStore;
 import io.kq.metadata.MetadataEnvironment;
 import io.kq.metadata.MetadataSource;
+import io.kq.metadata.completion.TransactionEnvironment;
 import io.kq.metadata.decision.Registration;
 import io.kq.metadata.image.BrokerConfigsImage;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
@@ -32,6 +34,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.Clock;
 import io.kq.runtime.FaultHandler;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +67,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         NodeAddresses addresses = NodeAddresses.of(config, born.server(), environment.host());
         NodeHealth health = new NodeHealth(born.server());
 
-        MetadataEnvironment outside = metadataEnvironment(born, environment);
+        MetadataEnvironment outside = metadataEnvironment(config, born, environment);
         NodeMetadata knowledge = NodeMetadata.start(config, born, environment, outside, stop);
         stop.add(Stage.QUORUM, "metadata", knowledge::close);
         MetadataSource metadata = knowledge.source();
@@ -124,14 +127,16 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
     }
 
     private static MetadataEnvironment metadataEnvironment(
-            NodeBirth born, NodeEnvironment environment) {
+            NodeConfig config, NodeBirth born, NodeEnvironment environment) {
         return new MetadataEnvironment(
                 born.incarnationId(),
                 environment.clock(),
                 environment.random(),
                 environment.faults(),
                 born.stale().guard(new GrpcBrokerProbe(born.sockets())),
-                born.stale().guardReplicas(new GrpcReplicaProbe(born.sockets())));
+                born.stale().guardReplicas(new GrpcReplicaProbe(born.sockets())),
+                TransactionEnvironment.of(
+                        Duration.ofMillis(config.settings().get(TransactionKeys.ID_EXPIRATION))));
     }
 
     /** Has settings that are changed while the node runs come from the metadata. */

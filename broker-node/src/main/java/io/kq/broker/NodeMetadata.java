@@ -25,6 +25,7 @@ import io.kq.metadata.MetadataEnvironment;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.MetadataRelay;
 import io.kq.metadata.MetadataSource;
+import io.kq.metadata.completion.TransactionLink;
 import io.kq.metadata.controller.ControllerConfig;
 import io.kq.metadata.decision.TopicDefaults;
 import io.kq.metadata.raft.RaftConfig;
@@ -45,13 +46,15 @@ import java.util.concurrent.CompletableFuture;
  * @param member decides what it comes from
  * @param loop the member's
  * @param raftAddress where other voters reach this node's Raft port, if that has a fixed place
+ * @param transactions to be connected once this node can write markers
  */
 record NodeMetadata(
         MetadataRelay relay,
         QuorumMember member,
         Neighbours neighbours,
         EventLoop loop,
-        Optional<HostPort> raftAddress) {
+        Optional<HostPort> raftAddress,
+        TransactionLink transactions) {
 
     /** Starts the voter, or prepares to follow. Blocking. */
     static NodeMetadata start(
@@ -101,7 +104,8 @@ record NodeMetadata(
                         new GrpcNodeProbe(born.sockets()),
                         loop)
                 .start();
-        return new NodeMetadata(relay, member, neighbours, loop, raftAddress);
+        return new NodeMetadata(
+                relay, member, neighbours, loop, raftAddress, outside.transactions().link());
     }
 
     MetadataSource source() {

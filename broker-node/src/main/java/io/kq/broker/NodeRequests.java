@@ -5,6 +5,7 @@ import io.kq.broker.request.admin.AdminOperations;
 import io.kq.broker.request.group.GroupRequests;
 import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.security.SecurityAdmin;
+import io.kq.broker.request.transaction.TransactionRequests;
 
 /** A node's request layer, which every listener calls. */
 record NodeRequests(
@@ -12,4 +13,5 @@ record NodeRequests(
         LogOperations log,
         AdminOperations admin,
         GroupRequests groups,
+        TransactionRequests transactions,
         SecurityAdmin security) {}

@@ -18,6 +18,7 @@ import io.kq.broker.kafka.group.GroupApis;
 import io.kq.broker.kafka.log.LogApis;
 import io.kq.broker.kafka.security.SecurityApis;
 import io.kq.broker.kafka.security.sasl.KafkaAuthenticator;
+import io.kq.broker.kafka.transaction.TransactionApis;
 import io.kq.broker.membership.BrokerLifecycle;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.quorum.VoterChanges;
@@ -29,6 +30,7 @@ import io.kq.broker.request.admin.ImageWaits;
 import io.kq.broker.request.admin.QuorumDescriber;
 import io.kq.broker.request.group.GroupRequests;
 import io.kq.broker.request.log.LogOperations;
+import io.kq.broker.request.log.ProducerIds;
 import io.kq.broker.request.security.SecurityAdmin;
 import io.kq.broker.rpc.ControllerCalls;
 import io.kq.broker.rpc.NodeChannels;
@@ -108,7 +110,11 @@ record NodeServices(
                 SecurityAdmin.of(metadata, admin.changes(), config.access().authorizes());
 
         LocalHealth health = localHealth(storage, partitions, lifecycle);
-        LogOperations logOperations = logOperations(partitions, lifecycle, stop);
+        GroupRequests groups =
+                NodeGroups.requests(
+                        config, settings, environment, knowledge, channels, born.control());
+        NodeTransactions transactions = NodeTransactions.of(this, groups);
+        LogOperations logOperations = logOperations(partitions, transactions, lifecycle, stop);
         LogService logs = logService(logOperations);
         ReplicationService replication =
                 new ReplicationService(partitions, catchUpPace(partitions));
@@ -116,9 +122,7 @@ record NodeServices(
 
         NodeAccess access =
                 new NodeAccess(config.access(), metadata, logs.traffic(), environment, stop);
-        GroupRequests groups =
-                NodeGroups.requests(
-                        config, settings, environment, knowledge, channels, born.control());
+
         born.server()
                 .serve(
                         List.of(
@@ -145,7 +149,13 @@ record NodeServices(
                                 replication),
                         access.grpcQuotas().behind(access.grpcClients().gate()));
         NodeRequests requests =
-                new NodeRequests(access.policy(), logOperations, admin, groups, security);
+                new NodeRequests(
+                        access.policy(),
+                        logOperations,
+                        admin,
+                        groups,
+                        transactions.requests(),
+                        security);
         serveKafka(requests, access.kafkaAuthenticator(), lifecycle, stop);
         return new Served(logs, access.record(), health, requests);
     }
@@ -164,7 +174,12 @@ record NodeServices(
                                 SecurityApis.of(
                                         requests.security(), requests.admin().propagation()),
                                 AdminApis.handlers(config.nodeId(), metadata, requests.admin()),
-                                GroupApis.handlers(requests.groups())),
+                                GroupApis.handlers(
+                                        requests.groups(),
+                                        requests.transactions().writes()::findCoordinator),
+                                TransactionApis.handlers(
+                                        requests.transactions(),
+                                        requests.log().producers()::newId)),
                         login,
                         lifecycle,
                         stop);
@@ -212,13 +227,19 @@ record NodeServices(
     }
 
     private LogOperations logOperations(
-            PartitionRegistry partitions, BrokerLifecycle lifecycle, StopSequence stop) {
+            PartitionRegistry partitions,
+            NodeTransactions transactions,
+            BrokerLifecycle lifecycle,
+            StopSequence stop) {
+        ProducerIds producerIds = new ControllerProducerIds(controller, lifecycle::brokerEpoch);
         LogOperations operations =
                 new LogOperations(
                         partitions,
                         knowledge.source(),
-                        new ControllerProducerIds(controller, lifecycle::brokerEpoch),
+                        producerIds,
+                        transactions.router(),
                         environment.clock());
+        transactions.connect(this, operations, producerIds, stop);
         stop.add(Stage.REST, "log operations", operations);
         return operations;
     }

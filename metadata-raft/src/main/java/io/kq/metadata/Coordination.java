@@ -1,5 +1,6 @@
 package io.kq.metadata;
 
+import io.kq.metadata.completion.TransactionCounts;
 import io.kq.metadata.coordinator.CoordinatorLoop;
 import io.kq.metadata.coordinator.GroupDecisions;
 import io.kq.metadata.shard.ShardImage;
@@ -32,6 +33,9 @@ public interface Coordination {
      * what is committed for a partition between two entries of the log, only the last is.
      */
     long commitCount();
+
+    /** What this node's transaction coordinators have done since the start. */
+    TransactionCounts transactionCounts();
 
     /**
      * A shard on this node.

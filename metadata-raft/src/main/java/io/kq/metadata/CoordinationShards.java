@@ -1,6 +1,7 @@
 package io.kq.metadata;
 
 import io.kq.metadata.classic.ClassicProtocol;
+import io.kq.metadata.completion.TransactionCounts;
 import io.kq.metadata.coordinator.CoordinatorLoop;
 import io.kq.metadata.coordinator.CoordinatorPorts;
 import io.kq.metadata.coordinator.GroupDecisions;
@@ -150,7 +151,8 @@ final class CoordinationShards implements Coordination, AutoCloseable {
                                     this::isFollowed,
                                     decisions,
                                     config.controller().commitStall(),
-                                    config.offsetsRetention()));
+                                    config.offsetsRetention()),
+                            environment.transactions());
         }
 
         private CompletableFuture<AppliedEntry> append(ShardBatch batch) {
@@ -272,6 +274,11 @@ final class CoordinationShards implements Coordination, AutoCloseable {
     @Override
     public long commitCount() {
         return commits.sum();
+    }
+
+    @Override
+    public TransactionCounts transactionCounts() {
+        return environment.transactions().counts();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.kq.metadata;
 
+import io.kq.metadata.completion.TransactionEnvironment;
 import io.kq.metadata.controller.BrokerSessions.BrokerProbe;
 import io.kq.metadata.controller.ReplicaProbe;
 import io.kq.runtime.Clock;
@@ -15,6 +16,7 @@ import java.util.UUID;
  * @param faults a call means that this voter cannot go on and the process must end
  * @param probe dials brokers for the active controller
  * @param replicaProbe asks brokers for the ends of their logs, for the same
+ * @param transactions for the shards' transaction coordinators
  */
 public record MetadataEnvironment(
         UUID incarnationId,
@@ -22,4 +24,5 @@ public record MetadataEnvironment(
         RandomSource random,
         FaultHandler faults,
         BrokerProbe probe,
-        ReplicaProbe replicaProbe) {}
+        ReplicaProbe replicaProbe,
+        TransactionEnvironment transactions) {}

@@ -3,6 +3,7 @@ package io.kq.metadata;
 import static io.kq.runtime.Eventually.eventually;
 
 import io.kq.metadata.codec.BatchCodec;
+import io.kq.metadata.completion.TransactionEnvironment;
 import io.kq.metadata.controller.BrokerSessions.BrokerProbe;
 import io.kq.metadata.controller.ControllerConfig;
 import io.kq.metadata.decision.MetadataOperation;
@@ -112,7 +113,9 @@ final class TestQuorum implements AutoCloseable {
                                 (where, cause) ->
                                         faults.add(new IllegalStateException(where, cause)),
                                 silent,
-                                (broker, replicas) -> new CompletableFuture<>()));
+                                (broker, replicas) -> new CompletableFuture<>(),
+                                TransactionEnvironment.of(
+                                        TransactionEnvironment.DEFAULT_ID_EXPIRATION)));
         running.put(id, started);
         return started;
     }

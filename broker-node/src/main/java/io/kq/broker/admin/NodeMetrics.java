@@ -42,6 +42,7 @@ public final class NodeMetrics {
                         labelsMax);
         health = new HealthMetrics(registry, sources.health());
         groups = new GroupMetrics(registry, sources, labelsMax);
+        new TransactionMetrics(sources).register(registry);
         quorum =
                 new QuorumMetrics(
                         registry,

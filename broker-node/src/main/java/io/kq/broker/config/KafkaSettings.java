@@ -66,6 +66,12 @@ final class KafkaSettings {
                             "remove the line; consumers choose with settings such as"
                                     + " session.timeout.ms and group.remote.assignor"));
         }
+        if (kafkasName.startsWith("transaction.state.log.")) {
+            return Optional.of(
+                    new Elsewhere(
+                            "transactions are stored by the metadata voters, not in a topic",
+                            "remove the line"));
+        }
         return Optional.ofNullable(ELSEWHERE.get(kafkasName));
     }
 }

@@ -36,6 +36,8 @@ public final class KeyCatalog {
                     GroupKeys.CONSUMER_ENABLED,
                     GroupKeys.CONSUMER_SESSION_TIMEOUT,
                     GroupKeys.CONSUMER_HEARTBEAT_INTERVAL,
+                    TransactionKeys.MAX_TIMEOUT,
+                    TransactionKeys.ID_EXPIRATION,
                     NodeKeys.ADMIN_LISTENER,
                     NodeKeys.CONSOLE_ENABLED,
                     NodeKeys.CONSOLE_READONLY,

@@ -22,9 +22,12 @@ import io.kq.metadata.shard.ShardRecord.MemberChanged;
 import io.kq.metadata.shard.ShardRecord.MemberRemoved;
 import io.kq.metadata.shard.ShardRecord.OffsetsCommitted;
 import io.kq.metadata.shard.ShardRecord.OffsetsRemoved;
+import io.kq.metadata.shard.ShardRecord.PendingOffsetsAdded;
+import io.kq.metadata.shard.ShardRecord.PendingOffsetsResolved;
 import io.kq.metadata.shard.ShardRecord.ShareChanged;
 import io.kq.metadata.shard.ShardRecord.ShareRemoved;
 import io.kq.metadata.shard.ShardRecord.TopicsKnown;
+import io.kq.metadata.shard.TransactionRecord;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.rpc.TopicIds;
 import java.util.HashMap;
@@ -68,6 +71,23 @@ final class ShardFromProto {
                     ClassicCodec.decode(group, proto.getClassicMemberChanged());
             case CLASSIC_ASSIGNMENTS_CHANGED ->
                     ClassicCodec.decode(group, proto.getClassicAssignmentsChanged());
+            case TRANSACTION_CHANGED -> TransactionCodec.decode(proto.getTransactionChanged());
+            case PARTICIPANTS_ADDED -> TransactionCodec.decode(proto.getParticipantsAdded());
+            case TRANSACTION_REMOVED ->
+                    new TransactionRecord.TransactionRemoved(
+                            proto.getTransactionRemoved().getTransactionalId());
+            case PENDING_OFFSETS_ADDED ->
+                    new PendingOffsetsAdded(
+                            group,
+                            TransactionCodec.decode(
+                                    proto.getPendingOffsetsAdded().getTransaction()),
+                            offsets(group, proto.getPendingOffsetsAdded().getOffsets()).offsets());
+            case PENDING_OFFSETS_RESOLVED ->
+                    new PendingOffsetsResolved(
+                            group,
+                            TransactionCodec.decode(
+                                    proto.getPendingOffsetsResolved().getTransaction()),
+                            proto.getPendingOffsetsResolved().getCommit());
             case RECORD_NOT_SET ->
                     throw new UnknownRecordException(
                             "a record of a coordination shard that this version does not know");
@@ -130,7 +150,7 @@ final class ShardFromProto {
         return owned;
     }
 
-    private static Set<TopicIdPartition> partitions(List<GroupPartitionsRecord> proto) {
+    static Set<TopicIdPartition> partitions(List<GroupPartitionsRecord> proto) {
         Set<TopicIdPartition> partitions = new HashSet<>();
         for (GroupPartitionsRecord topic : proto) {
             UUID id = TopicIds.fromBytes(topic.getTopicId());

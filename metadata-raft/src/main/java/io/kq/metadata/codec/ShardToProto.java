@@ -9,6 +9,8 @@ import io.kq.internal.v1.MemberRemovedRecord;
 import io.kq.internal.v1.OffsetsCommittedRecord;
 import io.kq.internal.v1.OffsetsRemovedRecord;
 import io.kq.internal.v1.OwnedPartitionsRecord;
+import io.kq.internal.v1.PendingOffsetsAddedRecord;
+import io.kq.internal.v1.PendingOffsetsResolvedRecord;
 import io.kq.internal.v1.ShareChangedRecord;
 import io.kq.internal.v1.ShareRemovedRecord;
 import io.kq.internal.v1.TopicSizeRecord;
@@ -26,9 +28,12 @@ import io.kq.metadata.shard.ShardRecord.MemberChanged;
 import io.kq.metadata.shard.ShardRecord.MemberRemoved;
 import io.kq.metadata.shard.ShardRecord.OffsetsCommitted;
 import io.kq.metadata.shard.ShardRecord.OffsetsRemoved;
+import io.kq.metadata.shard.ShardRecord.PendingOffsetsAdded;
+import io.kq.metadata.shard.ShardRecord.PendingOffsetsResolved;
 import io.kq.metadata.shard.ShardRecord.ShareChanged;
 import io.kq.metadata.shard.ShardRecord.ShareRemoved;
 import io.kq.metadata.shard.ShardRecord.TopicsKnown;
+import io.kq.metadata.shard.TransactionRecord;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.rpc.TopicIds;
 import java.util.Collection;
@@ -78,6 +83,18 @@ final class ShardToProto {
             proto.setClassicMemberChanged(ClassicCodec.encode(changed));
         } else if (record instanceof ClassicAssignmentsChanged changed) {
             proto.setClassicAssignmentsChanged(ClassicCodec.encode(changed));
+        } else if (record instanceof TransactionRecord change) {
+            TransactionCodec.encode(change, proto);
+        } else if (record instanceof PendingOffsetsAdded added) {
+            proto.setPendingOffsetsAdded(
+                    PendingOffsetsAddedRecord.newBuilder()
+                            .setTransaction(TransactionCodec.encode(added.transaction()))
+                            .setOffsets(offsets(added.offsets())));
+        } else if (record instanceof PendingOffsetsResolved resolved) {
+            proto.setPendingOffsetsResolved(
+                    PendingOffsetsResolvedRecord.newBuilder()
+                            .setTransaction(TransactionCodec.encode(resolved.transaction()))
+                            .setCommit(resolved.commit()));
         }
         return proto.build();
     }
@@ -148,7 +165,7 @@ final class ShardToProto {
         return topics.values().stream().map(OwnedPartitionsRecord.Builder::build).toList();
     }
 
-    private static List<GroupPartitionsRecord> partitions(Collection<TopicIdPartition> partitions) {
+    static List<GroupPartitionsRecord> partitions(Collection<TopicIdPartition> partitions) {
         Map<UUID, GroupPartitionsRecord.Builder> topics = new TreeMap<>();
         partitions.stream()
                 .sorted()

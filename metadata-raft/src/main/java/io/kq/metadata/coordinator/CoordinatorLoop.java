@@ -1,5 +1,6 @@
 package io.kq.metadata.coordinator;
 
+import io.kq.metadata.completion.TransactionEnvironment;
 import io.kq.metadata.group.GroupMember;
 import io.kq.metadata.group.TopicIndex;
 import io.kq.protocol.rpc.RejectionCodec;
@@ -22,6 +23,7 @@ public final class CoordinatorLoop implements AutoCloseable {
 
     private final int shard;
     private final CoordinatorPorts ports;
+    private final TransactionEnvironment transactions;
 
     /** Null while another node leads. Loop. */
     private @Nullable CoordinatorTenure tenure;
@@ -35,7 +37,13 @@ public final class CoordinatorLoop implements AutoCloseable {
     private volatile boolean active;
     private volatile boolean closed;
 
+    /** A coordinator for groups only: it cannot reach partitions or get producer ids. */
     public CoordinatorLoop(int shard, CoordinatorPorts ports) {
+        this(shard, ports, TransactionEnvironment.of(TransactionEnvironment.DEFAULT_ID_EXPIRATION));
+    }
+
+    public CoordinatorLoop(int shard, CoordinatorPorts ports, TransactionEnvironment transactions) {
+        this.transactions = transactions;
         this.shard = shard;
         this.ports = ports;
     }
@@ -107,7 +115,7 @@ public final class CoordinatorLoop implements AutoCloseable {
         if (topicSweep == null || topicSweep.term() != term) {
             topicSweep = new TopicSweep(term, ports.committed().get());
         }
-        tenure = new CoordinatorTenure(shard, term, ports, topicSweep, this::onLost);
+        tenure = new CoordinatorTenure(shard, term, ports, transactions, topicSweep, this::onLost);
         checkTermPublished();
         active = true;
     }
@@ -246,6 +254,11 @@ public final class CoordinatorLoop implements AutoCloseable {
     /** The requests of Kafka's classic group protocol, and Kafka clients' commits. */
     public ClassicCoordinator classic() {
         return new ClassicCoordinator(this);
+    }
+
+    /** The requests about transactions. */
+    public TransactionCoordinator transactions() {
+        return new TransactionCoordinator(this, ports.committed());
     }
 
     /** What it can be asked to do. */

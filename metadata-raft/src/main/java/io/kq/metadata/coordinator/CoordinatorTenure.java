@@ -2,6 +2,7 @@ package io.kq.metadata.coordinator;
 
 import static io.kq.metadata.coordinator.CoordinatorRefusals.notCoordinator;
 
+import io.kq.metadata.completion.TransactionEnvironment;
 import io.kq.metadata.group.ClassicGroup;
 import io.kq.metadata.group.TopicIndex;
 import io.kq.metadata.record.AppliedEntry;
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * in flight. What comes while that is on its way makes the next one, so that commits are as many to
  * an entry as there are (rule 15). Loop thread only.
  */
-final class CoordinatorTenure {
+final class CoordinatorTenure implements OperationQueue {
 
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorTenure.class);
 
@@ -76,6 +77,8 @@ final class CoordinatorTenure {
     private final Deque<Waiting> queue = new ArrayDeque<>();
     private final MemberSessions sessions;
     private final ClassicGroups classic;
+    private final ShardTransactions transactions;
+    private final PendingOffsetCommits pendingOffsets;
 
     /** Of the last batch that the soft state reflects. */
     private long sequence;
@@ -103,7 +106,12 @@ final class CoordinatorTenure {
      * @param onLost run at most once, when a batch's outcome is unknown
      */
     CoordinatorTenure(
-            int shard, long term, CoordinatorPorts ports, TopicSweep topicSweep, Runnable onLost) {
+            int shard,
+            long term,
+            CoordinatorPorts ports,
+            TransactionEnvironment environment,
+            TopicSweep topicSweep,
+            Runnable onLost) {
         this.shard = shard;
         this.term = term;
         this.ports = ports;
@@ -113,6 +121,8 @@ final class CoordinatorTenure {
         this.sequence = image.lastBatchSequence();
         this.sessions = new MemberSessions(image, ports.clock().nanoTime());
         this.classic = new ClassicGroups(ports, image, sessions, this::enqueue);
+        this.transactions = new ShardTransactions(ports, environment, image, this);
+        this.pendingOffsets = new PendingOffsetCommits(ports, this);
         this.sweptNanos = ports.clock().nanoTime();
         this.submittedNanos = sweptNanos;
         this.tickNanos = sweptNanos + TICK.toNanos();
@@ -125,6 +135,14 @@ final class CoordinatorTenure {
 
     ClassicGroups classic() {
         return classic;
+    }
+
+    ShardTransactions transactions() {
+        return transactions;
+    }
+
+    PendingOffsetCommits pendingOffsets() {
+        return pendingOffsets;
     }
 
     /**
@@ -204,6 +222,7 @@ final class CoordinatorTenure {
             remove(death);
         }
         classic.tick();
+        transactions.tick();
         if (now - sweptNanos >= SWEEP.toNanos()) {
             sweptNanos = now;
             ShardImage image = ports.committed().get();
@@ -282,7 +301,8 @@ final class CoordinatorTenure {
         return term;
     }
 
-    <R> void enqueue(ShardOperation<R> operation, CompletableFuture<R> reply) {
+    @Override
+    public <R> void enqueue(ShardOperation<R> operation, CompletableFuture<R> reply) {
         enqueue(new Waiting(batch -> batch.add(operation, reply), reply));
     }
 
@@ -338,6 +358,7 @@ final class CoordinatorTenure {
         queue.clear();
         waiting.forEach(one -> one.reply().completeExceptionally(notCoordinator(shard)));
         classic.end(notCoordinator(shard).indefinite());
+        transactions.end(notCoordinator(shard).indefinite());
     }
 
     private void scheduleTurn() {
@@ -432,8 +453,9 @@ final class CoordinatorTenure {
         }
         inFlight = null;
         sequence++;
-        batch.answer();
         ShardImage image = ports.committed().get();
+        transactions.onCommitted(batch.records(), image);
+        batch.answer();
         long now = ports.clock().nanoTime();
         batch.changedGroups().forEach(groupId -> sessions.tell(groupId, image, now));
         scheduleTurn();

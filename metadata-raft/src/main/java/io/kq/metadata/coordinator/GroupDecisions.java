@@ -122,6 +122,11 @@ public final class GroupDecisions {
         }
     }
 
+    /** Transactional ids may take a quarter as much memory as committed offsets. */
+    long transactionBytesMax() {
+        return offsetBytesMax.getAsLong() / 4;
+    }
+
     /** Topics as they are now. */
     TopicIndex topics() {
         return topics.get();
@@ -152,7 +157,7 @@ public final class GroupDecisions {
             return List.of();
         }
         Set<TopicIdPartition> made = new HashSet<>(known.topics().madeUntil(next, topics.get()));
-        made.removeAll(known.offsets().keySet());
+        made.removeAll(known.partitionsWithOffsets());
         List<ShardRecord> records = new ArrayList<>();
         records.add(new TopicsKnown(known.group().id(), next));
         if (!made.isEmpty()) {
@@ -279,7 +284,7 @@ public final class GroupDecisions {
             @Override
             public List<ShardRecord> besides(GroupImage known) {
                 List<TopicIdPartition> lost =
-                        known.offsets().keySet().stream()
+                        known.partitionsWithOffsets().stream()
                                 .filter(partition -> gone.contains(partition.topicId()))
                                 .toList();
                 return lost.isEmpty()

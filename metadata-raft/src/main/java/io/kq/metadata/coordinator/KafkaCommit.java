@@ -84,7 +84,7 @@ final class KafkaCommit implements ShardOperation<CommitOutcome>, Group.Visitor<
      * Kafka lists a group that only stores offsets as a classic group without a protocol type.
      * Before the upgrade, the offsets alone create an empty consumer group.
      */
-    private List<ShardRecord> creation(ShardImage image, long nowMillis) {
+    List<ShardRecord> creation(ShardImage image, long nowMillis) {
         GroupDecisions.requireRoom(image, groupId);
         decisions.requireMemory(image);
         if (decisions.metadataVersion() < FeatureLevel.METADATA_KAFKA) {
@@ -94,7 +94,7 @@ final class KafkaCommit implements ShardOperation<CommitOutcome>, Group.Visitor<
         return List.of(new ClassicGroupChanged(groupId, empty, nowMillis));
     }
 
-    private GroupError check(Optional<Group> group) {
+    GroupError check(Optional<Group> group) {
         if (generation < 0 && group.map(Group::isEmpty).orElse(true)) {
             return GroupError.NONE;
         }

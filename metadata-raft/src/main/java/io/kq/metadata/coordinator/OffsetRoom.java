@@ -3,8 +3,10 @@ package io.kq.metadata.coordinator;
 import io.kq.metadata.shard.CommittedOffset;
 import io.kq.metadata.shard.GroupImage;
 import io.kq.metadata.shard.ShardImage;
+import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -16,13 +18,15 @@ final class OffsetRoom {
 
     private final GroupImage group;
     private final long bytesMax;
+    private final long usedBytes;
     private long leftBytes;
 
     /** Commits of the same turn are not in {@code image} yet: they are bounded by its entry. */
     OffsetRoom(ShardImage image, String groupId, long bytesMax) {
         this.group = image.groupOrEmpty(groupId);
         this.bytesMax = bytesMax;
-        this.leftBytes = bytesMax - image.offsetBytes();
+        this.usedBytes = image.offsetBytes();
+        this.leftBytes = bytesMax - usedBytes;
     }
 
     /** Takes the room that it needs; answers why not, if there is none. */
@@ -34,5 +38,23 @@ final class OffsetRoom {
         }
         leftBytes -= more;
         return Optional.empty();
+    }
+
+    /**
+     * Pending offsets are held beside the committed ones, so they may exceed the limit by a
+     * quarter.
+     *
+     * @throws RejectedException LIMIT_EXCEEDED
+     */
+    void requirePending(Map<TopicIdPartition, CommittedOffset> offsets) {
+        boolean fits = usedBytes - bytesMax < bytesMax / 4;
+        for (Map.Entry<TopicIdPartition, CommittedOffset> one : offsets.entrySet()) {
+            fits &= take(one.getKey(), one.getValue()).isEmpty();
+        }
+        if (!fits) {
+            throw new RejectedException(
+                    ErrorCode.LIMIT_EXCEEDED,
+                    CoordinatorRefusals.tooManyOffsets(bytesMax).getMessage());
+        }
     }
 }

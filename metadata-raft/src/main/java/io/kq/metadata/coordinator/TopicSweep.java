@@ -128,7 +128,7 @@ final class TopicSweep {
 
     private static Set<UUID> knownTopics(GroupImage group) {
         Set<UUID> topics = new HashSet<>(group.topics().partitionCounts().keySet());
-        for (TopicIdPartition partition : group.offsets().keySet()) {
+        for (TopicIdPartition partition : group.partitionsWithOffsets()) {
             topics.add(partition.topicId());
         }
         return topics;

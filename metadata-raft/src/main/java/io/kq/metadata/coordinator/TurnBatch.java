@@ -9,6 +9,7 @@ import io.kq.metadata.shard.GroupRecords;
 import io.kq.metadata.shard.ShardImage;
 import io.kq.metadata.shard.ShardRecord;
 import io.kq.metadata.shard.ShardRecordSize;
+import io.kq.metadata.shard.TransactionRecord;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.util.ArrayList;
@@ -242,7 +243,9 @@ final class TurnBatch {
     Set<String> changedGroups() {
         Set<String> changed = new LinkedHashSet<>();
         for (ShardRecord record : records.all()) {
-            if (!(record instanceof ShardRecord.OffsetsCommitted)) {
+            if (!(record instanceof ShardRecord.OffsetsCommitted
+                    || record instanceof ShardRecord.PendingOffsetsAdded
+                    || record instanceof TransactionRecord)) {
                 changed.add(record.groupId());
             }
         }

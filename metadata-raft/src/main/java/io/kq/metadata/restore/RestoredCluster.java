@@ -67,6 +67,9 @@ public final class RestoredCluster {
     /** Ids are given away in order from 0: no cluster reaches what the clock says, times this. */
     private static final long PRODUCER_IDS_PER_MILLI = 1_000;
 
+    /** A cluster that was bootstrapped with an unset clock could count up to a lower one. */
+    private static final long UNREACHABLE_PRODUCER_ID = 1L << 48;
+
     private final ClusterBackup backup;
     private final String clusterId;
     private final int shardCount;
@@ -100,6 +103,12 @@ public final class RestoredCluster {
                                         + ", but this version of kq supports up to "
                                         + FeatureLevel.METADATA_LATEST)
                 .findFirst();
+    }
+
+    /** The first producer id that the cluster gave out: 0, unless it was restored from a backup. */
+    public static long firstProducerId(MetadataImage image) {
+        long first = image.cluster().createdAtMillis() * PRODUCER_IDS_PER_MILLI;
+        return first >= UNREACHABLE_PRODUCER_ID && image.nextProducerId() >= first ? first : 0;
     }
 
     /** For the voter that begins it. */

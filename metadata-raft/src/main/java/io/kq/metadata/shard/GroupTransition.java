@@ -11,6 +11,8 @@ import io.kq.metadata.shard.ShardRecord.GroupChanged;
 import io.kq.metadata.shard.ShardRecord.MemberRemoved;
 import io.kq.metadata.shard.ShardRecord.OffsetsCommitted;
 import io.kq.metadata.shard.ShardRecord.OffsetsRemoved;
+import io.kq.metadata.shard.ShardRecord.PendingOffsetsAdded;
+import io.kq.metadata.shard.ShardRecord.PendingOffsetsResolved;
 import io.kq.metadata.shard.ShardRecord.TopicsKnown;
 import io.kq.protocol.TopicIdPartition;
 import java.util.Map;
@@ -32,6 +34,9 @@ final class GroupTransition {
     private KnownTopics topics;
     private PMap<TopicIdPartition, CommittedOffset> offsets;
 
+    private PendingOffsets pending;
+    private final long pendingBytesBefore;
+
     /** What the offsets take more than before; negative: less. */
     private long addedBytes;
 
@@ -41,6 +46,8 @@ final class GroupTransition {
         this.group = before.group();
         this.topics = before.topics();
         this.offsets = before.offsets();
+        this.pending = before.pending();
+        this.pendingBytesBefore = pending.heldBytes();
         this.changedAtMillis = before.changedAtMillis();
     }
 
@@ -48,16 +55,27 @@ final class GroupTransition {
         if (record instanceof TopicsKnown known) {
             topics = known.topics();
         } else if (record instanceof OffsetsCommitted committed) {
-            committed
-                    .offsets()
-                    .forEach((at, offset) -> addedBytes += offset.heldBytes() - held(at));
-            offsets = offsets.plusAll(committed.offsets());
+            commit(committed.offsets());
+            pending = pending.minus(committed.offsets().keySet());
         } else if (record instanceof OffsetsRemoved removed) {
             removed.partitions().forEach(at -> addedBytes -= held(at));
             offsets = offsets.minusAll(removed.partitions());
+            pending = pending.minus(removed.partitions());
+        } else if (record instanceof PendingOffsetsAdded added) {
+            pending = pending.plus(added.transaction(), added.offsets());
+        } else if (record instanceof PendingOffsetsResolved resolved) {
+            if (resolved.commit()) {
+                commit(pending.of(resolved.transaction()));
+            }
+            pending = pending.resolve(resolved.transaction(), resolved.commit());
         } else {
             applyMembership(record);
         }
+    }
+
+    private void commit(Map<TopicIdPartition, CommittedOffset> committed) {
+        committed.forEach((at, offset) -> addedBytes += offset.heldBytes() - held(at));
+        offsets = offsets.plusAll(committed);
     }
 
     private void applyMembership(ShardRecord record) {
@@ -89,7 +107,7 @@ final class GroupTransition {
     }
 
     long addedBytes() {
-        return addedBytes;
+        return addedBytes + pending.heldBytes() - pendingBytesBefore;
     }
 
     private ConsumerTransition consumer() {
@@ -112,6 +130,6 @@ final class GroupTransition {
     }
 
     GroupImage done() {
-        return new GroupImage(current(), topics, offsets, changedAtMillis);
+        return new GroupImage(current(), topics, offsets, pending, changedAtMillis);
     }
 }

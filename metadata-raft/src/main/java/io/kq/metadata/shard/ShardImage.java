@@ -18,8 +18,8 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * All groups of a coordination shard, as of one entry of its log. Immutable; what it shares with
- * the image before it is not copied.
+ * All groups and transactions of a coordination shard, as of one entry of its log. Immutable; what
+ * it shares with the image before it is not copied.
  *
  * @param index of the newest entry, -1: none
  * @param term of that entry
@@ -34,10 +34,12 @@ public record ShardImage(
         long lastBatchSequence,
         PSortedMap<String, GroupImage> groups,
         long offsetBytes,
-        long groupBytes) {
+        long groupBytes,
+        TransactionTable transactions) {
 
     /** Before the first entry. */
-    public static final ShardImage EMPTY = new ShardImage(-1, 0, 0, TreePMap.empty(), 0, 0);
+    public static final ShardImage EMPTY =
+            new ShardImage(-1, 0, 0, TreePMap.empty(), 0, 0, TransactionTable.EMPTY);
 
     /** What {@link #records} and the rest of a snapshot say. */
     public static ShardImage restored(
@@ -63,7 +65,13 @@ public record ShardImage(
 
     private ShardImage at(long entryIndex, long entryTerm, long batchSequence) {
         return new ShardImage(
-                entryIndex, entryTerm, batchSequence, groups, offsetBytes, groupBytes);
+                entryIndex,
+                entryTerm,
+                batchSequence,
+                groups,
+                offsetBytes,
+                groupBytes,
+                transactions);
     }
 
     /** A group with all that is kept of it; an empty one if there is none. */
@@ -77,9 +85,12 @@ public record ShardImage(
         PSortedMap<String, GroupImage> next = groups;
         long nextBytes = offsetBytes;
         long nextGroupBytes = groupBytes;
+        TransactionTable nextTransactions = transactions;
         for (ShardRecord record : records) {
             String id = record.groupId();
-            if (record instanceof GroupRemoved) {
+            if (record instanceof TransactionRecord change) {
+                nextTransactions = nextTransactions.with(change);
+            } else if (record instanceof GroupRemoved) {
                 open.remove(id);
                 GroupImage gone = next.get(id);
                 nextBytes -= gone == null ? 0 : gone.offsetBytes();
@@ -102,7 +113,8 @@ public record ShardImage(
             next = next.plus(group.getKey(), after);
             nextBytes += group.getValue().addedBytes();
         }
-        return new ShardImage(index, term, lastBatchSequence, next, nextBytes, nextGroupBytes);
+        return new ShardImage(
+                index, term, lastBatchSequence, next, nextBytes, nextGroupBytes, nextTransactions);
     }
 
     /** Facts that make this image of an empty one: what a snapshot holds. */
@@ -118,7 +130,9 @@ public record ShardImage(
                     if (!offsets.isEmpty()) {
                         records.add(new OffsetsCommitted(id, offsets));
                     }
+                    records.addAll(image.pending().records(id));
                 });
+        records.addAll(transactions.records());
         return records;
     }
 

@@ -6,13 +6,32 @@ import io.kq.metadata.group.GroupMember;
 import io.kq.metadata.group.KnownTopics;
 import io.kq.metadata.group.OpaqueBytes;
 import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.transaction.TransactionKey;
 import io.kq.protocol.TopicIdPartition;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
-/** One fact that a shard's log adds to its image. Each is about one group. */
-public sealed interface ShardRecord {
+/**
+ * One fact that a shard's log adds to its image. Each is about one group, or is a {@link
+ * TransactionRecord}.
+ */
+public sealed interface ShardRecord
+        permits TransactionRecord,
+                ShardRecord.GroupChanged,
+                ShardRecord.GroupRemoved,
+                ShardRecord.MemberChanged,
+                ShardRecord.MemberRemoved,
+                ShardRecord.ShareChanged,
+                ShardRecord.ShareRemoved,
+                ShardRecord.TopicsKnown,
+                ShardRecord.OffsetsCommitted,
+                ShardRecord.OffsetsRemoved,
+                ShardRecord.ClassicGroupChanged,
+                ShardRecord.ClassicMemberChanged,
+                ShardRecord.ClassicAssignmentsChanged,
+                ShardRecord.PendingOffsetsAdded,
+                ShardRecord.PendingOffsetsResolved {
 
     String groupId();
 
@@ -116,6 +135,33 @@ public sealed interface ShardRecord {
         @Override
         public int readableFrom() {
             return FeatureLevel.METADATA_KAFKA;
+        }
+    }
+
+    /** Offsets that are committed if the transaction is. */
+    record PendingOffsetsAdded(
+            String groupId,
+            TransactionKey transaction,
+            Map<TopicIdPartition, CommittedOffset> offsets)
+            implements ShardRecord {
+
+        public PendingOffsetsAdded {
+            offsets = Map.copyOf(offsets);
+        }
+
+        @Override
+        public int readableFrom() {
+            return FeatureLevel.METADATA_TRANSACTIONS;
+        }
+    }
+
+    /** The transaction's pending offsets are committed or dropped. */
+    record PendingOffsetsResolved(String groupId, TransactionKey transaction, boolean commit)
+            implements ShardRecord {
+
+        @Override
+        public int readableFrom() {
+            return FeatureLevel.METADATA_TRANSACTIONS;
         }
     }
 }

@@ -51,7 +51,8 @@ public final class ShardRecordSize {
 
     /** Of one of them. */
     public static long bound(ShardRecord record) {
-        return frame(record) + body(record);
+        return frame(record)
+                + (record instanceof TransactionRecord change ? transaction(change) : body(record));
     }
 
     /** Of a record but for what it says of the group. */
@@ -83,11 +84,10 @@ public final class ShardRecordSize {
             return partitions(removed.partitions());
         }
         if (record instanceof OffsetsCommitted committed) {
-            long bytes = 0;
-            for (CommittedOffset offset : committed.offsets().values()) {
-                bytes += bound(offset);
-            }
-            return bytes;
+            return offsets(committed.offsets().values());
+        }
+        if (record instanceof ShardRecord.PendingOffsetsAdded added) {
+            return offsets(added.offsets().values());
         }
         if (record instanceof MemberRemoved removed) {
             return text(removed.memberId());
@@ -112,6 +112,23 @@ public final class ShardRecordSize {
             return bytes;
         }
         return FRAME;
+    }
+
+    private static long offsets(Collection<CommittedOffset> offsets) {
+        long bytes = 0;
+        for (CommittedOffset offset : offsets) {
+            bytes += bound(offset);
+        }
+        return bytes;
+    }
+
+    private static long transaction(TransactionRecord record) {
+        long bytes = 2L * FRAME + text(record.transactionalId());
+        if (record instanceof TransactionRecord.ParticipantsAdded added) {
+            bytes += partitions(added.participants().partitions());
+            bytes += texts(added.participants().groups());
+        }
+        return bytes;
     }
 
     private static long member(ClassicMember member) {

@@ -34,11 +34,18 @@ import io.kq.metadata.shard.ShardRecord.ShareChanged;
 import io.kq.metadata.shard.ShardRecord.ShareRemoved;
 import io.kq.metadata.shard.ShardRecord.TopicsKnown;
 import io.kq.metadata.shard.ShardRecordSize;
+import io.kq.metadata.shard.TransactionRecord;
+import io.kq.metadata.transaction.Participants;
+import io.kq.metadata.transaction.ProducerEpoch;
+import io.kq.metadata.transaction.TransactionKey;
+import io.kq.metadata.transaction.TransactionState;
+import io.kq.metadata.transaction.TransactionStatus;
 import io.kq.protocol.TopicIdPartition;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -52,6 +59,9 @@ class ShardCodecTest {
 
     private static final String LONG = "\u20ac".repeat(300);
     private static final OpaqueBytes BYTES = OpaqueBytes.of(new byte[70_000]);
+
+    private static final TransactionKey KEY = new TransactionKey(Long.MAX_VALUE, Integer.MAX_VALUE);
+    private static final TopicIdPartition PENDING = new TopicIdPartition(new UUID(-1, -1), 3);
 
     private static final List<ShardRecord> ALL =
             List.of(
@@ -113,6 +123,32 @@ class ShardCodecTest {
                                             new Protocol("b", BYTES),
                                             new Protocol("a", OpaqueBytes.EMPTY)))),
                     new ClassicAssignmentsChanged("g", Map.of("m", BYTES, LONG, OpaqueBytes.EMPTY)),
+                    new TransactionRecord.TransactionChanged(
+                            LONG,
+                            new TransactionStatus(
+                                    TransactionState.PREPARE_ABORT,
+                                    new ProducerEpoch(Long.MAX_VALUE, Short.MAX_VALUE),
+                                    Optional.of(
+                                            new TransactionStatus.Predecessor(
+                                                    new ProducerEpoch(Long.MAX_VALUE, (short) 3),
+                                                    TransactionStatus.Cause.ABORT)),
+                                    KEY,
+                                    Short.MAX_VALUE,
+                                    Integer.MAX_VALUE,
+                                    -1,
+                                    Long.MAX_VALUE)),
+                    new TransactionRecord.ParticipantsAdded(
+                            "t",
+                            Participants.of(List.of(PENDING), Long.MAX_VALUE)
+                                    .plus(Participants.ofGroup(LONG))),
+                    new TransactionRecord.TransactionRemoved("t"),
+                    new ShardRecord.PendingOffsetsAdded(
+                            "g",
+                            KEY,
+                            Map.of(
+                                    PENDING,
+                                    new CommittedOffset(Long.MAX_VALUE, -1, LONG, Long.MAX_VALUE))),
+                    new ShardRecord.PendingOffsetsResolved("g", KEY, true),
                     new GroupRemoved("ü"));
 
     private static ShardBatch decode(byte[] bytes) {
@@ -125,7 +161,10 @@ class ShardCodecTest {
         assertThat(decode(ShardCodec.encode(batch))).isEqualTo(batch);
         assertThat(ALL.stream().map(ShardRecord::getClass).collect(Collectors.toSet()))
                 .as("each kind is tried")
-                .hasSize(ShardRecord.class.getPermittedSubclasses().length);
+                .hasSize(
+                        ShardRecord.class.getPermittedSubclasses().length
+                                - 1
+                                + TransactionRecord.class.getPermittedSubclasses().length);
     }
 
     @Test
@@ -149,6 +188,17 @@ class ShardCodecTest {
             assertThat(record.readableFrom() >= FeatureLevel.METADATA_KAFKA)
                     .as(record.getClass().getSimpleName())
                     .isEqualTo(isNew);
+        }
+    }
+
+    @Test
+    void recordsOfTransactionsNeedLevelFour() {
+        int firstField = io.kq.internal.v1.ShardRecord.TRANSACTION_CHANGED_FIELD_NUMBER;
+        for (ShardRecord record : ALL) {
+            assertThat(record.readableFrom() >= FeatureLevel.METADATA_TRANSACTIONS)
+                    .as(record.getClass().getSimpleName())
+                    .isEqualTo(
+                            ShardToProto.record(record).getRecordCase().getNumber() >= firstField);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.kq.metadata.coordinator;
 
 import io.kq.metadata.classic.ClassicProtocol;
+import io.kq.metadata.completion.TransactionEnvironment;
 import io.kq.metadata.group.TopicIndex;
 import io.kq.metadata.group.TopicIndex.Topic;
 import io.kq.metadata.record.AppliedEntry;
@@ -37,6 +38,7 @@ final class SimulatedShard {
                     () -> offsetBytesMax,
                     () -> metadataVersion,
                     ClassicProtocol.STRICT);
+    final TransactionEnvironment transactions = TransactionEnvironment.of(RETENTION);
     ShardImage image = ShardImage.EMPTY;
     CoordinatorLoop coordinator = newCoordinator();
     int entries;
@@ -61,7 +63,8 @@ final class SimulatedShard {
                         () -> followed,
                         decisions,
                         Duration.ofSeconds(2),
-                        Optional.of(RETENTION)));
+                        Optional.of(RETENTION)),
+                transactions);
     }
 
     /** From now on no majority answers, until {@link #answers}. */

@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.metadata.decision.ElectionDecisions;
+import io.kq.metadata.image.ImageRecords;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.shard.CommittedOffset;
 import io.kq.metadata.shard.GroupImage;
 import io.kq.metadata.shard.ShardImage;
@@ -104,6 +106,21 @@ class RestoredClusterTest {
                                 new CommittedOffset(120, 7, "words", 9)));
         assertThat(group.topics().names()).containsExactly("trucks");
         assertThat(group.topics().partitionCounts()).containsExactly(Map.entry(TRUCKS, 2));
+    }
+
+    @Test
+    void tellsItsProducerIdsFromThoseOfTheLostCluster() {
+        MetadataImage restored = with(FeatureLevel.METADATA_LATEST);
+        assertThat(RestoredCluster.firstProducerId(restored)).isEqualTo(restored.nextProducerId());
+
+        MetadataImage born =
+                ImageRecords.restore(
+                        List.of(
+                                new MetadataRecord.ClusterCreated("born", NOW, 4, 0),
+                                new MetadataRecord.ProducerIdsAllocated(1_000_000, 0, 0)),
+                        1,
+                        1);
+        assertThat(RestoredCluster.firstProducerId(born)).isZero();
     }
 
     @Test

@@ -72,7 +72,16 @@ class ShardImageTest {
     void ignoresWhatWasDecidedInAnotherTermOrOnAnotherImage() {
         List<ShardRecord> records = List.of(new OffsetsCommitted("g", Map.of(A0, at(5))));
         ShardImage other = image.after(new ShardBatch(3, 1, 0, records), 7, 4);
-        assertThat(other).isEqualTo(new ShardImage(7, 4, 0, image.groups(), 0, image.groupBytes()));
+        assertThat(other)
+                .isEqualTo(
+                        new ShardImage(
+                                7,
+                                4,
+                                0,
+                                image.groups(),
+                                0,
+                                image.groupBytes(),
+                                TransactionTable.EMPTY));
         ShardImage taken = image.after(new ShardBatch(4, 1, 0, records), 8, 4);
         assertThat(taken.groups()).containsOnlyKeys("g");
         ShardImage again =
@@ -80,7 +89,13 @@ class ShardImageTest {
         assertThat(again)
                 .isEqualTo(
                         new ShardImage(
-                                9, 4, 1, taken.groups(), taken.offsetBytes(), taken.groupBytes()));
+                                9,
+                                4,
+                                1,
+                                taken.groups(),
+                                taken.offsetBytes(),
+                                taken.groupBytes(),
+                                TransactionTable.EMPTY));
     }
 
     /** So what is replayed is what was decided, and a snapshot is the log in short. */

@@ -29,10 +29,16 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData> {
     /** Level 1 enables the consumer group protocol of KIP-848. */
     private static final String GROUP_FEATURE = "group.version";
 
+    /**
+     * Level 2 lets a producer add partitions by writing, with an epoch per transaction (KIP-890).
+     */
+    private static final String TRANSACTION_FEATURE = "transaction.version";
+
     private static final short VERSION_MAX = 4;
 
     private final List<ServedApi<?>> served;
     private final boolean servesConsumerGroups;
+    private final boolean servesTransactions;
     private final IntSupplier metadataVersion;
 
     ApiVersionsHandler(List<ServedApi<?>> others, IntSupplier metadataVersion) {
@@ -42,6 +48,7 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData> {
                         .toList();
         this.servesConsumerGroups =
                 others.stream().anyMatch(api -> api.key() == ApiKeys.CONSUMER_GROUP_HEARTBEAT);
+        this.servesTransactions = others.stream().anyMatch(api -> api.key() == ApiKeys.END_TXN);
         this.metadataVersion = metadataVersion;
     }
 
@@ -74,6 +81,9 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData> {
                 level);
         if (servesConsumerGroups) {
             addFeature(response, GROUP_FEATURE, 1, 1, 1);
+        }
+        if (servesTransactions && level >= FeatureLevel.METADATA_TRANSACTIONS) {
+            addFeature(response, TRANSACTION_FEATURE, 2, 2, 2);
         }
         return Reply.of(response).now();
     }

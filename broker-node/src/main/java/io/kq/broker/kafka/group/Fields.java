@@ -12,12 +12,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Converts fields whose form differs between Kafka's messages and the request layer. */
-final class Fields {
+public final class Fields {
 
     private Fields() {}
 
     /** The request layer has no null strings. */
-    static String orEmpty(@Nullable String text) {
+    public static String orEmpty(@Nullable String text) {
         return text == null ? "" : text;
     }
 
@@ -25,7 +25,7 @@ final class Fields {
         return text.isEmpty() ? null : text;
     }
 
-    static MemberIdentity member(@Nullable String memberId, @Nullable String instanceId) {
+    public static MemberIdentity member(@Nullable String memberId, @Nullable String instanceId) {
         return new MemberIdentity(orEmpty(memberId), orEmpty(instanceId));
     }
 
@@ -38,7 +38,7 @@ final class Fields {
     }
 
     /** Partition numbers by topic, both in the order given. */
-    static Map<String, List<Integer>> byTopic(List<NamedPartition> partitions) {
+    public static Map<String, List<Integer>> byTopic(List<NamedPartition> partitions) {
         Map<String, List<Integer>> byTopic = new LinkedHashMap<>();
         for (NamedPartition partition : partitions) {
             byTopic.computeIfAbsent(partition.topic(), topic -> new ArrayList<>())

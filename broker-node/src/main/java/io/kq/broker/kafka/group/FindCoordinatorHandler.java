@@ -5,6 +5,7 @@ import io.kq.broker.kafka.ErrorMapping;
 import io.kq.broker.kafka.KafkaRequest;
 import io.kq.broker.kafka.Reply;
 import io.kq.broker.kafka.ServedApi;
+import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.group.Coordinators;
 import io.kq.kafka.shaded.common.message.FindCoordinatorRequestData;
 import io.kq.kafka.shaded.common.message.FindCoordinatorResponseData;
@@ -14,16 +15,22 @@ import io.kq.kafka.shaded.common.protocol.Errors;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.protocol.RejectedException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 
-/** FindCoordinator: the broker that leads a group's coordination shard. */
+/** FindCoordinator: the broker that leads the coordination shard of a group or transactional id. */
 final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestData> {
 
     private static final int FIRST_BATCHED_VERSION = 4;
     private static final byte GROUP_KEY = 0;
+    private static final byte TRANSACTION_KEY = 1;
 
     private final Coordinators coordinators;
+    private final BiFunction<RequestContext, String, BrokerImage> transactionCoordinators;
 
-    FindCoordinatorHandler(Coordinators coordinators) {
+    FindCoordinatorHandler(
+            Coordinators coordinators,
+            BiFunction<RequestContext, String, BrokerImage> transactionCoordinators) {
+        this.transactionCoordinators = transactionCoordinators;
         this.coordinators = coordinators;
     }
 
@@ -56,16 +63,19 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
     }
 
     private Coordinator find(KafkaRequest<FindCoordinatorRequestData> request, String key) {
-        if (request.body().keyType() != GROUP_KEY) {
+        byte keyType = request.body().keyType();
+        if (keyType != GROUP_KEY && keyType != TRANSACTION_KEY) {
             return failed(
                     key,
                     Errors.INVALID_REQUEST,
-                    "This cluster has coordinators for consumer groups only, not for transactions"
-                            + " or share groups.");
+                    "This cluster has coordinators for consumer groups and transactions only.");
         }
         BrokerImage broker;
         try {
-            broker = coordinators.find(request.context(), key);
+            broker =
+                    keyType == GROUP_KEY
+                            ? coordinators.find(request.context(), key)
+                            : transactionCoordinators.apply(request.context(), key);
         } catch (RejectedException rejection) {
             return failed(key, GroupErrors.of(rejection), rejection.getMessage());
         }

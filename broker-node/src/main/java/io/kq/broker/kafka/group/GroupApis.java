@@ -1,17 +1,28 @@
 package io.kq.broker.kafka.group;
 
 import io.kq.broker.kafka.ApiHandler;
+import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.group.GroupRequests;
+import io.kq.metadata.image.BrokerImage;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /** Creates the handlers of the group APIs. */
 public final class GroupApis {
 
     private GroupApis() {}
 
-    public static List<ApiHandler<?>> handlers(GroupRequests groups) {
+    /**
+     * One handler for each API.
+     *
+     * @param transactionCoordinators finds the coordinator of a transactional id, for
+     *     FindCoordinator
+     */
+    public static List<ApiHandler<?>> handlers(
+            GroupRequests groups,
+            BiFunction<RequestContext, String, BrokerImage> transactionCoordinators) {
         return List.of(
-                new FindCoordinatorHandler(groups.coordinators()),
+                new FindCoordinatorHandler(groups.coordinators(), transactionCoordinators),
                 new OffsetCommitHandler(groups.offsets(), groups.partitions()),
                 new OffsetFetchHandler(groups.offsets(), groups.partitions()),
                 new OffsetDeleteHandler(groups.offsets()),

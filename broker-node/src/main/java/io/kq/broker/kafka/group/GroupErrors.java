@@ -11,11 +11,11 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 
 /** The errors of the group APIs, where they are more specific than {@link ErrorMapping}'s. */
-final class GroupErrors {
+public final class GroupErrors {
 
     private GroupErrors() {}
 
-    static Errors of(GroupError error) {
+    public static Errors of(GroupError error) {
         return switch (error) {
             case NONE -> Errors.NONE;
             case MEMBER_ID_REQUIRED -> Errors.MEMBER_ID_REQUIRED;
@@ -29,7 +29,7 @@ final class GroupErrors {
         };
     }
 
-    static Errors of(RejectedException rejection) {
+    public static Errors of(RejectedException rejection) {
         if (rejection.metadata().containsKey(HeartbeatErrors.INSTANCE_ID)) {
             return rejection.code() == ErrorCode.FENCED_MEMBER_EPOCH
                     ? Errors.FENCED_INSTANCE_ID

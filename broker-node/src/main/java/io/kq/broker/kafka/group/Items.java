@@ -11,7 +11,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Runs the independent items of a batched request, such as its groups. */
-final class Items {
+public final class Items {
 
     /** So many run at a time, so that one request cannot fill a coordinator's queue. */
     private static final int CONCURRENT_MAX = 1000;
@@ -23,7 +23,7 @@ final class Items {
      *
      * @param rejected the result of an item whose {@code action} throws or fails with a rejection
      */
-    static <I, R> CompletableFuture<List<R>> each(
+    public static <I, R> CompletableFuture<List<R>> each(
             List<I> items,
             Function<I, CompletableFuture<R>> action,
             BiFunction<I, RejectedException, R> rejected) {

@@ -28,6 +28,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -82,7 +84,7 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData> {
     }
 
     private CompletableFuture<OffsetFetchResponseGroup> fetch(
-            KafkaRequest<?> request, OffsetFetchRequestGroup group) {
+            KafkaRequest<OffsetFetchRequestData> request, OffsetFetchRequestGroup group) {
         Optional<List<Topic>> topics =
                 Optional.ofNullable(group.topics())
                         .map(all -> all.stream().map(sent -> topic(sent, request)).toList());
@@ -90,7 +92,10 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData> {
                 new GroupOffsets.Requester(
                         group.groupId(), Fields.member(group.memberId(), ""), group.memberEpoch());
         return offsets.fetchEach(
-                        request.context(), requester, topics.map(OffsetFetchHandler::wanted))
+                        request.context(),
+                        requester,
+                        topics.map(OffsetFetchHandler::wanted),
+                        request.body().requireStable())
                 .thenApply(
                         outcome -> {
                             if (outcome.error() != GroupError.NONE) {
@@ -100,7 +105,7 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData> {
                                     .setGroupId(group.groupId())
                                     .setTopics(
                                             topics.map(named -> requested(named, outcome))
-                                                    .orElseGet(() -> all(outcome.offsets())));
+                                                    .orElseGet(() -> all(outcome)));
                         });
     }
 
@@ -160,20 +165,30 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData> {
         return offset == null ? none(partition.partition(), Errors.NONE) : found(offset);
     }
 
-    private static List<OffsetFetchResponseTopics> all(List<PartitionOffset> committed) {
+    private List<OffsetFetchResponseTopics> all(GroupOffsets.Outcome outcome) {
         Map<String, OffsetFetchResponseTopics> byTopic = new LinkedHashMap<>();
-        for (PartitionOffset offset : committed) {
-            byTopic.computeIfAbsent(
-                            offset.partition().topic(),
-                            name ->
-                                    new OffsetFetchResponseTopics()
-                                            .setName(name)
-                                            .setTopicId(
-                                                    Fields.toKafka(offset.topicId().orElseThrow())))
-                    .partitions()
+        for (PartitionOffset offset : outcome.offsets()) {
+            partitionsOf(byTopic, offset.partition().topic(), offset.topicId().orElseThrow())
                     .add(found(offset));
         }
+        for (NamedPartition unstable : new TreeSet<>(outcome.rejected().keySet())) {
+            partitions
+                    .topicId(unstable.topic())
+                    .map(id -> partitionsOf(byTopic, unstable.topic(), id))
+                    .ifPresent(results -> results.add(result(unstable, Map.of(), outcome)));
+        }
         return List.copyOf(byTopic.values());
+    }
+
+    private static List<OffsetFetchResponsePartitions> partitionsOf(
+            Map<String, OffsetFetchResponseTopics> byTopic, String topic, UUID id) {
+        return byTopic.computeIfAbsent(
+                        topic,
+                        name ->
+                                new OffsetFetchResponseTopics()
+                                        .setName(name)
+                                        .setTopicId(Fields.toKafka(id)))
+                .partitions();
     }
 
     private static OffsetFetchResponsePartitions found(PartitionOffset offset) {

@@ -18,7 +18,7 @@ public final class LogApis {
                 new ListOffsetsHandler(operations),
                 new OffsetForLeaderEpochHandler(operations),
                 new DeleteRecordsHandler(operations),
-                new InitProducerIdHandler(operations),
-                new DescribeProducersHandler(operations));
+                new DescribeProducersHandler(operations),
+                new WriteTxnMarkersHandler(operations));
     }
 }

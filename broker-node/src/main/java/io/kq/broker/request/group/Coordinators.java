@@ -27,9 +27,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Finds a group's coordinator and runs requests there. A gRPC request is forwarded once if another
- * node coordinates, and retried while the coordinator changes. Kafka clients find the coordinator
- * themselves, so their requests fail with NOT_COORDINATOR instead. Any thread.
+ * Finds the coordinator of a group or transactional id and runs requests there. A gRPC request is
+ * forwarded once if another node coordinates, and retried while the coordinator changes. Kafka
+ * clients find the coordinator themselves, so their requests fail with NOT_COORDINATOR instead. Any
+ * thread.
  */
 public final class Coordinators {
 
@@ -45,7 +46,7 @@ public final class Coordinators {
 
     /** A request in the form that another node's coordinator accepts. */
     @FunctionalInterface
-    interface Forwarded<A> {
+    public interface Forwarded<A> {
         CompletableFuture<A> send(RemoteCoordinator remote, RemoteCoordinator.Target target);
     }
 
@@ -85,7 +86,11 @@ public final class Coordinators {
      */
     public BrokerImage find(RequestContext context, String groupId) {
         context.require(Operation.FIND_COORDINATOR, Resource.group(groupId));
-        int shard = shardOf(groupId);
+        return brokerOf(shardOf(groupId));
+    }
+
+    /** The same for a shard, without authorization. */
+    public BrokerImage brokerOf(int shard) {
         Optional<Integer> id = local(shard).isPresent() ? Optional.of(nodeId) : leaderOf(shard);
         return id.flatMap(published.get()::broker)
                 .orElseThrow(
@@ -107,22 +112,24 @@ public final class Coordinators {
                 .orElseThrow(() -> notCoordinator(shard));
     }
 
-    MetadataImage image() {
+    /** Metadata at least as new as this node's coordinators have. */
+    public MetadataImage image() {
         return shards.image();
     }
 
     /** Zero while this node does not know its cluster. */
-    int shardCount() {
+    public int shardCount() {
         return published.get().cluster().coordinationShardCount();
     }
 
-    int shardOf(String groupId) {
+    /** The shard of a group id or transactional id. */
+    public int shardOf(String key) {
         int count = shardCount();
         if (count == 0) {
             throw new RejectedException(
                     ErrorCode.NOT_READY, "this node does not know its cluster yet");
         }
-        return KeyHash.partition(groupId.getBytes(UTF_8), count);
+        return KeyHash.partition(key.getBytes(UTF_8), count);
     }
 
     /**
@@ -130,7 +137,7 @@ public final class Coordinators {
      * own groups. The live broker with the lowest id also reports shards whose leader the client
      * does not ask, so that their groups are never silently missing.
      */
-    List<Integer> ownShards(String listener) {
+    public List<Integer> ownShards(String listener) {
         MetadataImage image = published.get();
         Set<Integer> live =
                 image.brokers().values().stream()
@@ -175,7 +182,7 @@ public final class Coordinators {
     }
 
     /** Runs a request at the shard's coordinator. */
-    <A> CompletableFuture<A> call(
+    public <A> CompletableFuture<A> call(
             RequestContext context,
             int shard,
             Function<CoordinatorLoop, CompletableFuture<A>> here,
@@ -189,7 +196,7 @@ public final class Coordinators {
     }
 
     /** The same for a request that the client cannot route itself, whatever its protocol. */
-    <A> CompletableFuture<A> callAnywhere(
+    public <A> CompletableFuture<A> callAnywhere(
             RequestContext context,
             int shard,
             Function<CoordinatorLoop, CompletableFuture<A>> here,
@@ -224,9 +231,7 @@ public final class Coordinators {
                         error ->
                                 new RejectedException(
                                         error.code(),
-                                        "Node "
-                                                + leader
-                                                + ", the group's coordinator, does not respond.",
+                                        "Node " + leader + ", the coordinator, does not respond.",
                                         error.definite(),
                                         error.metadata()))
                 .orElse(failure);
@@ -250,7 +255,7 @@ public final class Coordinators {
         RejectedException error =
                 new RejectedException(
                         ErrorCode.NOT_COORDINATOR,
-                        "node " + nodeId + " does not coordinate the groups of shard " + shard);
+                        "node " + nodeId + " does not coordinate shard " + shard);
         return otherLeaderOf(shard)
                 .map(id -> error.with("leader_id", Integer.toString(id)))
                 .orElse(error);

@@ -46,6 +46,7 @@ public final class GroupLimits {
         return new RejectedException(ErrorCode.INVALID_ARGUMENT, message).with(FIELD, field);
     }
 
+    /** A valid group id. */
     public static String groupId(String id) {
         if (id.isEmpty()) {
             throw invalid(GROUP, "the group id must not be empty");
@@ -62,7 +63,8 @@ public final class GroupLimits {
         return text(field, text, NAME_CHARS_MAX);
     }
 
-    private static String text(String field, String text, int charsMax) {
+    /** A text that fits on one line; may be empty. */
+    public static String text(String field, String text, int charsMax) {
         if (text.length() > charsMax) {
             throw invalid(
                     field,
@@ -130,27 +132,31 @@ public final class GroupLimits {
     }
 
     static String topicPattern(String pattern) {
+        return pattern(TOPIC_PATTERN, pattern).pattern();
+    }
+
+    /** Compiles a regular expression of bounded cost. */
+    public static Pattern pattern(String field, String pattern) {
         if (pattern.length() > PATTERN_CHARS_MAX) {
             throw invalid(
-                    TOPIC_PATTERN,
-                    "topic_pattern is "
+                    field,
+                    field
+                            + " is "
                             + pattern.length()
                             + " characters long; the maximum is "
                             + PATTERN_CHARS_MAX);
         }
-        requireFewRepetitions(pattern);
+        requireFewRepetitions(field, pattern);
         try {
-            Pattern.compile(pattern);
+            return Pattern.compile(pattern);
         } catch (PatternSyntaxException e) {
             throw invalid(
-                    TOPIC_PATTERN,
-                    "topic_pattern is not a valid regular expression (RE2): " + e.getMessage());
+                    field, field + " is not a valid regular expression (RE2): " + e.getMessage());
         }
-        return pattern;
     }
 
     /** Compiling a pattern expands its counted repetitions, and nested ones multiply. */
-    private static void requireFewRepetitions(String pattern) {
+    private static void requireFewRepetitions(String field, String pattern) {
         long product = 1;
         Matcher counts = COUNTED.matcher(pattern);
         while (counts.find()) {
@@ -158,8 +164,10 @@ public final class GroupLimits {
             product *= Math.max(1, Long.parseLong(most));
             if (product > REPETITIONS_MAX) {
                 throw invalid(
-                        TOPIC_PATTERN,
-                        "the repetitions in topic_pattern exceed the maximum of "
+                        field,
+                        "the repetitions in "
+                                + field
+                                + " exceed the maximum of "
                                 + REPETITIONS_MAX);
             }
         }

@@ -5,6 +5,7 @@ import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.Resource;
 import io.kq.metadata.classic.MemberIdentity;
+import io.kq.metadata.coordinator.CommitOutcome;
 import io.kq.metadata.coordinator.CoordinatorLoop;
 import io.kq.metadata.coordinator.GroupDecisions.Commit;
 import io.kq.metadata.coordinator.ShardOperation;
@@ -59,6 +60,12 @@ public final class GroupOffsets {
             }
             return rejected.values().stream().map(Change::result).distinct().toList();
         }
+    }
+
+    /** Stores validated offsets as part of a transaction. */
+    @FunctionalInterface
+    public interface InTransaction {
+        CompletableFuture<CommitOutcome> commit(Map<TopicIdPartition, Commit> commits);
     }
 
     GroupOffsets(Coordinators coordinators, GroupPartitions partitions) {
@@ -116,6 +123,31 @@ public final class GroupOffsets {
                 Outcome::auditResults);
     }
 
+    /** Authorizes, validates and audits a commit like {@link #commitEach}, for a transaction. */
+    public CompletableFuture<Outcome> commitIn(
+            InTransaction transaction,
+            RequestContext context,
+            String groupId,
+            List<PartitionOffset> offsets) {
+        TopicChecks topics = TopicChecks.afterGroup(context, Operation.COMMIT_OFFSETS, groupId);
+        GroupLimits.groupId(groupId);
+        OffsetBatch batch = new OffsetBatch();
+        for (PartitionOffset offset : offsets) {
+            try {
+                topics.require(offset.partition());
+                // A transaction cannot remove an offset, which a negative one otherwise means.
+                GroupPartitions.commit(offset);
+                batch.add(partitions.resolve(offset), offset);
+            } catch (RejectedException error) {
+                batch.reject(offset.partition(), error);
+            }
+        }
+        return context.audited(
+                topics.change(() -> "", false),
+                () -> batch.commit(transaction),
+                Outcome::auditResults);
+    }
+
     /**
      * The committed offsets of an existing group, in order.
      *
@@ -147,6 +179,20 @@ public final class GroupOffsets {
      */
     public CompletableFuture<Outcome> fetchEach(
             RequestContext context, Requester requester, Optional<Set<NamedPartition>> wanted) {
+        return fetchEach(context, requester, wanted, false);
+    }
+
+    /**
+     * The same for a consumer that must not resume from an offset that a transaction is about to
+     * replace (KIP-447).
+     *
+     * @param requireStable rejects partitions with pending offsets with UNSTABLE_OFFSET_COMMIT
+     */
+    public CompletableFuture<Outcome> fetchEach(
+            RequestContext context,
+            Requester requester,
+            Optional<Set<NamedPartition>> wanted,
+            boolean requireStable) {
         String groupId = requester.groupId();
         TopicChecks topics = TopicChecks.afterGroup(context, Operation.FETCH_OFFSETS, groupId);
         Map<NamedPartition, RejectedException> denied = new HashMap<>();
@@ -168,12 +214,41 @@ public final class GroupOffsets {
                             if (!knowsTopics && offsets.size() < wanted.map(Set::size).orElse(0)) {
                                 throw unknownTopic(groupId);
                             }
-                            return new Outcome(error, denied, visible(context, offsets));
+                            Outcome outcome = new Outcome(error, denied, visible(context, offsets));
+                            return requireStable
+                                    ? stable(context, outcome, group, wanted)
+                                    : outcome;
                         });
     }
 
+    private Outcome stable(
+            RequestContext context,
+            Outcome all,
+            GroupImage group,
+            Optional<Set<NamedPartition>> wanted) {
+        Map<NamedPartition, RejectedException> rejected = new HashMap<>(all.rejected());
+        for (NamedPartition partition : partitions.named(group.pending().partitions())) {
+            if (wanted.map(named -> named.contains(partition)).orElse(true)
+                    && context.mayDescribe(Resource.topic(partition.topic()))) {
+                rejected.put(
+                        partition,
+                        new RejectedException(
+                                ErrorCode.UNSTABLE_OFFSET_COMMIT,
+                                "A transaction with an offset for "
+                                        + partition
+                                        + " has not completed."));
+            }
+        }
+        return new Outcome(
+                all.error(),
+                rejected,
+                all.offsets().stream()
+                        .filter(one -> !rejected.containsKey(one.partition()))
+                        .toList());
+    }
+
     private boolean knowsTopicsOf(GroupImage group) {
-        return group.offsets().keySet().stream()
+        return group.partitionsWithOffsets().stream()
                 .map(TopicIdPartition::topicId)
                 .distinct()
                 .allMatch(id -> partitions.topicName(id).isPresent());

@@ -21,7 +21,8 @@ public final class GroupPartitions {
 
     private final Supplier<MetadataImage> image;
 
-    GroupPartitions(Supplier<MetadataImage> image) {
+    /** Looks topics up in the supplier's current image. */
+    public GroupPartitions(Supplier<MetadataImage> image) {
         this.image = image;
     }
 
@@ -55,7 +56,7 @@ public final class GroupPartitions {
      *
      * @throws RejectedException TOPIC_NOT_FOUND, PARTITION_NOT_FOUND
      */
-    TopicIdPartition resolve(NamedPartition named) {
+    public TopicIdPartition resolve(NamedPartition named) {
         TopicImage topic = image.get().topic(named.topic()).orElse(null);
         if (topic == null) {
             throw new RejectedException(
@@ -120,7 +121,7 @@ public final class GroupPartitions {
     }
 
     /** In order, without the partitions of deleted topics. */
-    List<NamedPartition> named(Collection<TopicIdPartition> partitions) {
+    public List<NamedPartition> named(Collection<TopicIdPartition> partitions) {
         return partitions.stream().flatMap(one -> named(one).stream()).sorted().toList();
     }
 

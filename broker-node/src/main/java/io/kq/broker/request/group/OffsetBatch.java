@@ -65,6 +65,14 @@ final class OffsetBatch {
                 .thenApply(this::outcome);
     }
 
+    /** Passes the offsets to a transaction, unless all are rejected. */
+    CompletableFuture<GroupOffsets.Outcome> commit(GroupOffsets.InTransaction transaction) {
+        return commits.isEmpty()
+                ? CompletableFuture.completedFuture(
+                        new GroupOffsets.Outcome(GroupError.NONE, rejected, List.of()))
+                : transaction.commit(commits).thenApply(this::outcome);
+    }
+
     private GroupOffsets.Outcome outcome(CommitOutcome result) {
         names.forEach(
                 (partition, name) -> {

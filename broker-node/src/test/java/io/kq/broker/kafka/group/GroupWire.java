@@ -45,7 +45,12 @@ final class GroupWire {
     }
 
     GroupWire(GroupRequests groups, RequestContext context) {
-        this.handlers = GroupApis.handlers(groups);
+        this.handlers =
+                GroupApis.handlers(
+                        groups,
+                        (caller, id) -> {
+                            throw new AssertionError("no group test asks for " + id);
+                        });
         this.context = context;
     }
 

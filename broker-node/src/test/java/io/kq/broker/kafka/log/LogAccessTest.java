@@ -11,7 +11,6 @@ import io.kq.broker.kafka.testing.HandlerDriver;
 import io.kq.broker.request.Resource;
 import io.kq.broker.request.TestPolicy;
 import io.kq.kafka.shaded.common.message.FetchResponseData;
-import io.kq.kafka.shaded.common.message.InitProducerIdRequestData;
 import io.kq.kafka.shaded.common.message.ProduceResponseData;
 import io.kq.kafka.shaded.common.protocol.ApiKeys;
 import io.kq.kafka.shaded.common.protocol.ApiMessage;
@@ -77,9 +76,7 @@ class LogAccessTest {
                         ApiKeys.LIST_OFFSETS, topic.listOffsets(-1, -1),
                         ApiKeys.OFFSET_FOR_LEADER_EPOCH, topic.endOfEpoch(0, -1),
                         ApiKeys.DELETE_RECORDS, topic.deleteRecords(0),
-                        ApiKeys.DESCRIBE_PRODUCERS, topic.describeProducers(),
-                        ApiKeys.INIT_PRODUCER_ID,
-                                new InitProducerIdRequestData().setTransactionalId(null));
+                        ApiKeys.DESCRIBE_PRODUCERS, topic.describeProducers());
         return Objects.requireNonNull(requests.get(api));
     }
 
@@ -91,7 +88,6 @@ class LogAccessTest {
         "OFFSET_FOR_LEADER_EPOCH, DESCRIBE, CREATE, TOPIC_AUTHORIZATION_FAILED",
         "DELETE_RECORDS, DELETE, WRITE, TOPIC_AUTHORIZATION_FAILED",
         "DESCRIBE_PRODUCERS, READ, DESCRIBE, TOPIC_AUTHORIZATION_FAILED",
-        "INIT_PRODUCER_ID, WRITE, READ, CLUSTER_AUTHORIZATION_FAILED",
     })
     void eachApiNeedsItsOwnPermission(
             ApiKeys api, AclOperation needed, AclOperation insufficient, Errors denial) {

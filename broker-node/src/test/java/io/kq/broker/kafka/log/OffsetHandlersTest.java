@@ -7,20 +7,15 @@ import io.kq.broker.kafka.testing.HandlerDriver;
 import io.kq.kafka.shaded.common.message.DeleteRecordsRequestData;
 import io.kq.kafka.shaded.common.message.DeleteRecordsResponseData;
 import io.kq.kafka.shaded.common.message.DescribeProducersResponseData;
-import io.kq.kafka.shaded.common.message.InitProducerIdRequestData;
-import io.kq.kafka.shaded.common.message.InitProducerIdResponseData;
 import io.kq.kafka.shaded.common.message.ListOffsetsRequestData;
 import io.kq.kafka.shaded.common.message.ListOffsetsResponseData;
 import io.kq.kafka.shaded.common.message.OffsetForLeaderEpochRequestData;
 import io.kq.kafka.shaded.common.message.OffsetForLeaderEpochResponseData;
 import io.kq.kafka.shaded.common.protocol.ApiKeys;
 import io.kq.kafka.shaded.common.protocol.Errors;
-import io.kq.protocol.ErrorCode;
-import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.CompressionCodec;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -228,54 +223,6 @@ class OffsetHandlersTest {
                     assertThat(deleted(connection, compacted.deleteRecords(0), version))
                             .isEqualTo("POLICY_VIOLATION -1");
                     assertThat(node.log(topic).logStartOffset()).isEqualTo(3);
-                });
-    }
-
-    private static String producer(
-            HandlerDriver connection, InitProducerIdRequestData request, int version) {
-        InitProducerIdResponseData response =
-                connection.call(request, version, InitProducerIdResponseData.class);
-        return Errors.forCode(response.errorCode()).name()
-                + " "
-                + response.producerId()
-                + " "
-                + response.producerEpoch();
-    }
-
-    @TestFactory
-    Stream<DynamicTest> givesIdsToIdempotentProducers() {
-        return node.everyVersion(
-                ApiKeys.INIT_PRODUCER_ID,
-                (connection, version) -> {
-                    InitProducerIdRequestData idempotent =
-                            new InitProducerIdRequestData().setTransactionalId(null);
-                    node.producerIds =
-                            () ->
-                                    CompletableFuture.failedFuture(
-                                            new RejectedException(
-                                                    ErrorCode.NOT_CONTROLLER, "none"));
-                    assertThat(producer(connection, idempotent, version))
-                            .isEqualTo("COORDINATOR_LOAD_IN_PROGRESS -1 -1");
-
-                    node.producerIds = () -> CompletableFuture.completedFuture(77L);
-                    assertThat(producer(connection, idempotent, version)).isEqualTo("NONE 77 0");
-                    assertThat(
-                                    producer(
-                                            connection,
-                                            new InitProducerIdRequestData()
-                                                    .setTransactionalId("tx"),
-                                            version))
-                            .isEqualTo("UNSUPPORTED_VERSION -1 -1");
-                    if (version >= 3) {
-                        assertThat(producer(connection, idempotent.setProducerId(5), version))
-                                .isEqualTo("INVALID_REQUEST -1 -1");
-                        assertThat(
-                                        producer(
-                                                connection,
-                                                idempotent.setProducerEpoch((short) 9),
-                                                version))
-                                .isEqualTo("NONE 77 0");
-                    }
                 });
     }
 

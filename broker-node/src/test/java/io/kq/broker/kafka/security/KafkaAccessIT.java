@@ -44,6 +44,8 @@ class KafkaAccessIT {
             Set.of(
                     ApiKeys.DELETE_RECORDS,
                     ApiKeys.OFFSET_COMMIT,
+                    ApiKeys.TXN_OFFSET_COMMIT,
+                    ApiKeys.WRITE_TXN_MARKERS,
                     ApiKeys.OFFSET_DELETE,
                     ApiKeys.DELETE_GROUPS,
                     ApiKeys.CREATE_TOPICS,
@@ -64,7 +66,8 @@ class KafkaAccessIT {
                     Errors.GROUP_AUTHORIZATION_FAILED,
                     Errors.CLUSTER_AUTHORIZATION_FAILED,
                     Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
-    private static final Pattern ERROR_CODE = Pattern.compile("\\berrorCode=(-?\\d+)");
+    private static final Pattern ERROR_CODE =
+            Pattern.compile("\\b(?:e|partitionE)rrorCode=(-?\\d+)");
 
     private SecuredCluster cluster;
     private List<ApiRow> rows;
@@ -85,11 +88,13 @@ class KafkaAccessIT {
                             Map.of(new TopicPartition(ApiRow.TOPIC, 0), new OffsetAndMetadata(0)))
                     .all()
                     .get();
+            root.fenceProducers(List.of(TransactionRows.ID)).all().get();
         }
         rows =
                 Stream.of(
                                 LogRows.all(topicId),
                                 GroupRows.all(topicId),
+                                TransactionRows.all(),
                                 TopicRows.all(topicId),
                                 ClusterRows.all())
                         .flatMap(List::stream)
@@ -172,7 +177,7 @@ class KafkaAccessIT {
         List<String> changes = cluster.audited("\"change\"", "\"User:" + allowedUser(row) + "\"");
         assertThat(!changes.isEmpty())
                 .as("whether a change is audited: %s", changes)
-                .isEqualTo(CHANGES.contains(row.api()));
+                .isEqualTo(CHANGES.contains(row.api()) || TransactionRows.initializes(row));
     }
 
     private void checkAnonymous(ApiRow row, short version) {

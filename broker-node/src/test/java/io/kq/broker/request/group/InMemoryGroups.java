@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.metadata.classic.ClassicProtocol;
 import io.kq.metadata.classic.JoinRequest;
+import io.kq.metadata.completion.TransactionEnvironment;
+import io.kq.metadata.completion.TransactionLink;
 import io.kq.metadata.coordinator.CoordinatorLoop;
 import io.kq.metadata.coordinator.CoordinatorPorts;
 import io.kq.metadata.coordinator.GroupDecisions;
@@ -45,6 +47,8 @@ public final class InMemoryGroups implements LocalShards, AutoCloseable {
 
     private final List<Throwable> faults = new CopyOnWriteArrayList<>();
     private final EventLoop loop = EventLoop.start("test-groups", (where, why) -> faults.add(why));
+    private final TransactionEnvironment transactions =
+            TransactionEnvironment.of(TransactionEnvironment.DEFAULT_ID_EXPIRATION);
     private final CoordinatorLoop coordinator;
     private volatile MetadataImage metadata = MetadataImage.EMPTY;
     private volatile ShardImage shard = ShardImage.EMPTY;
@@ -52,6 +56,7 @@ public final class InMemoryGroups implements LocalShards, AutoCloseable {
 
     public InMemoryGroups() {
         apply(new MetadataRecord.ClusterCreated("test", 0, 1, 0));
+        apply(new MetadataRecord.FeatureLevelChanged(FeatureLevel.METADATA, metadataVersion));
         for (int id = 0; id < BROKERS; id++) {
             register(id);
         }
@@ -77,7 +82,8 @@ public final class InMemoryGroups implements LocalShards, AutoCloseable {
                                         () -> metadataVersion,
                                         ClassicProtocol.STRICT),
                                 Duration.ofMinutes(1),
-                                Optional.empty()));
+                                Optional.empty()),
+                        transactions);
         coordinator.onLeaderReady(TERM);
         Eventually.eventually("the coordinator is active", coordinator::isActive);
     }
@@ -124,6 +130,11 @@ public final class InMemoryGroups implements LocalShards, AutoCloseable {
 
     public void metadataVersion(int level) {
         metadataVersion = level;
+    }
+
+    /** To be connected by a test of transactions. */
+    public TransactionLink transactionLink() {
+        return transactions.link();
     }
 
     /** The operations on node 0, the coordinator. */

@@ -1,0 +1,55 @@
+package io.kq.broker;
+
+import io.kq.broker.StopSequence.Stage;
+import io.kq.broker.config.TransactionKeys;
+import io.kq.broker.request.group.GroupRequests;
+import io.kq.broker.request.log.LogOperations;
+import io.kq.broker.request.log.MarkerWriter;
+import io.kq.broker.request.log.ProducerIds;
+import io.kq.broker.request.transaction.ClusterPorts;
+import io.kq.broker.request.transaction.OrphanedTransactions;
+import io.kq.broker.request.transaction.TransactionRequests;
+import io.kq.broker.request.transaction.TransactionRouter;
+import io.kq.broker.rpc.log.GrpcRemoteMarkers;
+import io.kq.broker.rpc.log.MarkerService;
+import io.kq.broker.rpc.transaction.GrpcRemoteTransactions;
+import io.kq.broker.rpc.transaction.TransactionCoordinatorService;
+import io.kq.runtime.Clock;
+import io.kq.runtime.EventLoop;
+
+/** Composes a node's part in transactions. */
+record NodeTransactions(TransactionRouter router, TransactionRequests requests) {
+
+    /**
+     * The operations over this node's coordinators and, through the node's channels, the others'.
+     */
+    static NodeTransactions of(NodeServices node, GroupRequests groups) {
+        Clock clock = node.environment().clock();
+        TransactionRouter router =
+                new TransactionRouter(
+                        groups.coordinators(),
+                        new GrpcRemoteTransactions(node.config().nodeId(), node.channels()),
+                        node.knowledge().source()::image,
+                        clock);
+        int timeoutMillisMax = node.config().settings().get(TransactionKeys.MAX_TIMEOUT);
+        return new NodeTransactions(
+                router, TransactionRequests.of(router, groups.offsets(), timeoutMillisMax, clock));
+    }
+
+    /**
+     * Lets this node's coordinators write markers, and other nodes reach its coordinators and
+     * partitions.
+     */
+    void connect(NodeServices node, LogOperations log, ProducerIds producerIds, StopSequence stop) {
+        MarkerWriter markers = log.markers(new GrpcRemoteMarkers(node.channels()));
+        node.knowledge().transactions().connect(new ClusterPorts(router, markers, producerIds));
+        node.born()
+                .server()
+                .serveNodesEarly(
+                        new TransactionCoordinatorService(router, node.environment().clock()));
+        node.born().server().serveNodesEarly(new MarkerService(log));
+        EventLoop loop = EventLoop.start("kq-orphaned-transactions", node.environment().faults());
+        stop.add(Stage.LEAVE, "orphaned transactions", loop);
+        new OrphanedTransactions(node.knowledge().source()::image, log.producers(), loop).start();
+    }
+}

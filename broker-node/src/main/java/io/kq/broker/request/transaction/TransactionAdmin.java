@@ -1,0 +1,185 @@
+package io.kq.broker.request.transaction;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.re2j.Pattern;
+import io.kq.broker.request.Change;
+import io.kq.broker.request.Operation;
+import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.Resource;
+import io.kq.broker.request.group.GroupLimits;
+import io.kq.broker.request.group.GroupPartitions;
+import io.kq.broker.request.group.NamedPartition;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.transaction.Participants;
+import io.kq.metadata.transaction.Transaction;
+import io.kq.metadata.transaction.TransactionErrors;
+import io.kq.metadata.transaction.TransactionRequest;
+import io.kq.metadata.transaction.TransactionState;
+import io.kq.metadata.transaction.TransactionStatus;
+import io.kq.runtime.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * Lists, describes and aborts transactions (KIP-664). Any thread; never blocks. Any method may
+ * throw a {@link io.kq.protocol.RejectedException} instead of failing its future.
+ */
+public final class TransactionAdmin {
+
+    private final TransactionRouter router;
+    private final Clock clock;
+
+    /**
+     * Selects transactional ids. An empty part selects all.
+     *
+     * @param olderThan the latest transaction was opened longer ago than this
+     * @param idPattern RE2; matches the whole id
+     */
+    public record Filter(
+            Set<TransactionState> states,
+            Set<Long> producerIds,
+            Optional<Duration> olderThan,
+            String idPattern) {
+
+        public static final Filter ALL = new Filter(Set.of(), Set.of(), Optional.empty(), "");
+
+        public Filter {
+            states = Set.copyOf(states);
+            producerIds = Set.copyOf(producerIds);
+        }
+    }
+
+    /** A transactional id in a list. */
+    public record Listed(String id, TransactionStatus status) {}
+
+    /**
+     * A transactional id with the participants that the caller may describe.
+     *
+     * @param partitions in order, without those of deleted topics
+     */
+    public record Described(
+            String id,
+            TransactionStatus status,
+            List<NamedPartition> partitions,
+            List<String> groups) {}
+
+    TransactionAdmin(TransactionRouter router, Clock clock) {
+        this.router = router;
+        this.clock = clock;
+    }
+
+    /** Fails with TRANSACTIONAL_ID_NOT_FOUND if there is no such id. */
+    public CompletableFuture<Described> describe(RequestContext context, String id) {
+        TransactionWrites.authorize(context, Operation.DESCRIBE_TRANSACTIONS, id);
+        return router.describe(context, id)
+                .thenApply(
+                        found ->
+                                described(
+                                        context,
+                                        found.orElseThrow(() -> TransactionErrors.notFound(id))));
+    }
+
+    private Described described(RequestContext context, Transaction transaction) {
+        Participants all = transaction.participants();
+        return new Described(
+                transaction.id(),
+                transaction.status(),
+                new GroupPartitions(router::image)
+                        .named(all.partitions()).stream()
+                                .filter(
+                                        partition ->
+                                                context.mayDescribe(
+                                                        Resource.topic(partition.topic())))
+                                .toList(),
+                all.groups().stream()
+                        .filter(group -> context.mayDescribe(Resource.group(group)))
+                        .toList());
+    }
+
+    /** The ids of the whole cluster that the caller may describe, in order. */
+    public CompletableFuture<List<Listed>> list(RequestContext context, Filter filter) {
+        return list(
+                context,
+                IntStream.range(0, router.coordinators().shardCount()).boxed().toList(),
+                filter);
+    }
+
+    /** The same for this node's shards, for a client that asks every broker of a listener. */
+    public CompletableFuture<List<Listed>> listOwn(
+            RequestContext context, String listener, Filter filter) {
+        return list(context, router.coordinators().ownShards(listener), filter);
+    }
+
+    private CompletableFuture<List<Listed>> list(
+            RequestContext context, List<Integer> shards, Filter filter) {
+        Predicate<Transaction> selected =
+                selection(filter)
+                        .and(one -> context.mayDescribe(Resource.transactionalId(one.id())));
+        List<Listed> found = new ArrayList<>();
+        CompletableFuture<Void> done = completedFuture(null);
+        if (router.image().cluster().metadataVersion() >= FeatureLevel.METADATA_TRANSACTIONS) {
+            for (int shard : shards) {
+                done = done.thenCompose(previous -> collect(context, shard, "", selected, found));
+            }
+        }
+        return done.thenApply(
+                all -> found.stream().sorted(Comparator.comparing(Listed::id)).toList());
+    }
+
+    private CompletableFuture<Void> collect(
+            RequestContext context,
+            int shard,
+            String afterId,
+            Predicate<Transaction> selected,
+            List<Listed> found) {
+        return router.list(context, shard, afterId)
+                .thenCompose(
+                        page -> {
+                            page.stream()
+                                    .filter(selected)
+                                    .forEach(one -> found.add(new Listed(one.id(), one.status())));
+                            return page.size() < TransactionRouter.PAGE_SIZE
+                                    ? completedFuture(null)
+                                    : collect(
+                                            context,
+                                            shard,
+                                            page.get(page.size() - 1).id(),
+                                            selected,
+                                            found);
+                        });
+    }
+
+    private Predicate<Transaction> selection(Filter filter) {
+        Pattern pattern = GroupLimits.pattern(TransactionLimits.ID_PATTERN, filter.idPattern());
+        long nowMillis = clock.epochMillis();
+        return one -> {
+            TransactionStatus status = one.status();
+            long ageMillis = nowMillis - status.startedAtMillis();
+            return (filter.states().isEmpty() || filter.states().contains(status.state()))
+                    && (filter.producerIds().isEmpty()
+                            || filter.producerIds().contains(status.producer().id()))
+                    && filter.olderThan().map(age -> ageMillis > age.toMillis()).orElse(true)
+                    && (filter.idPattern().isEmpty() || pattern.matches(one.id()));
+        };
+    }
+
+    /**
+     * Aborts the open transaction in all its partitions and groups, as its timeout would. Succeeds
+     * if the latest transaction is aborted already, and fails with INVALID_TXN_STATE if it is
+     * committed.
+     */
+    public CompletableFuture<TransactionStatus> abort(RequestContext context, String id) {
+        TransactionWrites.authorize(context, Operation.ABORT_TRANSACTION, id);
+        return context.audited(
+                Change.of(Operation.ABORT_TRANSACTION, List.of(Resource.transactionalId(id))),
+                () -> router.submit(context, id, new TransactionRequest.Abort(Optional.empty())));
+    }
+}

@@ -1,0 +1,144 @@
+package io.kq.metadata.coordinator;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.kq.metadata.coordinator.ShardOperation.Decided;
+import io.kq.metadata.group.Group;
+import io.kq.metadata.group.GroupError;
+import io.kq.metadata.shard.CommittedOffset;
+import io.kq.metadata.shard.GroupImage;
+import io.kq.metadata.shard.ShardImage;
+import io.kq.metadata.shard.ShardRecord;
+import io.kq.metadata.transaction.Marker;
+import io.kq.metadata.transaction.TransactionErrors;
+import io.kq.metadata.transaction.TransactionKey;
+import io.kq.protocol.TopicIdPartition;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/**
+ * The groups of a shard as participants of transactions, during one term. Loop thread only.
+ *
+ * <p>Why can no offset stay pending forever? A commit is registered here before it asks the
+ * transaction coordinator, which confirms through its log that the transaction is open. So the
+ * marker arrives after the registration: either before the offsets are written, and then it cancels
+ * them, or after, and then it resolves them.
+ */
+final class PendingOffsetCommits {
+
+    private record Sender(String groupId, long producerId) {}
+
+    /** A commit between its arrival and its decision. */
+    private static final class Registration {
+
+        /** The highest transaction number among the markers that arrived meanwhile. */
+        private int ended;
+    }
+
+    private final CoordinatorPorts ports;
+    private final OperationQueue queue;
+    private final Map<Sender, List<Registration>> registered = new HashMap<>();
+
+    PendingOffsetCommits(CoordinatorPorts ports, OperationQueue queue) {
+        this.ports = ports;
+        this.queue = queue;
+    }
+
+    /** See {@link TransactionCoordinator#commitOffsets}. */
+    CompletableFuture<CommitOutcome> commit(
+            TransactionalOffsets offsets, Supplier<CompletableFuture<TransactionKey>> enlist) {
+        Sender sender = new Sender(offsets.groupId(), offsets.producerId());
+        Registration registration = new Registration();
+        registered.computeIfAbsent(sender, none -> new ArrayList<>()).add(registration);
+        Executor loop = ports.loop()::submit;
+        return completedFuture(enlist)
+                .thenCompose(Supplier::get)
+                .thenComposeAsync(
+                        key ->
+                                queue.run(
+                                        (image, now) ->
+                                                decide(offsets, key, registration, image, now)),
+                        loop)
+                .whenCompleteAsync((outcome, failure) -> unregister(sender, registration), loop);
+    }
+
+    private void unregister(Sender sender, Registration registration) {
+        registered.computeIfPresent(
+                sender,
+                (same, all) -> {
+                    all.remove(registration);
+                    return all.isEmpty() ? null : all;
+                });
+    }
+
+    private Decided<CommitOutcome> decide(
+            TransactionalOffsets offsets,
+            TransactionKey transaction,
+            Registration registration,
+            ShardImage image,
+            long nowMillis) {
+        if (registration.ended >= transaction.number()) {
+            throw TransactionErrors.notIncluded(offsets.transactionalId());
+        }
+        GroupDecisions decisions = ports.decisions();
+        String groupId = offsets.groupId();
+        KafkaCommit plain =
+                new KafkaCommit(
+                        decisions,
+                        groupId,
+                        offsets.member(),
+                        offsets.generation(),
+                        offsets.commits());
+        Optional<Group> group = image.group(groupId).map(GroupImage::group);
+        GroupError error =
+                offsets.namesMember() ? forProducer(plain.check(group)) : GroupError.NONE;
+        if (error != GroupError.NONE) {
+            return new Decided<>(List.of(), new CommitOutcome(error, Map.of()), true);
+        }
+        Map<TopicIdPartition, CommittedOffset> pending = new HashMap<>();
+        offsets.commits()
+                .forEach((partition, commit) -> pending.put(partition, commit.at(nowMillis)));
+        decisions.room(image, groupId).requirePending(pending);
+        List<ShardRecord> records = new ArrayList<>();
+        if (group.isEmpty()) {
+            records.addAll(plain.creation(image, nowMillis));
+        }
+        records.add(new ShardRecord.PendingOffsetsAdded(groupId, transaction, pending));
+        return new Decided<>(records, new CommitOutcome(GroupError.NONE, Map.of()));
+    }
+
+    /** A producer takes no part in a rebalance, and treats unexpected errors as fatal. */
+    private static GroupError forProducer(GroupError error) {
+        if (error == GroupError.REBALANCE_IN_PROGRESS) {
+            return GroupError.NONE;
+        }
+        return error == GroupError.STALE_MEMBER_EPOCH ? GroupError.ILLEGAL_GENERATION : error;
+    }
+
+    /**
+     * Applies a marker. It needs an entry even without effect, since a deposed leader may lack
+     * offsets.
+     */
+    CompletableFuture<Boolean> resolve(String groupId, Marker marker) {
+        TransactionKey transaction = marker.transaction();
+        for (Registration one :
+                registered.getOrDefault(new Sender(groupId, transaction.producerId()), List.of())) {
+            one.ended = Math.max(one.ended, transaction.number());
+        }
+        return queue.run(
+                (image, nowMillis) -> {
+                    boolean pending =
+                            !image.groupOrEmpty(groupId).pending().of(transaction).isEmpty();
+                    ShardRecord resolved =
+                            new ShardRecord.PendingOffsetsResolved(
+                                    groupId, transaction, marker.commit());
+                    return new Decided<>(pending ? List.of(resolved) : List.of(), pending, true);
+                });
+    }
+}

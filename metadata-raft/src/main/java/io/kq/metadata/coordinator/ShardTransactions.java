@@ -1,0 +1,198 @@
+package io.kq.metadata.coordinator;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.kq.metadata.completion.TransactionDeadlines;
+import io.kq.metadata.completion.TransactionEnvironment;
+import io.kq.metadata.shard.ShardImage;
+import io.kq.metadata.shard.ShardRecord;
+import io.kq.metadata.shard.TransactionRecord.TransactionChanged;
+import io.kq.metadata.shard.TransactionRecord.TransactionRemoved;
+import io.kq.metadata.transaction.Transaction;
+import io.kq.metadata.transaction.TransactionRequest;
+import io.kq.metadata.transaction.TransactionState;
+import io.kq.metadata.transaction.TransactionStatus;
+import io.kq.metadata.transaction.Transition;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The transaction coordinator of one shard during one term: runs requests to their response, aborts
+ * transactions that time out, and removes ids that expire. Loop thread only.
+ */
+final class ShardTransactions {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ShardTransactions.class);
+
+    private static final Duration SWEEP = Duration.ofSeconds(30);
+    private static final int EXPIRED_PER_SWEEP_MAX = 10_000;
+
+    private final CoordinatorPorts ports;
+    private final TransactionEnvironment environment;
+    private final OperationQueue queue;
+    private final TransactionCompletions completions;
+    private final TransactionDeadlines deadlines;
+    private long sweptNanos;
+
+    /** Since the last sweep. */
+    private boolean limitLogged;
+
+    /** Takes over the transactions in {@code image}. */
+    ShardTransactions(
+            CoordinatorPorts ports,
+            TransactionEnvironment environment,
+            ShardImage image,
+            OperationQueue queue) {
+        this.ports = ports;
+        this.environment = environment;
+        this.queue = queue;
+        this.completions = new TransactionCompletions(environment, ports.loop(), queue);
+        this.deadlines = new TransactionDeadlines(ports.clock());
+        this.sweptNanos = ports.clock().nanoTime();
+        image.transactions().byId().values().forEach(this::follow);
+    }
+
+    /** The records are committed. Called before their requests are answered. */
+    void onCommitted(List<ShardRecord> records, ShardImage image) {
+        for (ShardRecord record : records) {
+            if (record instanceof TransactionChanged changed) {
+                count(changed.status().state());
+                image.transactions().get(changed.transactionalId()).ifPresent(this::follow);
+            }
+        }
+    }
+
+    private void count(TransactionState state) {
+        if (state == TransactionState.PREPARE_COMMIT) {
+            environment.counts().commits().increment();
+        } else if (state == TransactionState.PREPARE_ABORT) {
+            environment.counts().aborts().increment();
+        }
+    }
+
+    private void follow(Transaction transaction) {
+        deadlines.follow(transaction.id(), transaction.status());
+        completions.follow(transaction);
+    }
+
+    /** The transaction as clients see it. */
+    Transaction current(Transaction stored) {
+        return completions.current(stored);
+    }
+
+    /** Completes with the status that the request led to. */
+    CompletableFuture<TransactionStatus> handle(String id, TransactionRequest request) {
+        return run(
+                new TransactionDecision(
+                        ports.decisions(),
+                        environment.protocol(),
+                        completions::current,
+                        id,
+                        request,
+                        OptionalLong.empty()));
+    }
+
+    private CompletableFuture<TransactionStatus> run(TransactionDecision decision) {
+        return queue.run(decision).thenCompose(result -> proceed(decision, result));
+    }
+
+    private CompletableFuture<TransactionStatus> proceed(
+            TransactionDecision decision, TransactionDecision.Result result) {
+        result.rejection().ifPresent(this::onRejected);
+        Transition transition =
+                result.transition().orElseThrow(() -> result.rejection().orElseThrow());
+        if (transition instanceof Transition.Respond respond) {
+            if (result.changed() && decision.request() instanceof TransactionRequest.Abort abort) {
+                onAborted(decision.id(), respond.status(), abort.transaction().isPresent());
+            }
+            return completedFuture(respond.status());
+        }
+        if (transition instanceof Transition.AwaitMarkers await) {
+            // The unused id is dropped, because the decision may have used it.
+            return completions
+                    .await(decision.id(), await.status())
+                    .thenCompose(written -> handle(decision.id(), decision.request()));
+        }
+        return environment
+                .link()
+                .nextProducerId()
+                .thenComposeAsync(
+                        producerId -> run(decision.with(producerId)), ports.loop()::submit);
+    }
+
+    /** Kafka's responses have no message, so an operator would not learn of the limit. */
+    private void onRejected(RejectedException rejection) {
+        if (rejection.code() == ErrorCode.LIMIT_EXCEEDED && !limitLogged) {
+            limitLogged = true;
+            LOG.warn("Rejected a transaction request cause={}", rejection.getMessage());
+        }
+    }
+
+    private void onAborted(String id, TransactionStatus status, boolean timedOut) {
+        if (timedOut) {
+            environment.counts().timeouts().increment();
+        }
+        LOG.info(
+                "Aborted a transaction transactionalId={} producerId={} timedOut={} timeoutMs={}",
+                id,
+                status.latest().producerId(),
+                timedOut,
+                status.timeoutMillis());
+    }
+
+    /** Runs the timers. */
+    void tick() {
+        completions.flush();
+        deadlines
+                .takeExpired()
+                .forEach(
+                        (id, transaction) -> {
+                            var unused =
+                                    handle(
+                                            id,
+                                            new TransactionRequest.Abort(Optional.of(transaction)));
+                        });
+        long now = ports.clock().nanoTime();
+        if (now - sweptNanos >= Math.min(SWEEP.toNanos(), environment.idExpiration().toNanos())) {
+            sweptNanos = now;
+            limitLogged = false;
+            expireIds();
+        }
+    }
+
+    private void expireIds() {
+        long nowMillis = ports.clock().epochMillis();
+        ports.committed().get().transactions().byId().values().stream()
+                .filter(one -> one.status().isExpired(environment.idExpiration(), nowMillis))
+                .limit(EXPIRED_PER_SWEEP_MAX)
+                .forEach(one -> queue.enqueue(expiry(one.id()), new CompletableFuture<>()));
+    }
+
+    private ShardOperation<Boolean> expiry(String id) {
+        return (image, nowMillis) -> {
+            boolean expired =
+                    image.transactions()
+                            .get(id)
+                            .filter(
+                                    one ->
+                                            one.status()
+                                                    .isExpired(
+                                                            environment.idExpiration(), nowMillis))
+                            .isPresent();
+            return new ShardOperation.Decided<>(
+                    expired ? List.of(new TransactionRemoved(id)) : List.of(), expired);
+        };
+    }
+
+    /** The term has ended. */
+    void end(RejectedException why) {
+        completions.end(why);
+    }
+}

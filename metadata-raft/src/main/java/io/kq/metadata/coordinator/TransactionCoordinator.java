@@ -1,0 +1,140 @@
+package io.kq.metadata.coordinator;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.kq.metadata.shard.ShardImage;
+import io.kq.metadata.transaction.Marker;
+import io.kq.metadata.transaction.Participants;
+import io.kq.metadata.transaction.Transaction;
+import io.kq.metadata.transaction.TransactionKey;
+import io.kq.metadata.transaction.TransactionRequest;
+import io.kq.metadata.transaction.TransactionState;
+import io.kq.metadata.transaction.TransactionStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The transaction requests of one shard's coordinator: for the transactional ids of the shard, and
+ * for its groups as participants. Any thread may call; the callbacks of the futures must not block.
+ *
+ * <p>Besides the errors of {@link TransactionErrors}, a future can fail with NOT_COORDINATOR,
+ * QUORUM_LOST, OVERLOADED, MESSAGE_TOO_LARGE and UPGRADE_NEEDED.
+ */
+public final class TransactionCoordinator {
+
+    private final CoordinatorLoop loop;
+    private final Supplier<ShardImage> committed;
+
+    TransactionCoordinator(CoordinatorLoop loop, Supplier<ShardImage> committed) {
+        this.loop = loop;
+        this.committed = committed;
+    }
+
+    /**
+     * Completes with the resulting status once it is replicated. Markers are written afterwards.
+     */
+    public CompletableFuture<TransactionStatus> submit(String id, TransactionRequest request) {
+        if (request instanceof TransactionRequest.Add add
+                && add.participants().groups().isEmpty()) {
+            Optional<TransactionStatus> open = including(id, add);
+            if (open.isPresent()) {
+                return completedFuture(open.get());
+            }
+        }
+        return call(tenure -> tenure.transactions().handle(id, request));
+    }
+
+    /**
+     * Needs no log entry, although this coordinator may be deposed and the transaction over: a
+     * partition rejects a write if it has the marker of that transaction number.
+     */
+    private Optional<TransactionStatus> including(String id, TransactionRequest.Add add) {
+        return committed
+                .get()
+                .transactions()
+                .get(id)
+                .filter(known -> known.state() == TransactionState.ONGOING)
+                .filter(known -> known.participants().containsAll(add.participants()))
+                .map(Transaction::status)
+                .filter(status -> status.producer().equals(add.producer()));
+    }
+
+    /** Empty if the id does not exist. */
+    public CompletableFuture<Optional<Transaction>> describe(String id) {
+        return call(
+                tenure ->
+                        tenure.run(
+                                ShardOperation.read(
+                                        image ->
+                                                image.transactions()
+                                                        .get(id)
+                                                        .map(tenure.transactions()::current))));
+    }
+
+    /**
+     * The transactional ids after {@code afterId}, in order and without their participants.
+     *
+     * @param afterId empty for the first page
+     */
+    public CompletableFuture<List<Transaction>> list(String afterId, int limit) {
+        return call(
+                tenure ->
+                        tenure.run(
+                                ShardOperation.read(
+                                        image ->
+                                                page(
+                                                        image,
+                                                        tenure.transactions(),
+                                                        afterId,
+                                                        limit))));
+    }
+
+    private static List<Transaction> page(
+            ShardImage image, ShardTransactions transactions, String afterId, int limit) {
+        return image.transactions().byId().tailMap(afterId, false).values().stream()
+                .limit(limit)
+                .map(
+                        one ->
+                                new Transaction(
+                                        one.id(),
+                                        transactions.current(one).status(),
+                                        Participants.NONE))
+                .toList();
+    }
+
+    /**
+     * Stores offsets as pending in a group of this shard, all or none.
+     *
+     * @param enlist adds the group to the producer's transaction, or verifies that it is in it, by
+     *     {@link #submit} at that transaction's coordinator. Called once, on the loop.
+     */
+    public CompletableFuture<CommitOutcome> commitOffsets(
+            TransactionalOffsets offsets, Supplier<CompletableFuture<TransactionKey>> enlist) {
+        return call(tenure -> tenure.pendingOffsets().commit(offsets, enlist));
+    }
+
+    /** Commits or drops the transaction's pending offsets in a group of this shard. Idempotent. */
+    public CompletableFuture<Void> writeMarker(String groupId, Marker marker) {
+        return call(tenure -> tenure.pendingOffsets().resolve(groupId, marker))
+                .thenAccept(found -> {});
+    }
+
+    private <R> CompletableFuture<R> call(Function<CoordinatorTenure, CompletableFuture<R>> work) {
+        return loop.enqueued(
+                (tenure, reply) -> {
+                    var unused =
+                            work.apply(tenure)
+                                    .whenComplete(
+                                            (value, failure) -> {
+                                                if (failure == null) {
+                                                    reply.complete(value);
+                                                } else {
+                                                    reply.completeExceptionally(failure);
+                                                }
+                                            });
+                });
+    }
+}

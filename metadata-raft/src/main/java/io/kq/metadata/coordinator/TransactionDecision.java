@@ -1,0 +1,117 @@
+package io.kq.metadata.coordinator;
+
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.shard.ShardImage;
+import io.kq.metadata.shard.ShardRecord;
+import io.kq.metadata.shard.TransactionRecord.ParticipantsAdded;
+import io.kq.metadata.shard.TransactionRecord.TransactionChanged;
+import io.kq.metadata.shard.TransactionTable;
+import io.kq.metadata.transaction.Transaction;
+import io.kq.metadata.transaction.TransactionErrors;
+import io.kq.metadata.transaction.TransactionProtocol;
+import io.kq.metadata.transaction.TransactionRequest;
+import io.kq.metadata.transaction.TransactionStatus;
+import io.kq.metadata.transaction.Transition;
+import io.kq.protocol.RejectedException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * Turns a request into the shard's records: applies the protocol, and the shard's limits.
+ *
+ * <p>Every response, and every error, waits for a log entry. A deposed coordinator could otherwise
+ * fence a valid producer, or confirm a commit with the outcome of the transaction before it.
+ *
+ * @param completion completes a transaction whose markers are all written. The next request carries
+ *     that record, so that a transaction costs two log entries and not three.
+ * @param unusedProducerId present after {@link Transition.AwaitProducerId}
+ */
+record TransactionDecision(
+        GroupDecisions limits,
+        TransactionProtocol protocol,
+        UnaryOperator<Transaction> completion,
+        String id,
+        TransactionRequest request,
+        OptionalLong unusedProducerId)
+        implements ShardOperation<TransactionDecision.Result> {
+
+    /**
+     * Either a transition or a rejection.
+     *
+     * @param changed whether the transition changed the state
+     */
+    record Result(
+            Optional<Transition> transition,
+            Optional<RejectedException> rejection,
+            boolean changed) {}
+
+    TransactionDecision with(long producerId) {
+        return new TransactionDecision(
+                limits, protocol, completion, id, request, OptionalLong.of(producerId));
+    }
+
+    @Override
+    public Decided<Result> decide(ShardImage image, long nowMillis) {
+        FeatureLevel.require(
+                FeatureLevel.METADATA_TRANSACTIONS, limits.metadataVersion(), "A transaction");
+        Optional<Transaction> stored = image.transactions().get(id);
+        Optional<Transaction> known = stored.map(completion);
+        Transition transition;
+        try {
+            transition =
+                    protocol.decide(
+                            new TransactionProtocol.Input(id, known, unusedProducerId, nowMillis),
+                            request);
+            requireMemory(image.transactions(), stored.isEmpty(), transition);
+        } catch (RejectedException rejection) {
+            return new Decided<>(
+                    List.of(), new Result(Optional.empty(), Optional.of(rejection), false), true);
+        }
+        List<ShardRecord> changes = changes(known.map(Transaction::status), transition);
+        List<ShardRecord> records = new ArrayList<>();
+        if (!known.map(Transaction::state).equals(stored.map(Transaction::state))) {
+            records.add(new TransactionChanged(id, known.orElseThrow().status()));
+        }
+        records.addAll(changes);
+        return new Decided<>(
+                records,
+                new Result(Optional.of(transition), Optional.empty(), !changes.isEmpty()),
+                transition instanceof Transition.Respond);
+    }
+
+    /** Existing ids may exceed the limit by half, so that their producers keep working. */
+    private void requireMemory(TransactionTable table, boolean isNewId, Transition transition) {
+        long bytesMax = limits.transactionBytesMax();
+        if (isNewId && table.heldBytes() >= bytesMax) {
+            throw TransactionErrors.outOfMemory(bytesMax);
+        }
+        if (transition instanceof Transition.Respond respond
+                && !respond.added().isEmpty()
+                && table.heldBytes() >= bytesMax + bytesMax / 2) {
+            throw TransactionErrors.outOfMemory(bytesMax);
+        }
+    }
+
+    private List<ShardRecord> changes(Optional<TransactionStatus> before, Transition transition) {
+        List<ShardRecord> records = new ArrayList<>();
+        Consumer<TransactionStatus> store =
+                status -> {
+                    if (!before.equals(Optional.of(status))) {
+                        records.add(new TransactionChanged(id, status));
+                    }
+                };
+        if (transition instanceof Transition.AwaitMarkers await) {
+            store.accept(await.status());
+        } else if (transition instanceof Transition.Respond respond) {
+            store.accept(respond.status());
+            if (!respond.added().isEmpty()) {
+                records.add(new ParticipantsAdded(id, respond.added()));
+            }
+        }
+        return records;
+    }
+}

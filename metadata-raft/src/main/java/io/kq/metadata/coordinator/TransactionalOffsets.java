@@ -1,0 +1,29 @@
+package io.kq.metadata.coordinator;
+
+import io.kq.metadata.classic.MemberIdentity;
+import io.kq.protocol.TopicIdPartition;
+import java.util.Map;
+
+/**
+ * Offsets that a producer sends to a group as part of its transaction.
+ *
+ * @param member the consumer that read the records; empty ids if the producer does not name it
+ * @param generation its generation or member epoch; negative if the producer does not name it
+ */
+public record TransactionalOffsets(
+        String transactionalId,
+        long producerId,
+        String groupId,
+        MemberIdentity member,
+        int generation,
+        Map<TopicIdPartition, GroupDecisions.Commit> commits) {
+
+    public TransactionalOffsets {
+        commits = Map.copyOf(commits);
+    }
+
+    /** Whether the group can fence the consumer. Clients older than KIP-447 do not name it. */
+    boolean namesMember() {
+        return generation >= 0 || !member.memberId().isEmpty() || !member.instanceId().isEmpty();
+    }
+}

@@ -1,0 +1,60 @@
+package io.kq.metadata.shard;
+
+import io.kq.metadata.shard.TransactionRecord.ParticipantsAdded;
+import io.kq.metadata.shard.TransactionRecord.TransactionChanged;
+import io.kq.metadata.transaction.Participants;
+import io.kq.metadata.transaction.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+/**
+ * The transactional ids of a coordination shard. Immutable.
+ *
+ * @param heldBytes an estimate of the heap that they take on each voter
+ */
+public record TransactionTable(PSortedMap<String, Transaction> byId, long heldBytes) {
+
+    public static final TransactionTable EMPTY = new TransactionTable(TreePMap.empty(), 0);
+
+    public Optional<Transaction> get(String id) {
+        return Optional.ofNullable(byId.get(id));
+    }
+
+    /** The table after a record. Total: participants of an unknown id are ignored. */
+    TransactionTable with(TransactionRecord record) {
+        String id = record.transactionalId();
+        Transaction before = byId.get(id);
+        Transaction after = null;
+        if (record instanceof TransactionChanged changed) {
+            after =
+                    before == null
+                            ? new Transaction(id, changed.status(), Participants.NONE)
+                            : before.with(changed.status());
+        } else if (record instanceof ParticipantsAdded added && before != null) {
+            after = before.plus(added.participants());
+        }
+        return new TransactionTable(
+                after == null ? byId.minus(id) : byId.plus(id, after),
+                heldBytes + bytesOf(after) - bytesOf(before));
+    }
+
+    private static long bytesOf(@Nullable Transaction transaction) {
+        return transaction == null ? 0 : transaction.heldBytes();
+    }
+
+    /** The records that rebuild the table. */
+    List<ShardRecord> records() {
+        List<ShardRecord> records = new ArrayList<>();
+        for (Transaction transaction : byId.values()) {
+            records.add(new TransactionChanged(transaction.id(), transaction.status()));
+            if (!transaction.participants().isEmpty()) {
+                records.add(new ParticipantsAdded(transaction.id(), transaction.participants()));
+            }
+        }
+        return records;
+    }
+}
