@@ -13,6 +13,7 @@ import io.kq.log.disk.DiskHealth;
 import io.kq.metadata.Coordination;
 import io.kq.metadata.MetadataQuorum.Status;
 import io.kq.metadata.MetadataQuorum.VoterStatus;
+import io.kq.metadata.completion.TransactionCounts;
 import io.kq.metadata.coordinator.CoordinatorLoop;
 import io.kq.metadata.coordinator.GroupDecisions;
 import io.kq.metadata.record.VoterSet.Voter;
@@ -177,6 +178,11 @@ final class SampleNode implements HostedPartitions, Coordination {
     @Override
     public long commitCount() {
         return 7;
+    }
+
+    @Override
+    public TransactionCounts transactionCounts() {
+        return new TransactionCounts();
     }
 
     @Override
