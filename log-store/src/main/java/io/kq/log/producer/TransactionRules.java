@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which batches and markers a leader appends, given what it knows of their producer (ADR 67). Pure.
+ * Which batches and markers a leader appends, given what it knows of their producer (ADR 68). Pure.
  *
  * @param known null: the producer is unknown
  * @param open whether its transaction is open in this log
