@@ -12,6 +12,7 @@ import io.kq.broker.request.admin.ConfigEdit;
 import io.kq.broker.request.admin.ConfigEntry;
 import io.kq.broker.request.admin.ConfigResource;
 import io.kq.broker.request.admin.Outcome;
+import io.kq.protocol.config.TopicConfig;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -78,7 +79,7 @@ final class ConfigAlterations {
         List<ConfigEdit> requested = alteration.edits().get();
         CompletableFuture<List<ConfigEdit>> effective =
                 resource.type() != ConfigResource.Type.BROKER
-                        ? completedFuture(requested)
+                        ? completedFuture(withoutUnknownDeletions(requested))
                         : withoutUnchangedReadOnly(context, resource, brokers.toKq(requested));
         return effective.thenCompose(
                 edits ->
@@ -91,6 +92,19 @@ final class ConfigAlterations {
                                                 ? ConfigAdmin.replacement(resource.type(), edits)
                                                 : edits,
                                         validateOnly));
+    }
+
+    /**
+     * As in Kafka, deleting a topic config that does not exist has no effect. MirrorMaker deletes
+     * every config that has its default at the source, such as Kafka 3's message.format.version.
+     */
+    private static List<ConfigEdit> withoutUnknownDeletions(List<ConfigEdit> edits) {
+        return edits.stream()
+                .filter(
+                        edit ->
+                                edit.kind() != ConfigEdit.Kind.DELETE
+                                        || TopicConfig.of(edit.name()).isPresent())
+                .toList();
     }
 
     /** Tools write back everything that DescribeConfigs returned, read-only settings included. */
