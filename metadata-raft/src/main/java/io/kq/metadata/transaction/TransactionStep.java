@@ -121,7 +121,7 @@ final class TransactionStep {
     }
 
     private Transition end(TransactionStatus status, End request) {
-        if (request.bumpEpoch() && isRepeated(status, request)) {
+        if (isRepeated(status, request)) {
             return requireOutcome(status, request);
         }
         requireCurrent(status, request.producer());
@@ -143,14 +143,18 @@ final class TransactionStep {
                 : endAndBump(status, COMPLETE_ABORT, Cause.END);
     }
 
-    /** Whether the epoch was bumped by this very request, or by an abort that it agrees with. */
+    /**
+     * Whether the epoch was bumped by this very request, or by an abort that it agrees with. The
+     * repetition need not ask for the bump: a restarted Flink job sends it on the explicit path.
+     */
     private static boolean isRepeated(TransactionStatus status, End request) {
+        boolean agreesWithAbort = request.bumpEpoch() && !request.commit();
         return status.state() != ONGOING
                 && status.replacementOf(request.producer())
                         .filter(
                                 cause ->
                                         cause == Cause.END
-                                                || (cause == Cause.ABORT && !request.commit()))
+                                                || (cause == Cause.ABORT && agreesWithAbort))
                         .isPresent();
     }
 

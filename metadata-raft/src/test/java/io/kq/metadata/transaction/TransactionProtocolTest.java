@@ -219,6 +219,19 @@ class TransactionProtocolTest {
     }
 
     @Test
+    void theCommitOfTheLastEpochCanBeRepeatedOnTheExplicitPath() {
+        startAt(Short.MAX_VALUE - 1, 40);
+        ProducerEpoch last = respond(new Add(status().producer(), P0, false));
+        decide(new End(last, true, true));
+        writeMarkers();
+        TransactionStatus committed = status();
+
+        respond(new End(last, true, false));
+
+        assertThat(status()).isEqualTo(committed);
+    }
+
+    @Test
     void aProducerIdWithoutEpochsOrNumbersIsReplacedByInit() {
         startAt(Short.MAX_VALUE - 1, 40);
         assertThat(respond(init())).isEqualTo(producer(7, 0));
