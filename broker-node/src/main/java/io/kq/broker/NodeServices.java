@@ -62,6 +62,7 @@ import io.kq.broker.rpc.survey.HealthSurvey;
 import io.kq.broker.rpc.survey.NodeHealthService;
 import io.kq.broker.rpc.survey.TrafficService;
 import io.kq.broker.rpc.survey.UpgradeService;
+import io.kq.broker.rpc.transaction.TransactionService;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.MetadataSource;
 import io.kq.runtime.Clock;
@@ -97,11 +98,7 @@ record NodeServices(
         QuorumDescriber describer =
                 new QuorumDescriber(metadata, knowledge::quorum, config.quorum().peers());
         QuorumView quorum = new QuorumView(describer);
-        EventLoop watchLoop = EventLoop.start("kq-watch", environment.faults());
-        stop.add(Stage.REST, "watch loop", watchLoop);
-        MetadataWatch watch =
-                new MetadataWatch(metadata, quorum, lifecycle::isOutOfTouch, watchLoop, clock);
-        stop.add(Stage.LEAVE, "watch", watch);
+        MetadataWatch watch = metadataWatch(quorum, lifecycle, stop);
         ImageWaits waits = new ImageWaits(metadata, born.control());
         stop.add(Stage.LEAVE, "image waits", waits);
 
@@ -128,6 +125,7 @@ record NodeServices(
                         List.of(
                                 logs,
                                 GroupService.of(groups, channels, groupBudget()),
+                                new TransactionService(transactions.requests()),
                                 new TopicService(metadata, admin),
                                 new TrafficService(
                                         config.nodeId(), metadata, logs.traffic(), channels, clock),
@@ -158,6 +156,21 @@ record NodeServices(
                         security);
         serveKafka(requests, access.kafkaAuthenticator(), lifecycle, stop);
         return new Served(logs, access.record(), health, requests);
+    }
+
+    private MetadataWatch metadataWatch(
+            QuorumView quorum, BrokerLifecycle lifecycle, StopSequence stop) {
+        EventLoop loop = EventLoop.start("kq-watch", environment.faults());
+        stop.add(Stage.REST, "watch loop", loop);
+        MetadataWatch watch =
+                new MetadataWatch(
+                        knowledge.source(),
+                        quorum,
+                        lifecycle::isOutOfTouch,
+                        loop,
+                        environment.clock());
+        stop.add(Stage.LEAVE, "watch", watch);
+        return watch;
     }
 
     private void serveKafka(

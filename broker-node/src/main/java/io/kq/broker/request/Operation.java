@@ -79,6 +79,9 @@ public enum Operation {
     /** Adding partitions or a group to a transaction, and producing in one. */
     WRITE_TRANSACTION(
             Audit.NONE, named(WRITE, TRANSACTIONAL_ID), named(WRITE, TOPIC), named(READ, GROUP)),
+    /** Audited as {@link #COMMIT_OFFSETS}. */
+    SEND_TRANSACTION_OFFSETS(
+            Audit.NONE, named(WRITE, TRANSACTIONAL_ID), named(READ, GROUP), named(READ, TOPIC)),
     END_TRANSACTION(Audit.NONE, named(WRITE, TRANSACTIONAL_ID)),
     /** An operator aborts another producer's transaction. */
     ABORT_TRANSACTION(Audit.EACH, named(WRITE, TRANSACTIONAL_ID)),

@@ -8,6 +8,8 @@ import io.kq.protocol.TopicIdPartition;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,9 @@ final class MemberSession {
     private int joining;
 
     private int toldVersion = TOLD_NOTHING;
+
+    /** The partitions that its last assignment marked as having a pending offset. */
+    private Set<TopicIdPartition> toldPending = Set.of();
 
     /** Since when it has had something to release; null: it has not. */
     private @Nullable Long revokingSinceNanos;
@@ -110,8 +115,14 @@ final class MemberSession {
             revokingSinceNanos = nowNanos;
         }
         MemberStream present = stream;
-        if (present != null && toldVersion != member.version()) {
+        Set<TopicIdPartition> pending = group.pending().partitions();
+        if (present != null
+                && (toldVersion != member.version() || !pending.containsAll(toldPending))) {
             toldVersion = member.version();
+            toldPending =
+                    pending.stream()
+                            .filter(partition -> member.assigned().containsKey(partition))
+                            .collect(Collectors.toUnmodifiableSet());
             Map<TopicIdPartition, CommittedOffset> committed = new HashMap<>();
             for (TopicIdPartition partition : member.assigned().keySet()) {
                 CommittedOffset offset = group.offsets().get(partition);
@@ -119,7 +130,7 @@ final class MemberSession {
                     committed.put(partition, offset);
                 }
             }
-            present.assignment(member, committed);
+            present.assignment(member, committed, toldPending);
         }
     }
 

@@ -5,6 +5,7 @@ import io.kq.metadata.shard.CommittedOffset;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import java.util.Map;
+import java.util.Set;
 
 /** What a member is told, over whatever it called by. On the coordinator's loop; never blocks. */
 public interface MemberStream {
@@ -19,8 +20,13 @@ public interface MemberStream {
      * What it may read and what it has to release, whole: it counts until the next one.
      *
      * @param committed where the group has come to in what it may read
+     * @param pending its partitions whose offset a transaction may replace; the assignment is
+     *     repeated when one becomes stable
      */
-    void assignment(GroupMember member, Map<TopicIdPartition, CommittedOffset> committed);
+    void assignment(
+            GroupMember member,
+            Map<TopicIdPartition, CommittedOffset> committed,
+            Set<TopicIdPartition> pending);
 
     /** Answers a sign of life. */
     void alive();

@@ -3,6 +3,8 @@ package io.kq.metadata.coordinator;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.kq.metadata.coordinator.ShardOperation.Decided;
+import io.kq.metadata.group.CommitRule;
+import io.kq.metadata.group.CommitRule.Verdict;
 import io.kq.metadata.group.Group;
 import io.kq.metadata.group.GroupError;
 import io.kq.metadata.shard.CommittedOffset;
@@ -96,14 +98,26 @@ final class PendingOffsetCommits {
                         offsets.generation(),
                         offsets.commits());
         Optional<Group> group = image.group(groupId).map(GroupImage::group);
-        GroupError error =
-                offsets.namesMember() ? forProducer(plain.check(group)) : GroupError.NONE;
+        GroupError error = check(offsets, plain, image);
         if (error != GroupError.NONE) {
             return new Decided<>(List.of(), new CommitOutcome(error, Map.of()), true);
         }
         Map<TopicIdPartition, CommittedOffset> pending = new HashMap<>();
         offsets.commits()
                 .forEach((partition, commit) -> pending.put(partition, commit.at(nowMillis)));
+        if (offsets.strict()) {
+            image.groupOrEmpty(groupId)
+                    .pending()
+                    .of(transaction)
+                    .forEach(
+                            (partition, earlier) ->
+                                    pending.computeIfPresent(
+                                            partition,
+                                            (same, sent) ->
+                                                    sent.offset() < earlier.offset()
+                                                            ? earlier
+                                                            : sent));
+        }
         decisions.room(image, groupId).requirePending(pending);
         List<ShardRecord> records = new ArrayList<>();
         if (group.isEmpty()) {
@@ -111,6 +125,33 @@ final class PendingOffsetCommits {
         }
         records.add(new ShardRecord.PendingOffsetsAdded(groupId, transaction, pending));
         return new Decided<>(records, new CommitOutcome(GroupError.NONE, Map.of()));
+    }
+
+    private static GroupError check(
+            TransactionalOffsets offsets, KafkaCommit plain, ShardImage image) {
+        if (offsets.strict()) {
+            return checkOwner(offsets, image.groupOrEmpty(offsets.groupId()));
+        }
+        Optional<Group> group = image.group(offsets.groupId()).map(GroupImage::group);
+        return offsets.namesMember() ? forProducer(plain.check(group)) : GroupError.NONE;
+    }
+
+    private static GroupError checkOwner(TransactionalOffsets offsets, GroupImage group) {
+        if (!offsets.namesMember()) {
+            return group.group().isEmpty() ? GroupError.NONE : GroupError.UNKNOWN_MEMBER_ID;
+        }
+        String memberId = offsets.member().memberId();
+        for (TopicIdPartition partition : offsets.commits().keySet()) {
+            Verdict verdict =
+                    CommitRule.STRICT.judge(
+                            group.consumerGroup(), memberId, offsets.generation(), partition);
+            if (verdict != Verdict.TAKEN) {
+                return verdict == Verdict.UNKNOWN_MEMBER
+                        ? GroupError.UNKNOWN_MEMBER_ID
+                        : GroupError.STALE_MEMBER_EPOCH;
+            }
+        }
+        return GroupError.NONE;
     }
 
     /** A producer takes no part in a rebalance, and treats unexpected errors as fatal. */

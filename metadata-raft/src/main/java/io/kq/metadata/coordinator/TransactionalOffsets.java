@@ -9,6 +9,8 @@ import java.util.Map;
  *
  * @param member the consumer that read the records; empty ids if the producer does not name it
  * @param generation its generation or member epoch; negative if the producer does not name it
+ * @param strict stricter than Kafka: a member must own the partitions even in its current epoch, a
+ *     group with members takes offsets only from them, and a transaction's offsets never decrease
  */
 public record TransactionalOffsets(
         String transactionalId,
@@ -16,10 +18,22 @@ public record TransactionalOffsets(
         String groupId,
         MemberIdentity member,
         int generation,
-        Map<TopicIdPartition, GroupDecisions.Commit> commits) {
+        Map<TopicIdPartition, GroupDecisions.Commit> commits,
+        boolean strict) {
 
     public TransactionalOffsets {
         commits = Map.copyOf(commits);
+    }
+
+    /** Offsets under Kafka's rules. */
+    public TransactionalOffsets(
+            String transactionalId,
+            long producerId,
+            String groupId,
+            MemberIdentity member,
+            int generation,
+            Map<TopicIdPartition, GroupDecisions.Commit> commits) {
+        this(transactionalId, producerId, groupId, member, generation, commits, false);
     }
 
     /** Whether the group can fence the consumer. Clients older than KIP-447 do not name it. */

@@ -34,6 +34,7 @@ final class TurnBatch {
 
     private final GroupDecisions decisions;
     private final long nowMillis;
+    private final ShardImage before;
     private ShardImage scratch;
     private final EntryRecords records = new EntryRecords();
     private final List<Runnable> answers = new ArrayList<>();
@@ -69,6 +70,7 @@ final class TurnBatch {
     }
 
     TurnBatch(ShardImage committed, GroupDecisions decisions, long nowMillis) {
+        this.before = committed;
         this.scratch = committed;
         this.decisions = decisions;
         this.nowMillis = nowMillis;
@@ -243,12 +245,19 @@ final class TurnBatch {
     Set<String> changedGroups() {
         Set<String> changed = new LinkedHashSet<>();
         for (ShardRecord record : records.all()) {
-            if (!(record instanceof ShardRecord.OffsetsCommitted
-                    || record instanceof ShardRecord.PendingOffsetsAdded
-                    || record instanceof TransactionRecord)) {
+            if (concernsMembers(record)) {
                 changed.add(record.groupId());
             }
         }
         return changed;
+    }
+
+    private boolean concernsMembers(ShardRecord record) {
+        if (record instanceof ShardRecord.OffsetsCommitted) {
+            // A commit supersedes pending offsets, for which a member may be waiting.
+            return !before.groupOrEmpty(record.groupId()).pending().isEmpty();
+        }
+        return !(record instanceof ShardRecord.PendingOffsetsAdded
+                || record instanceof TransactionRecord);
     }
 }

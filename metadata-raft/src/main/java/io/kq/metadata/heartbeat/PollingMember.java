@@ -175,7 +175,10 @@ final class PollingMember implements MemberStream {
     }
 
     @Override
-    public void assignment(GroupMember member, Map<TopicIdPartition, CommittedOffset> committed) {
+    public void assignment(
+            GroupMember member,
+            Map<TopicIdPartition, CommittedOffset> committed,
+            Set<TopicIdPartition> pending) {
         CompletableFuture<Void> waiting;
         synchronized (this) {
             current = member;

@@ -28,6 +28,7 @@ final class SimulatedMember implements MemberStream {
     boolean open = true;
     @Nullable GroupMember told;
     Map<Integer, Long> committed = new TreeMap<>();
+    Set<TopicIdPartition> pending = Set.of();
     @Nullable ErrorCode fencedWith;
 
     private SimulatedMember(SimulatedShard shard, String id, boolean known, MemberInfo info) {
@@ -116,8 +117,12 @@ final class SimulatedMember implements MemberStream {
     }
 
     @Override
-    public void assignment(GroupMember member, Map<TopicIdPartition, CommittedOffset> offsets) {
+    public void assignment(
+            GroupMember member,
+            Map<TopicIdPartition, CommittedOffset> offsets,
+            Set<TopicIdPartition> pending) {
         told = member;
+        this.pending = pending;
         assignments++;
         committed = new HashMap<>();
         offsets.forEach((partition, at) -> committed.put(partition.partition(), at.offset()));

@@ -148,6 +148,27 @@ public final class GroupOffsets {
                 Outcome::auditResults);
     }
 
+    /** As {@link #commitIn}, but throws the first rejection instead of committing the rest. */
+    public CompletableFuture<GroupError> commitAllIn(
+            InTransaction transaction,
+            RequestContext context,
+            String groupId,
+            List<PartitionOffset> offsets) {
+        TopicChecks topics = TopicChecks.afterGroup(context, Operation.COMMIT_OFFSETS, groupId);
+        offsets.forEach(offset -> topics.require(offset.partition()));
+        GroupLimits.groupId(groupId);
+        if (offsets.isEmpty()) {
+            throw GroupLimits.invalid("offsets", "at least one offset is required");
+        }
+        Map<TopicIdPartition, Commit> commits = new HashMap<>();
+        offsets.forEach(
+                offset -> commits.put(partitions.resolve(offset), GroupPartitions.commit(offset)));
+        return context.audited(
+                topics.change(() -> "", false),
+                () -> transaction.commit(commits).thenApply(CommitOutcome::error),
+                error -> error == GroupError.NONE ? List.of() : List.of(error.name()));
+    }
+
     /**
      * The committed offsets of an existing group, in order.
      *
@@ -155,6 +176,19 @@ public final class GroupOffsets {
      */
     public CompletableFuture<List<PartitionOffset>> fetch(
             RequestContext context, String groupId, List<NamedPartition> wanted) {
+        return fetch(context, groupId, wanted, false);
+    }
+
+    /**
+     * The same for a consumer that is about to resume.
+     *
+     * @param requireStable fails with UNSTABLE_OFFSET_COMMIT if one of the offsets is pending
+     */
+    public CompletableFuture<List<PartitionOffset>> fetch(
+            RequestContext context,
+            String groupId,
+            List<NamedPartition> wanted,
+            boolean requireStable) {
         TopicChecks topics = TopicChecks.afterGroup(context, Operation.FETCH_OFFSETS, groupId);
         wanted.forEach(topics::require);
         wanted.forEach(partitions::resolve);
@@ -166,8 +200,14 @@ public final class GroupOffsets {
                         groupId,
                         loop ->
                                 GroupAdmin.read(loop, groupId)
-                                        .thenApply(group -> select(group, filter)),
-                        (remote, target) -> remote.fetchOffsets(target, groupId, wanted))
+                                        .thenApply(
+                                                group ->
+                                                        requireStable
+                                                                ? selectStable(
+                                                                        context, group, filter)
+                                                                : select(group, filter)),
+                        (remote, target) ->
+                                remote.fetchOffsets(target, groupId, wanted, requireStable))
                 .thenApply(offsets -> visible(context, offsets));
     }
 
@@ -219,6 +259,17 @@ public final class GroupOffsets {
                                     ? stable(context, outcome, group, wanted)
                                     : outcome;
                         });
+    }
+
+    private List<PartitionOffset> selectStable(
+            RequestContext context, GroupImage group, Optional<Set<NamedPartition>> wanted) {
+        Outcome all = new Outcome(GroupError.NONE, Map.of(), select(group, wanted));
+        Map<NamedPartition, RejectedException> pending =
+                stable(context, all, group, wanted).rejected();
+        if (!pending.isEmpty()) {
+            throw pending.values().iterator().next();
+        }
+        return all.offsets();
     }
 
     private Outcome stable(

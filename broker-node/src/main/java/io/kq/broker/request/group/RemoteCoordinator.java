@@ -26,7 +26,7 @@ public interface RemoteCoordinator {
 
     /** The offsets of {@code partitions}, or of all partitions if it is empty. */
     CompletableFuture<List<PartitionOffset>> fetchOffsets(
-            Target target, String groupId, List<NamedPartition> partitions);
+            Target target, String groupId, List<NamedPartition> partitions, boolean requireStable);
 
     /** Completes with the partitions that had an offset. */
     CompletableFuture<List<NamedPartition>> deleteOffsets(

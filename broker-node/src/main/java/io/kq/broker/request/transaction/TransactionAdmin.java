@@ -17,6 +17,7 @@ import io.kq.metadata.transaction.TransactionErrors;
 import io.kq.metadata.transaction.TransactionRequest;
 import io.kq.metadata.transaction.TransactionState;
 import io.kq.metadata.transaction.TransactionStatus;
+import io.kq.protocol.RejectedException;
 import io.kq.runtime.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ import java.util.stream.IntStream;
 
 /**
  * Lists, describes and aborts transactions (KIP-664). Any thread; never blocks. Any method may
- * throw a {@link io.kq.protocol.RejectedException} instead of failing its future.
+ * throw a {@link RejectedException} instead of failing its future.
  */
 public final class TransactionAdmin {
 
@@ -104,22 +105,39 @@ public final class TransactionAdmin {
                         .toList());
     }
 
-    /** The ids of the whole cluster that the caller may describe, in order. */
-    public CompletableFuture<List<Listed>> list(RequestContext context, Filter filter) {
-        return list(
-                context,
-                IntStream.range(0, router.coordinators().shardCount()).boxed().toList(),
-                filter);
+    /**
+     * The first {@code limit} ids after {@code afterId} that the caller may describe, of the whole
+     * cluster and in order.
+     */
+    public CompletableFuture<List<Listed>> list(
+            RequestContext context, Filter filter, String afterId, int limit) {
+        List<Integer> shards =
+                IntStream.range(0, router.coordinators().shardCount()).boxed().toList();
+        return list(context, shards, filter, afterId, limit);
     }
 
-    /** The same for this node's shards, for a client that asks every broker of a listener. */
+    /** All those of this node's shards, for a client that asks every broker of a listener. */
     public CompletableFuture<List<Listed>> listOwn(
             RequestContext context, String listener, Filter filter) {
-        return list(context, router.coordinators().ownShards(listener), filter);
+        return list(
+                context, router.coordinators().ownShards(listener), filter, "", Integer.MAX_VALUE);
+    }
+
+    /** The node that coordinates an id; -1 while its shard has no leader. */
+    public int coordinatorOf(String id) {
+        try {
+            return router.coordinators().brokerOf(router.coordinators().shardOf(id)).id();
+        } catch (RejectedException noLeader) {
+            return -1;
+        }
     }
 
     private CompletableFuture<List<Listed>> list(
-            RequestContext context, List<Integer> shards, Filter filter) {
+            RequestContext context,
+            List<Integer> shards,
+            Filter filter,
+            String afterId,
+            int limit) {
         Predicate<Transaction> selected =
                 selection(filter)
                         .and(one -> context.mayDescribe(Resource.transactionalId(one.id())));
@@ -127,33 +145,45 @@ public final class TransactionAdmin {
         CompletableFuture<Void> done = completedFuture(null);
         if (router.image().cluster().metadataVersion() >= FeatureLevel.METADATA_TRANSACTIONS) {
             for (int shard : shards) {
-                done = done.thenCompose(previous -> collect(context, shard, "", selected, found));
+                done =
+                        done.thenCompose(
+                                previous ->
+                                        collect(context, shard, afterId, limit, selected, found));
             }
         }
         return done.thenApply(
-                all -> found.stream().sorted(Comparator.comparing(Listed::id)).toList());
+                all ->
+                        found.stream()
+                                .sorted(Comparator.comparing(Listed::id))
+                                .limit(limit)
+                                .toList());
     }
 
+    /** Adds a shard's ids to {@code found} until it has none left or {@code wanted} are added. */
     private CompletableFuture<Void> collect(
             RequestContext context,
             int shard,
             String afterId,
+            int wanted,
             Predicate<Transaction> selected,
             List<Listed> found) {
         return router.list(context, shard, afterId)
                 .thenCompose(
                         page -> {
-                            page.stream()
-                                    .filter(selected)
-                                    .forEach(one -> found.add(new Listed(one.id(), one.status())));
-                            return page.size() < TransactionRouter.PAGE_SIZE
-                                    ? completedFuture(null)
-                                    : collect(
-                                            context,
-                                            shard,
-                                            page.get(page.size() - 1).id(),
-                                            selected,
-                                            found);
+                            List<Transaction> matches = page.stream().filter(selected).toList();
+                            matches.forEach(one -> found.add(new Listed(one.id(), one.status())));
+                            if (page.size() < TransactionRouter.PAGE_SIZE
+                                    || matches.size() >= wanted) {
+                                return completedFuture(null);
+                            }
+                            String lastId = page.get(page.size() - 1).id();
+                            return collect(
+                                    context,
+                                    shard,
+                                    lastId,
+                                    wanted - matches.size(),
+                                    selected,
+                                    found);
                         });
     }
 
@@ -164,11 +194,16 @@ public final class TransactionAdmin {
             TransactionStatus status = one.status();
             long ageMillis = nowMillis - status.startedAtMillis();
             return (filter.states().isEmpty() || filter.states().contains(status.state()))
-                    && (filter.producerIds().isEmpty()
-                            || filter.producerIds().contains(status.producer().id()))
+                    && (filter.producerIds().isEmpty() || hasProducer(status, filter.producerIds()))
                     && filter.olderThan().map(age -> ageMillis > age.toMillis()).orElse(true)
                     && (filter.idPattern().isEmpty() || pattern.matches(one.id()));
         };
+    }
+
+    /** A transaction that is completing has the old producer id if its epochs ran out. */
+    private static boolean hasProducer(TransactionStatus status, Set<Long> ids) {
+        return ids.contains(status.producer().id())
+                || (status.state().isCompleting() && ids.contains(status.latest().producerId()));
     }
 
     /**

@@ -80,15 +80,20 @@ public final class TransactionRouter implements TransactionEnlister {
                 "A transaction");
     }
 
-    /** Decides a request at the transactional id's coordinator. */
+    /**
+     * Decides a request at the transactional id's coordinator. An error is indefinite if an earlier
+     * attempt may have taken effect: a producer can be fenced between a commit and its retry.
+     */
     public CompletableFuture<TransactionStatus> submit(
             RequestContext context, String id, TransactionRequest request) {
         requireFeature();
-        return coordinators.call(
-                context,
-                coordinators.shardOf(id),
-                loop -> loop.transactions().submit(id, request),
-                (groups, target) -> remote.submit(target, id, request));
+        OutcomeDoubt doubt = new OutcomeDoubt();
+        return doubt.applyTo(
+                coordinators.call(
+                        context,
+                        coordinators.shardOf(id),
+                        loop -> doubt.watch(loop.transactions().submit(id, request)),
+                        (groups, target) -> doubt.watch(remote.submit(target, id, request))));
     }
 
     /** Empty if the id does not exist. */

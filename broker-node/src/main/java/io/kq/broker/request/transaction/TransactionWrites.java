@@ -13,12 +13,14 @@ import io.kq.broker.request.group.NamedPartition;
 import io.kq.broker.request.group.PartitionOffset;
 import io.kq.metadata.coordinator.CommitOutcome;
 import io.kq.metadata.coordinator.TransactionalOffsets;
+import io.kq.metadata.group.GroupError;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.transaction.Participants;
 import io.kq.metadata.transaction.ProducerEpoch;
 import io.kq.metadata.transaction.TransactionRequest;
 import io.kq.metadata.transaction.TransactionStatus;
+import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import java.util.ArrayList;
@@ -129,25 +131,71 @@ public final class TransactionWrites {
             TransactionalProducer producer,
             GroupOffsets.Requester consumer,
             List<PartitionOffset> sent) {
-        authorize(context, Operation.WRITE_TRANSACTION, producer.transactionalId());
-        GroupOffsets.InTransaction transaction =
-                commits -> {
-                    TransactionalOffsets pending =
-                            new TransactionalOffsets(
-                                    producer.transactionalId(),
-                                    producer.epoch().id(),
-                                    consumer.groupId(),
-                                    consumer.member(),
-                                    consumer.epoch(),
-                                    commits);
-                    return router.commitOffsets(
-                                    context,
-                                    pending,
-                                    producer.epoch().epoch(),
-                                    !producer.bumpsEpoch())
-                            .thenApply(error -> new CommitOutcome(error, Map.of()));
-                };
-        return offsets.commitIn(transaction, context, consumer.groupId(), sent);
+        authorize(context, Operation.SEND_TRANSACTION_OFFSETS, producer.transactionalId());
+        return offsets.commitIn(
+                in(context, producer, consumer, false), context, consumer.groupId(), sent);
+    }
+
+    /**
+     * The same for all the offsets or none, under the {@linkplain TransactionalOffsets#strict
+     * strict rules}. Fails with UNKNOWN_MEMBER, FENCED_MEMBER_EPOCH or GROUP_NOT_EMPTY if the
+     * consumer does not own the partitions.
+     */
+    public CompletableFuture<Void> commitOwnedOffsets(
+            RequestContext context,
+            TransactionalProducer producer,
+            GroupOffsets.Requester consumer,
+            List<PartitionOffset> sent) {
+        authorize(context, Operation.SEND_TRANSACTION_OFFSETS, producer.transactionalId());
+        return offsets.commitAllIn(
+                        in(context, producer, consumer, true), context, consumer.groupId(), sent)
+                .thenAccept(
+                        error -> {
+                            if (error != GroupError.NONE) {
+                                throw notOwner(consumer, error);
+                            }
+                        });
+    }
+
+    private GroupOffsets.InTransaction in(
+            RequestContext context,
+            TransactionalProducer producer,
+            GroupOffsets.Requester consumer,
+            boolean strict) {
+        return commits -> {
+            TransactionalOffsets pending =
+                    new TransactionalOffsets(
+                            producer.transactionalId(),
+                            producer.epoch().id(),
+                            consumer.groupId(),
+                            consumer.member(),
+                            consumer.epoch(),
+                            commits,
+                            strict);
+            return router.commitOffsets(
+                            context, pending, producer.epoch().epoch(), !producer.bumpsEpoch())
+                    .thenApply(error -> new CommitOutcome(error, Map.of()));
+        };
+    }
+
+    private static RejectedException notOwner(GroupOffsets.Requester consumer, GroupError error) {
+        String group = "'" + consumer.groupId() + "'";
+        if (consumer.member().memberId().isEmpty()) {
+            return new RejectedException(
+                    ErrorCode.GROUP_NOT_EMPTY,
+                    "Group " + group + " has members, so the offsets must name one.");
+        }
+        return error == GroupError.UNKNOWN_MEMBER_ID
+                ? new RejectedException(
+                        ErrorCode.UNKNOWN_MEMBER,
+                        "The consumer is no longer a member of group " + group + ".")
+                : new RejectedException(
+                        ErrorCode.FENCED_MEMBER_EPOCH,
+                        "The member of group "
+                                + group
+                                + " has not owned all these partitions since member epoch "
+                                + consumer.epoch()
+                                + ".");
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.kq.broker.rpc.access;
 
+import static io.kq.broker.request.Operation.ABORT_TRANSACTION;
 import static io.kq.broker.request.Operation.ALTER_ACLS;
 import static io.kq.broker.request.Operation.ALTER_CLUSTER;
 import static io.kq.broker.request.Operation.ALTER_CONFIGS;
@@ -19,22 +20,28 @@ import static io.kq.broker.request.Operation.DESCRIBE_GROUPS;
 import static io.kq.broker.request.Operation.DESCRIBE_PRODUCERS;
 import static io.kq.broker.request.Operation.DESCRIBE_QUOTAS;
 import static io.kq.broker.request.Operation.DESCRIBE_TOPICS;
+import static io.kq.broker.request.Operation.DESCRIBE_TRANSACTIONS;
 import static io.kq.broker.request.Operation.DESCRIBE_USERS;
+import static io.kq.broker.request.Operation.END_TRANSACTION;
 import static io.kq.broker.request.Operation.EXPORT_METADATA;
 import static io.kq.broker.request.Operation.FETCH;
 import static io.kq.broker.request.Operation.FETCH_OFFSETS;
 import static io.kq.broker.request.Operation.GROUP_MEMBERSHIP;
 import static io.kq.broker.request.Operation.INIT_PRODUCER;
+import static io.kq.broker.request.Operation.INIT_TRANSACTIONS;
 import static io.kq.broker.request.Operation.LIST_GROUPS;
 import static io.kq.broker.request.Operation.LIST_OFFSETS;
 import static io.kq.broker.request.Operation.LIST_TOPICS;
+import static io.kq.broker.request.Operation.LIST_TRANSACTIONS;
 import static io.kq.broker.request.Operation.PRODUCE;
 import static io.kq.broker.request.Operation.REMOVE_MEMBERS;
+import static io.kq.broker.request.Operation.SEND_TRANSACTION_OFFSETS;
 
 import io.grpc.MethodDescriptor;
 import io.kq.broker.request.Operation;
 import io.kq.broker.request.Resource;
 import io.kq.broker.rpc.access.AccessRule.Check;
+import io.kq.v1.AbortTransactionRequest;
 import io.kq.v1.AclServiceGrpc;
 import io.kq.v1.ClusterServiceGrpc;
 import io.kq.v1.ConfigResource;
@@ -44,10 +51,12 @@ import io.kq.v1.CreatePartitionsRequest;
 import io.kq.v1.CreateTopicRequest;
 import io.kq.v1.DeleteGroupRequest;
 import io.kq.v1.DeleteTopicRequest;
+import io.kq.v1.DescribeTransactionRequest;
 import io.kq.v1.GetGroupRequest;
 import io.kq.v1.GetTopicRequest;
 import io.kq.v1.GroupOffset;
 import io.kq.v1.GroupServiceGrpc;
+import io.kq.v1.InitTransactionsRequest;
 import io.kq.v1.ListProducersRequest;
 import io.kq.v1.LogServiceGrpc;
 import io.kq.v1.PartitionServiceGrpc;
@@ -55,9 +64,11 @@ import io.kq.v1.QuotaServiceGrpc;
 import io.kq.v1.RecordDeletion;
 import io.kq.v1.RemoveMembersRequest;
 import io.kq.v1.ReplicaServiceGrpc;
+import io.kq.v1.SendTransactionOffsetsRequest;
 import io.kq.v1.TopicPartition;
 import io.kq.v1.TopicServiceGrpc;
 import io.kq.v1.TrafficServiceGrpc;
+import io.kq.v1.TransactionServiceGrpc;
 import io.kq.v1.UpgradeServiceGrpc;
 import io.kq.v1.UserServiceGrpc;
 import java.util.Collection;
@@ -83,6 +94,7 @@ final class AccessTable {
         partitions();
         cluster();
         groups();
+        transactions();
         security();
     }
 
@@ -197,6 +209,31 @@ final class AccessTable {
                                 topics(request.getPartitionsList(), TopicPartition::getTopic)));
     }
 
+    private static void transactions() {
+        transaction(
+                TransactionServiceGrpc.getInitTransactionsMethod(),
+                INIT_TRANSACTIONS,
+                InitTransactionsRequest::getTransactionalId);
+        row(
+                TransactionServiceGrpc.getSendTransactionOffsetsMethod(),
+                SEND_TRANSACTION_OFFSETS,
+                Check.CALL,
+                AccessTable::resources);
+        transaction(
+                TransactionServiceGrpc.getEndTransactionMethod(),
+                END_TRANSACTION,
+                request -> request.getProducer().getTransactionalId());
+        items(TransactionServiceGrpc.getListTransactionsMethod(), LIST_TRANSACTIONS);
+        transaction(
+                TransactionServiceGrpc.getDescribeTransactionMethod(),
+                DESCRIBE_TRANSACTIONS,
+                DescribeTransactionRequest::getTransactionalId);
+        transaction(
+                TransactionServiceGrpc.getAbortTransactionMethod(),
+                ABORT_TRANSACTION,
+                AbortTransactionRequest::getTransactionalId);
+    }
+
     private static void security() {
         cluster(AclServiceGrpc.getCreateAclsMethod(), ALTER_ACLS);
         cluster(AclServiceGrpc.getDeleteAclsMethod(), ALTER_ACLS);
@@ -246,6 +283,15 @@ final class AccessTable {
         row(method, operation, Check.CALL, request -> List.of(Resource.group(id.apply(request))));
     }
 
+    private static <Q> void transaction(
+            MethodDescriptor<Q, ?> method, Operation operation, Function<Q, String> id) {
+        row(
+                method,
+                operation,
+                Check.CALL,
+                request -> List.of(Resource.transactionalId(id.apply(request))));
+    }
+
     private static <T> Stream<Resource> topics(Collection<T> items, Function<T, String> name) {
         return items.stream().map(name).map(Resource::topic);
     }
@@ -253,6 +299,15 @@ final class AccessTable {
     /** Each topic once: a request may name many of its partitions. */
     private static List<Resource> groupAnd(String group, Stream<Resource> topics) {
         return Stream.concat(Stream.of(Resource.group(group)), topics.distinct()).toList();
+    }
+
+    private static List<Resource> resources(SendTransactionOffsetsRequest request) {
+        Resource id = Resource.transactionalId(request.getProducer().getTransactionalId());
+        List<Resource> others =
+                groupAnd(
+                        request.getGroup(),
+                        topics(request.getOffsetsList(), GroupOffset::getTopic));
+        return Stream.concat(Stream.of(id), others.stream()).toList();
     }
 
     /** Other configs than a topic's or a group's belong to the cluster, including future kinds. */

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /** Converts the messages of the unary group calls, in both directions. Any thread. */
-final class GroupCodec {
+public final class GroupCodec {
 
     /** Stands for a malformed topic id, which like this one matches no topic. */
     private static final UUID NO_TOPIC = new UUID(0, 0);
@@ -38,7 +38,7 @@ final class GroupCodec {
                 .toList();
     }
 
-    static List<TopicPartition> partitionsToProto(List<NamedPartition> partitions) {
+    public static List<TopicPartition> partitionsToProto(List<NamedPartition> partitions) {
         return partitions.stream()
                 .map(
                         one ->
@@ -49,7 +49,7 @@ final class GroupCodec {
                 .toList();
     }
 
-    static List<PartitionOffset> offsetsFromProto(List<GroupOffset> offsets) {
+    public static List<PartitionOffset> offsetsFromProto(List<GroupOffset> offsets) {
         return offsets.stream().map(GroupCodec::fromProto).toList();
     }
 

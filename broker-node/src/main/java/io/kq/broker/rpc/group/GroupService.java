@@ -103,7 +103,13 @@ public final class GroupService extends GroupServiceImplBase {
         List<NamedPartition> wanted = GroupCodec.partitionsFromProto(request.getPartitionsList());
         Answers.unary(
                 observer,
-                () -> groups.offsets().fetch(context(), request.getGroup(), wanted),
+                () ->
+                        groups.offsets()
+                                .fetch(
+                                        context(),
+                                        request.getGroup(),
+                                        wanted,
+                                        request.getRequireStable()),
                 offsets ->
                         FetchOffsetsResponse.newBuilder()
                                 .addAllOffsets(GroupCodec.offsetsToProto(offsets))

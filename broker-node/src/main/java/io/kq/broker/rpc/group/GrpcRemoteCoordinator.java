@@ -57,9 +57,10 @@ public final class GrpcRemoteCoordinator implements RemoteCoordinator {
 
     @Override
     public CompletableFuture<List<PartitionOffset>> fetchOffsets(
-            Target target, String groupId, List<NamedPartition> partitions) {
+            Target target, String groupId, List<NamedPartition> partitions, boolean requireStable) {
         FetchOffsetsRequest request =
                 FetchOffsetsRequest.newBuilder()
+                        .setRequireStable(requireStable)
                         .setGroup(groupId)
                         .addAllPartitions(GroupCodec.partitionsToProto(partitions))
                         .build();

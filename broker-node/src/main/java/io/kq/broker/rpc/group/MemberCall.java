@@ -21,6 +21,7 @@ import io.kq.v1.SessionResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -177,10 +178,14 @@ final class MemberCall implements SessionPeer, MemberStream {
     }
 
     @Override
-    public void assignment(GroupMember state, Map<TopicIdPartition, CommittedOffset> committed) {
+    public void assignment(
+            GroupMember state,
+            Map<TopicIdPartition, CommittedOffset> committed,
+            Set<TopicIdPartition> pending) {
         send(
                 SessionResponse.newBuilder()
-                        .setAssignment(SessionCodec.assignment(state, committed, partitions))
+                        .setAssignment(
+                                SessionCodec.assignment(state, committed, pending, partitions))
                         .build());
     }
 

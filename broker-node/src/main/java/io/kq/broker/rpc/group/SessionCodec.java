@@ -17,6 +17,7 @@ import io.kq.v1.JoinGroup;
 import io.kq.v1.PartitionError;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Converts the messages of a member's stream. Any thread. */
 final class SessionCodec {
@@ -49,6 +50,7 @@ final class SessionCodec {
     static Assignment assignment(
             GroupMember member,
             Map<TopicIdPartition, CommittedOffset> committed,
+            Set<TopicIdPartition> pending,
             GroupPartitions partitions) {
         Assignment.Builder assignment =
                 Assignment.newBuilder()
@@ -65,6 +67,7 @@ final class SessionCodec {
                             .setTopic(topic.get())
                             .setPartition(partition.partition())
                             .setTopicId(TopicIds.toBytes(partition.topicId()))
+                            .setOffsetPending(pending.contains(partition))
                             .setCommittedOffset(PartitionOffset.UNKNOWN)
                             .setLeaderEpoch(PartitionOffset.UNKNOWN);
             CommittedOffset offset = committed.get(partition);

@@ -116,6 +116,7 @@ final class CoordinatorCodec {
                         .setProducerId(offsets.producerId())
                         .setProducerEpoch(epoch)
                         .setVerifyOnly(verifyOnly)
+                        .setStrict(offsets.strict())
                         .setGroupId(offsets.groupId())
                         .setMemberId(offsets.member().memberId())
                         .setInstanceId(offsets.member().instanceId())
@@ -146,7 +147,8 @@ final class CoordinatorCodec {
                 proto.getGroupId(),
                 new MemberIdentity(proto.getMemberId(), proto.getInstanceId()),
                 proto.getGeneration(),
-                commits);
+                commits,
+                proto.getStrict());
     }
 
     static WriteGroupMarkerRequest encode(String groupId, Marker marker) {

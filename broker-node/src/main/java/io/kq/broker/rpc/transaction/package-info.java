@@ -1,4 +1,7 @@
-/** Transaction coordinators over gRPC: the calls between nodes. */
+/**
+ * Transactions over gRPC: {@link io.kq.broker.rpc.transaction.TransactionService} for clients, and
+ * the calls between the nodes' coordinators.
+ */
 @NullMarked
 package io.kq.broker.rpc.transaction;
 

@@ -30,8 +30,8 @@ final class DirectRemoteCoordinator implements RemoteCoordinator {
 
     @Override
     public CompletableFuture<List<PartitionOffset>> fetchOffsets(
-            Target target, String groupId, List<NamedPartition> partitions) {
-        return node.get().offsets().fetch(trusted, groupId, partitions);
+            Target target, String groupId, List<NamedPartition> partitions, boolean requireStable) {
+        return node.get().offsets().fetch(trusted, groupId, partitions, requireStable);
     }
 
     @Override

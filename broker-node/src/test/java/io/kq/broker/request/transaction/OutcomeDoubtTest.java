@@ -1,0 +1,34 @@
+package io.kq.broker.request.transaction;
+
+import static java.util.concurrent.CompletableFuture.failedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.broker.request.Retries;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import org.junit.jupiter.api.Test;
+
+class OutcomeDoubtTest {
+
+    private final RejectedException fenced =
+            new RejectedException(ErrorCode.FENCED_PRODUCER_EPOCH, "fenced");
+    private final RejectedException moved =
+            new RejectedException(ErrorCode.NOT_COORDINATOR, "moved");
+
+    private boolean isDefiniteAfter(RejectedException first) {
+        OutcomeDoubt doubt = new OutcomeDoubt();
+        var unused = doubt.watch(failedFuture(first));
+        RejectedException last =
+                doubt.applyTo(doubt.watch(failedFuture(fenced)))
+                        .handle((value, failure) -> Retries.rejection(failure).orElseThrow())
+                        .join();
+        assertThat(last.code()).isEqualTo(fenced.code());
+        return last.definite();
+    }
+
+    @Test
+    void aCommitThatIsFencedOnItsRetryMayHaveSucceeded() {
+        assertThat(isDefiniteAfter(moved.indefinite())).isFalse();
+        assertThat(isDefiniteAfter(moved)).isTrue();
+    }
+}
