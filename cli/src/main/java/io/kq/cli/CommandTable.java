@@ -38,6 +38,9 @@ import io.kq.cli.topics.DescribeProducersCommand;
 import io.kq.cli.topics.OffsetsCommand;
 import io.kq.cli.topics.ReplicasCommand;
 import io.kq.cli.topics.TopicsCommand;
+import io.kq.cli.transactions.TransactionsAbortCommand;
+import io.kq.cli.transactions.TransactionsDescribeCommand;
+import io.kq.cli.transactions.TransactionsListCommand;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -106,8 +109,23 @@ final class CommandTable {
                     new Entry(
                             "describe-producers",
                             DATA,
-                            "List the idempotent producers of partitions",
+                            "List the producers of partitions",
                             DescribeProducersCommand::new),
+                    new Entry(
+                            "transactions list",
+                            DATA,
+                            "List transactional ids and their states",
+                            TransactionsListCommand::new),
+                    new Entry(
+                            "transactions describe",
+                            DATA,
+                            "Show a transaction's partitions and groups",
+                            TransactionsDescribeCommand::new),
+                    new Entry(
+                            "transactions abort",
+                            DATA,
+                            "Abort an open transaction",
+                            TransactionsAbortCommand::new),
                     new Entry(
                             "perf produce",
                             DATA,

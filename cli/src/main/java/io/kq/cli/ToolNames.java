@@ -26,6 +26,7 @@ final class ToolNames {
                     entry("reassign-partitions", "reassign"),
                     entry("cluster cluster-id", "cluster id"),
                     entry("cluster unregister", "node unregister"),
+                    entry("transactions describe-producers", "describe-producers"),
                     entry("producer-perf-test", "perf produce"),
                     entry("consumer-perf-test", "perf consume"),
                     entry("e2e-latency", "perf e2e"),
@@ -36,7 +37,6 @@ final class ToolNames {
             Map.ofEntries(
                     entry("certs", "kq certs"),
                     entry("config", "kq config"),
-                    entry("transactions", "kafka-transactions"),
                     entry("client-metrics", "kafka-client-metrics"),
                     entry("share-groups", "kafka-share-groups"),
                     entry("console-share-consumer", "kafka-console-share-consumer"),

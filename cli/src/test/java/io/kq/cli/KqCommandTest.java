@@ -140,18 +140,18 @@ class KqCommandTest {
 
     @Test
     void refusesWhatIsNotBuiltInOneLine() {
-        CommandRun run = run("kafka-transactions.sh list");
+        CommandRun run = run("kafka-share-groups.sh --list");
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.err())
                 .isEqualTo(
-                        "error: kafka-transactions is not supported in this version."
+                        "error: kafka-share-groups is not supported in this version."
                                 + " [UNSUPPORTED]\n"
                                 + "  next: kq --help (lists the supported commands)\n");
     }
 
     @Test
     void neverOffersInItsHelpWhatItWouldRefuse() {
-        assertThat(run("--help").out()).doesNotContain("  transactions");
+        assertThat(run("--help").out()).doesNotContain("  share-groups");
     }
 
     @Test

@@ -21,6 +21,9 @@ import io.kq.client.admin.ReplicaDescription;
 import io.kq.client.admin.TopicCreated;
 import io.kq.client.admin.TopicDescription;
 import io.kq.client.admin.TrafficCounts;
+import io.kq.client.admin.TransactionDescription;
+import io.kq.client.admin.TransactionFilter;
+import io.kq.client.admin.TransactionListing;
 import io.kq.client.admin.VoterChange;
 import io.kq.client.group.GroupOffset;
 import io.kq.client.metadata.NodeAddress;
@@ -39,6 +42,7 @@ import io.kq.client.rpc.access.QuotaCalls;
 import io.kq.client.rpc.access.UserCalls;
 import io.kq.client.rpc.group.GroupCalls;
 import io.kq.client.rpc.login.Credentials;
+import io.kq.client.rpc.transaction.TransactionCalls;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.AclFilter;
@@ -80,6 +84,8 @@ final class AdminClient implements KqAdmin {
     private final QuotaCalls quotas;
     private final UserCalls users;
     private final ReplicaCalls replicas;
+    private final TransactionCalls transactions;
+    private final OffsetCalls stableOffsets;
 
     AdminClient(ClientConfig config) {
         List<NodeAddress> addresses = NodeAddress.parseAll(config.bootstrapServers());
@@ -99,6 +105,8 @@ final class AdminClient implements KqAdmin {
         calls = new AdminCalls(unary, RandomSource.secure());
         operator = new OperatorCalls(unary, RandomSource.secure());
         offsets = new OffsetCalls(unary);
+        stableOffsets = offsets.readCommitted();
+        transactions = new TransactionCalls(unary);
         deletions = new DeletionCalls(unary);
         groups = new GroupCalls(unary);
         replicas = new ReplicaCalls(unary);
@@ -386,6 +394,32 @@ final class AdminClient implements KqAdmin {
     public CompletableFuture<Set<String>> removeGroupMembers(
             String group, Set<String> instanceIds) {
         return groups.removeMembers(group, instanceIds);
+    }
+
+    @Override
+    public CompletableFuture<List<TransactionListing>> listTransactions(TransactionFilter filter) {
+        return transactions.list(filter);
+    }
+
+    @Override
+    public CompletableFuture<TransactionDescription> describeTransaction(String transactionalId) {
+        return transactions.describe(transactionalId);
+    }
+
+    @Override
+    public CompletableFuture<Void> abortTransaction(String transactionalId) {
+        return transactions.abort(transactionalId);
+    }
+
+    @Override
+    public CompletableFuture<Void> abortHangingTransaction(ProducerDescription producer) {
+        return transactions.abortHanging(producer);
+    }
+
+    @Override
+    public CompletableFuture<Map<TopicPartition, Long>> listStableOffsets(
+            Set<TopicPartition> partitions) {
+        return stableOffsets.find(partitions.stream().map(StartOffsets::latest).toList());
     }
 
     @Override

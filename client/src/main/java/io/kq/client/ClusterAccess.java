@@ -8,7 +8,6 @@ import io.kq.client.rpc.ClientLoop;
 import io.kq.client.rpc.ClusterCalls;
 import io.kq.client.rpc.MetadataStreams;
 import io.kq.client.rpc.NodeChannels;
-import io.kq.client.rpc.OffsetCalls;
 import io.kq.client.rpc.UnaryCalls;
 import io.kq.client.rpc.login.Credentials;
 import io.kq.protocol.RejectedException;
@@ -35,7 +34,7 @@ final class ClusterAccess {
     private final ClusterView view;
     private final NodeRoutes routes;
     private final ClusterCalls calls;
-    private final OffsetCalls offsets;
+    private final UnaryCalls unary;
 
     /**
      * With what {@code start} gives, which ends with this.
@@ -52,10 +51,9 @@ final class ClusterAccess {
         this.config = config;
         loop = start.get();
         channels = new NodeChannels(loop, config.clientId(), config.traceParent(), credentials);
-        UnaryCalls unary =
-                new UnaryCalls(loop, channels, clock, this::addresses, config.requestTimeout());
+        unary = new UnaryCalls(loop, channels, clock, this::addresses, config.requestTimeout());
         calls = new ClusterCalls(unary, random, config.autoCreateTopics());
-        offsets = new OffsetCalls(unary);
+
         view = new ClusterView(loop, clock, new MetadataStreams(loop, channels), calls, bootstrap);
         routes = new NodeRoutes(view, clock);
     }
@@ -93,8 +91,8 @@ final class ClusterAccess {
         return calls;
     }
 
-    OffsetCalls offsets() {
-        return offsets;
+    UnaryCalls unary() {
+        return unary;
     }
 
     /** A topic, once a node has told of it; fails with TOPIC_NOT_FOUND or UNREACHABLE. */

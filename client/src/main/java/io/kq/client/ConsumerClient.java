@@ -6,6 +6,7 @@ import io.kq.client.fetch.RecordPoller;
 import io.kq.client.metadata.TopicView;
 import io.kq.client.rpc.ClientLoop;
 import io.kq.client.rpc.FetchStreams;
+import io.kq.client.rpc.OffsetCalls;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
@@ -33,6 +34,7 @@ final class ConsumerClient implements KqConsumer {
     private static final Logger LOG = LoggerFactory.getLogger(ConsumerClient.class);
 
     private final ClusterAccess cluster;
+    private final OffsetCalls lookup;
     private final RecordPoller poller;
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -51,6 +53,9 @@ final class ConsumerClient implements KqConsumer {
                         },
                         client.requestTimeout());
         cluster = new ClusterAccess(() -> ClientLoop.ofReader(this::onBug), client);
+        boolean readCommitted = config.isolation() == ConsumerConfig.Isolation.READ_COMMITTED;
+        OffsetCalls offsets = new OffsetCalls(cluster.unary());
+        lookup = readCommitted ? offsets.readCommitted() : offsets;
         poller =
                 new RecordPoller(
                         cluster.loop(),
@@ -62,8 +67,9 @@ final class ConsumerClient implements KqConsumer {
                                 new FetchStreams(
                                         cluster.loop(),
                                         cluster.channels(),
-                                        config.partitionBytesMax()),
-                                cluster.offsets()));
+                                        config.partitionBytesMax(),
+                                        readCommitted),
+                                lookup));
     }
 
     private void onBug(String where, Throwable bug) {
@@ -80,6 +86,11 @@ final class ConsumerClient implements KqConsumer {
 
     ClusterAccess cluster() {
         return cluster;
+    }
+
+    /** Finds offsets at the consumer's isolation level. */
+    OffsetCalls lookup() {
+        return lookup;
     }
 
     /** Has the topic followed, if there is one: it will be wanted soon. Does not wait. */
@@ -106,7 +117,7 @@ final class ConsumerClient implements KqConsumer {
     @Override
     public void assign(Map<TopicPartition, Position> positions) {
         checkExist(positions.keySet());
-        poller.assign(cluster.await(StartOffsets.resolveToRead(positions, cluster.offsets())));
+        poller.assign(cluster.await(StartOffsets.resolveToRead(positions, lookup)));
     }
 
     /** Finds the topics all at once, and so has them followed. */
@@ -145,8 +156,7 @@ final class ConsumerClient implements KqConsumer {
     @Override
     public void seek(TopicPartition partition, Position position) {
         Map<TopicPartition, Long> offsets =
-                cluster.await(
-                        StartOffsets.resolveToRead(Map.of(partition, position), cluster.offsets()));
+                cluster.await(StartOffsets.resolveToRead(Map.of(partition, position), lookup));
         offsets.forEach(poller::seek);
     }
 
@@ -180,10 +190,8 @@ final class ConsumerClient implements KqConsumer {
             first.put(partition, Position.EARLIEST);
             last.put(partition, Position.LATEST);
         }
-        CompletableFuture<Map<TopicPartition, Long>> starts =
-                StartOffsets.resolve(first, cluster.offsets());
-        Map<TopicPartition, Long> ends =
-                cluster.await(StartOffsets.resolve(last, cluster.offsets()));
+        CompletableFuture<Map<TopicPartition, Long>> starts = StartOffsets.resolve(first, lookup);
+        Map<TopicPartition, Long> ends = cluster.await(StartOffsets.resolve(last, lookup));
         Map<TopicPartition, Range> ranges = new HashMap<>();
         cluster.await(starts)
                 .forEach(

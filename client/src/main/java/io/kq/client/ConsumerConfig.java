@@ -7,8 +7,26 @@ package io.kq.client;
  * @param prefetchBytesMax data on its way or waiting for {@code poll}: the credit granted to the
  *     brokers
  * @param reset what follows when a position no longer exists
+ * @param isolation which records of transactions it returns
  */
-public record ConsumerConfig(int partitionBytesMax, long prefetchBytesMax, Reset reset) {
+public record ConsumerConfig(
+        int partitionBytesMax, long prefetchBytesMax, Reset reset, Isolation isolation) {
+
+    /** With {@link Isolation#READ_UNCOMMITTED}. */
+    public ConsumerConfig(int partitionBytesMax, long prefetchBytesMax, Reset reset) {
+        this(partitionBytesMax, prefetchBytesMax, reset, Isolation.READ_UNCOMMITTED);
+    }
+
+    /** {@code isolation.level} */
+    public enum Isolation {
+        /** Also the records of open and aborted transactions. */
+        READ_UNCOMMITTED,
+        /**
+         * No aborted records. A partition ends at its last stable offset, before its oldest open
+         * transaction.
+         */
+        READ_COMMITTED
+    }
 
     /** What follows when a position no longer exists. */
     public enum Reset {
@@ -21,5 +39,10 @@ public record ConsumerConfig(int partitionBytesMax, long prefetchBytesMax, Reset
     /** 64 KiB a message, 4 MiB ahead, and no silent jump. */
     public static ConsumerConfig defaults() {
         return new ConsumerConfig(64 * 1024, 4L * 1024 * 1024, Reset.NONE);
+    }
+
+    /** The same with another isolation level. */
+    public ConsumerConfig withIsolation(Isolation level) {
+        return new ConsumerConfig(partitionBytesMax, prefetchBytesMax, reset, level);
     }
 }

@@ -3,6 +3,7 @@ package io.kq.client;
 import io.kq.client.fetch.ReadPosition;
 import io.kq.client.group.AssignmentListener;
 import io.kq.client.group.GroupConfig;
+import io.kq.client.group.GroupMetadata;
 import io.kq.client.group.GroupOffset;
 import io.kq.client.group.GroupSession;
 import io.kq.client.group.GroupStarts;
@@ -27,7 +28,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -50,6 +50,7 @@ final class GroupConsumerClient implements KqGroupConsumer {
     private final ConsumerClient reader;
     private final GroupSession session;
     private final GroupStarts starts;
+    private final MemberOffsets offsets;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /** Told by the application. */
@@ -64,9 +65,6 @@ final class GroupConsumerClient implements KqGroupConsumer {
     private MemberAssignment followed;
 
     private final Set<TopicPartition> reading = new TreeSet<>();
-
-    /** What was committed of each partition, or is on its way. What failed leaves by any thread. */
-    private final Map<TopicPartition, Long> committed = new ConcurrentHashMap<>();
 
     private long autoCommittedNanos;
     private long begunNanos;
@@ -86,7 +84,8 @@ final class GroupConsumerClient implements KqGroupConsumer {
                         new GroupStreams(
                                 cluster.loop(), cluster.channels(), group, RandomSource.secure()),
                         reader::wakeup);
-        this.starts = new GroupStarts(cluster.offsets(), clock, reader::wakeup);
+        this.offsets = new MemberOffsets(group.groupId(), reader, session);
+        this.starts = new GroupStarts(reader.lookup(), clock, reader::wakeup);
         this.followed = session.assignment();
         this.autoCommittedNanos = clock.nanoTime();
     }
@@ -229,7 +228,7 @@ final class GroupConsumerClient implements KqGroupConsumer {
         if (!gone.isEmpty()) {
             listener.onRevoked(Set.copyOf(gone));
             if (group.autoCommit().isPresent()) {
-                commitQuietly(positions(gone));
+                commitQuietly(gone);
             }
             forget(gone);
         }
@@ -241,7 +240,7 @@ final class GroupConsumerClient implements KqGroupConsumer {
     private void forget(Set<TopicPartition> partitions) {
         reader.remove(partitions);
         reading.removeAll(partitions);
-        committed.keySet().removeAll(partitions);
+        offsets.onStopped(partitions);
     }
 
     /**
@@ -261,7 +260,7 @@ final class GroupConsumerClient implements KqGroupConsumer {
         for (Map.Entry<TopicPartition, Optional<GroupOffset>> each :
                 newest.partitions().entrySet()) {
             TopicPartition partition = each.getKey();
-            if (reading.contains(partition)) {
+            if (reading.contains(partition) || newest.pending().contains(partition)) {
                 continue;
             }
             starts.offset(partition)
@@ -279,7 +278,7 @@ final class GroupConsumerClient implements KqGroupConsumer {
             starts.begun(begun);
             if (group.autoCommit().isPresent()) {
                 // Where it began, if that is news: who takes over would begin at a later end.
-                commitQuietly(positions(begun));
+                commitQuietly(begun);
             }
             listener.onAssigned(begun);
         }
@@ -297,12 +296,7 @@ final class GroupConsumerClient implements KqGroupConsumer {
             throw e;
         }
         reading.addAll(positions.keySet());
-        for (TopicPartition partition : positions.keySet()) {
-            // Also the group is told where it began, so that it begins there again.
-            followed.partitions()
-                    .getOrDefault(partition, Optional.empty())
-                    .ifPresent(at -> committed.put(partition, at.offset()));
-        }
+        positions.keySet().forEach(partition -> offsets.onStarted(partition, followed));
         return positions.keySet();
     }
 
@@ -329,39 +323,12 @@ final class GroupConsumerClient implements KqGroupConsumer {
         Duration every = group.autoCommit().orElse(null);
         if (every != null && now - autoCommittedNanos >= every.toNanos()) {
             autoCommittedNanos = now;
-            commitQuietly(positions(reading));
+            commitQuietly(reading);
         }
     }
 
-    /** Where reading has come to, as far as that is news to the group. */
-    private Map<TopicPartition, GroupOffset> positions(Set<TopicPartition> partitions) {
-        Map<TopicPartition, GroupOffset> positions = new HashMap<>();
-        for (TopicPartition partition : partitions) {
-            long position = reader.position(partition);
-            Long known = committed.get(partition);
-            if (known == null || known != position) {
-                positions.put(partition, GroupOffset.of(position));
-            }
-        }
-        return positions;
-    }
-
-    private void commitQuietly(Map<TopicPartition, GroupOffset> offsets) {
-        if (!offsets.isEmpty()) {
-            var unused =
-                    commitAsync(offsets)
-                            .whenComplete(
-                                    (done, failure) -> {
-                                        if (failure != null) {
-                                            LOG.warn(
-                                                    "Offset commit failed group={} offsets={}"
-                                                            + " cause={}",
-                                                    group.groupId(),
-                                                    offsets,
-                                                    failure.getMessage());
-                                        }
-                                    });
-        }
+    private void commitQuietly(Set<TopicPartition> partitions) {
+        var unused = offsets.commitChanged(partitions, followed);
     }
 
     @Override
@@ -370,42 +337,41 @@ final class GroupConsumerClient implements KqGroupConsumer {
     }
 
     @Override
-    public void commit(Map<TopicPartition, GroupOffset> offsets) {
-        reader.cluster().await(commitAsync(offsets));
+    public void commit(Map<TopicPartition, GroupOffset> wanted) {
+        reader.cluster().await(commitAsync(wanted));
     }
 
     @Override
     public CompletableFuture<Void> commitAsync() {
-        Map<TopicPartition, GroupOffset> all = new HashMap<>();
-        reading.forEach(
-                partition -> all.put(partition, GroupOffset.of(reader.position(partition))));
-        return commitAsync(all);
+        return commitAsync(positions());
     }
 
     @Override
     public CompletableFuture<Void> commitAsync(Map<TopicPartition, GroupOffset> wanted) {
-        if (wanted.isEmpty()) {
-            return CompletableFuture.completedFuture(null);
+        return offsets.commit(wanted, followed);
+    }
+
+    // ---- transactions
+
+    @Override
+    public Map<TopicPartition, GroupOffset> positions() {
+        return offsets.positions();
+    }
+
+    @Override
+    public GroupMetadata groupMetadata() {
+        if (group.autoCommit().isPresent()) {
+            throw new IllegalStateException(
+                    "a consumer whose offsets are sent in transactions needs"
+                            + " GroupConfig.withoutAutoCommit()");
         }
-        Map<TopicPartition, GroupOffset> offsets = new HashMap<>(wanted);
-        for (TopicPartition partition : reading) {
-            offsets.computeIfPresent(
-                    partition,
-                    (same, offset) -> {
-                        committed.put(partition, offset.offset());
-                        return offset.orIn(reader.leaderEpoch(partition, offset.offset()));
-                    });
-        }
-        CompletableFuture<Void> done =
-                reader.cluster().loop().awaited(session.commit(offsets, followed));
-        var unused =
-                done.whenComplete(
-                        (safe, failure) -> {
-                            if (failure != null) {
-                                offsets.forEach((p, at) -> committed.remove(p, at.offset()));
-                            }
-                        });
-        return done;
+        return new GroupMetadata(group.groupId(), followed.memberId(), followed.memberEpoch());
+    }
+
+    @Override
+    public void seekToCommitted() {
+        requireOpen();
+        offsets.seekToCommitted();
     }
 
     // ---- as any reader
@@ -414,9 +380,7 @@ final class GroupConsumerClient implements KqGroupConsumer {
     public void seek(TopicPartition partition, KqConsumer.Position position) {
         if (starting().contains(partition)) {
             reader.cluster()
-                    .await(
-                            StartOffsets.resolveToRead(
-                                    Map.of(partition, position), reader.cluster().offsets()))
+                    .await(StartOffsets.resolveToRead(Map.of(partition, position), reader.lookup()))
                     .forEach(starts::told);
         } else {
             reader.seek(partition, position);
@@ -476,7 +440,7 @@ final class GroupConsumerClient implements KqGroupConsumer {
         reader.wakeup();
         if (group.autoCommit().isPresent() && Thread.currentThread().equals(polling)) {
             // Also while there is no coordinator: the next one may be at work within the time.
-            awaitBriefly(commitAsync(positions(reading)).exceptionally(failure -> null));
+            awaitBriefly(offsets.commitChanged(reading, followed));
         }
         if (reader.cluster().loop().isCurrent()) {
             // In a callback, whose thread would have to do what this waits for.

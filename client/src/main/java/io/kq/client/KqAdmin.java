@@ -21,6 +21,9 @@ import io.kq.client.admin.ReplicaDescription;
 import io.kq.client.admin.TopicCreated;
 import io.kq.client.admin.TopicDescription;
 import io.kq.client.admin.TrafficCounts;
+import io.kq.client.admin.TransactionDescription;
+import io.kq.client.admin.TransactionFilter;
+import io.kq.client.admin.TransactionListing;
 import io.kq.client.admin.VoterChange;
 import io.kq.client.group.GroupOffset;
 import io.kq.protocol.ErrorCode;
@@ -327,7 +330,7 @@ public interface KqAdmin extends AutoCloseable {
                 new RejectedException(ErrorCode.UNSUPPORTED, "This KqAdmin cannot list replicas."));
     }
 
-    /** The idempotent producers that a partition's leader remembers, by producer id. */
+    /** The producers that a partition's leader remembers, by producer id. */
     default CompletableFuture<List<ProducerDescription>> listProducers(TopicPartition partition) {
         return CompletableFuture.failedFuture(
                 new RejectedException(
@@ -355,6 +358,50 @@ public interface KqAdmin extends AutoCloseable {
         return CompletableFuture.failedFuture(
                 new RejectedException(
                         ErrorCode.UNSUPPORTED, "This KqAdmin cannot remove members."));
+    }
+
+    /** The transactional ids that the caller may describe, in order. */
+    default CompletableFuture<List<TransactionListing>> listTransactions(TransactionFilter filter) {
+        return CompletableFuture.failedFuture(
+                new RejectedException(
+                        ErrorCode.UNSUPPORTED, "This KqAdmin cannot list transactions."));
+    }
+
+    /** Fails with TRANSACTIONAL_ID_NOT_FOUND. */
+    default CompletableFuture<TransactionDescription> describeTransaction(String transactionalId) {
+        return CompletableFuture.failedFuture(
+                new RejectedException(
+                        ErrorCode.UNSUPPORTED, "This KqAdmin cannot describe transactions."));
+    }
+
+    /**
+     * Aborts an id's open transaction in all its partitions and groups, as its timeout would.
+     * Succeeds if the latest transaction is aborted already, and fails with INVALID_TXN_STATE if it
+     * is committed or there is none.
+     */
+    default CompletableFuture<Void> abortTransaction(String transactionalId) {
+        return CompletableFuture.failedFuture(
+                new RejectedException(
+                        ErrorCode.UNSUPPORTED, "This KqAdmin cannot abort transactions."));
+    }
+
+    /**
+     * Aborts a producer's open transaction in one partition, without its coordinator. That breaks
+     * atomicity, so use it only if no coordinator knows the transaction. Succeeds if none is open,
+     * and fails if the producer has moved on since {@link #listProducers} described it.
+     */
+    default CompletableFuture<Void> abortHangingTransaction(ProducerDescription producer) {
+        return CompletableFuture.failedFuture(
+                new RejectedException(
+                        ErrorCode.UNSUPPORTED, "This KqAdmin cannot abort transactions."));
+    }
+
+    /** The last stable offsets, at which {@code read_committed} consumers wait. */
+    default CompletableFuture<Map<TopicPartition, Long>> listStableOffsets(
+            Set<TopicPartition> partitions) {
+        return CompletableFuture.failedFuture(
+                new RejectedException(
+                        ErrorCode.UNSUPPORTED, "This KqAdmin cannot list stable offsets."));
     }
 
     /** Forgets a broker that is down and has no replicas. */

@@ -2,10 +2,12 @@ package io.kq.client;
 
 import io.kq.client.group.AssignmentListener;
 import io.kq.client.group.GroupConfig;
+import io.kq.client.group.GroupMetadata;
 import io.kq.client.group.GroupOffset;
 import io.kq.client.group.Subscription;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -51,8 +53,8 @@ public interface KqGroupConsumer extends KqReader {
     Set<TopicPartition> assignment();
 
     /**
-     * What is the member's too, but is not read yet: where it begins is being found out. Its {@link
-     * #position} is -1.
+     * What is the member's too, but is not read yet: where it begins is being found out, or depends
+     * on a transaction that has not completed. Its {@link #position} is -1.
      */
     Set<TopicPartition> starting();
 
@@ -72,6 +74,37 @@ public interface KqGroupConsumer extends KqReader {
 
     /** The same with these offsets. */
     CompletableFuture<Void> commitAsync(Map<TopicPartition, GroupOffset> offsets);
+
+    /** The position of each assigned partition: the offsets that {@link #commit()} would commit. */
+    default Map<TopicPartition, GroupOffset> positions() {
+        Map<TopicPartition, GroupOffset> positions = new HashMap<>();
+        assignment()
+                .forEach(
+                        partition -> positions.put(partition, GroupOffset.of(position(partition))));
+        return positions;
+    }
+
+    /**
+     * This member as of the last {@link #poll}, for {@link
+     * KqTransactionalProducer#sendOffsetsToTransaction}. End the transaction before the next poll,
+     * or in {@link AssignmentListener#onRevoked} and {@link AssignmentListener#onLost}.
+     *
+     * @throws IllegalStateException if the consumer commits automatically, which would commit the
+     *     input of aborted transactions
+     */
+    default GroupMetadata groupMetadata() {
+        throw new UnsupportedOperationException("this consumer does not support transactions");
+    }
+
+    /**
+     * Moves each assigned partition back to the group's committed offset, or without one to where
+     * this consumer started it. Call it after aborting a transaction, to read its input again.
+     *
+     * @throws RejectedException nothing has moved: repeat the call before the next poll
+     */
+    default void seekToCommitted() {
+        throw new UnsupportedOperationException("this consumer does not support transactions");
+    }
 
     /** Why it is not in its group now, though it tries; empty: it is. Any thread. */
     Optional<RejectedException> trouble();

@@ -18,7 +18,7 @@ public interface KqProducer extends AutoCloseable {
      * @throws io.kq.protocol.RejectedException INVALID_ARGUMENT if an address is malformed
      */
     static KqProducer open(ClientConfig client, ProducerConfig config) {
-        return new ProducerClient(client, config);
+        return new ProducerClient(client, config, "");
     }
 
     /**

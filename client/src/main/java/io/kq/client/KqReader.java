@@ -26,7 +26,10 @@ public interface KqReader extends AutoCloseable {
     /** Offset of the next record that {@link #poll} gives for the partition. */
     long position(TopicPartition partition);
 
-    /** First and next offset of a partition now: [log start, high watermark). */
+    /**
+     * First and next offset of a partition now: [log start, high watermark). With {@code
+     * READ_COMMITTED} it ends at the last stable offset.
+     */
     Map<TopicPartition, KqConsumer.Range> offsets(Set<TopicPartition> partitions);
 
     /**

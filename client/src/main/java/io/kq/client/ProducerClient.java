@@ -38,8 +38,9 @@ final class ProducerClient implements KqProducer {
     private final Accumulator accumulator;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    ProducerClient(ClientConfig client, ProducerConfig config) {
-        ProducerSettings settings = settings(client, config);
+    /** A producer that is transactional unless {@code transactionalId} is empty. */
+    ProducerClient(ClientConfig client, ProducerConfig config, String transactionalId) {
+        ProducerSettings settings = settings(client, config, transactionalId);
         cluster =
                 new ClusterAccess(
                         () ->
@@ -62,11 +63,21 @@ final class ProducerClient implements KqProducer {
                                         cluster.loop(),
                                         cluster.channels(),
                                         settings.acks(),
-                                        settings.requestTimeout()),
+                                        settings.requestTimeout(),
+                                        transactionalId),
                                 cluster.calls()));
     }
 
-    private static ProducerSettings settings(ClientConfig client, ProducerConfig config) {
+    ClusterAccess cluster() {
+        return cluster;
+    }
+
+    Accumulator accumulator() {
+        return accumulator;
+    }
+
+    private static ProducerSettings settings(
+            ClientConfig client, ProducerConfig config, String transactionalId) {
         return new ProducerSettings(
                 switch (config.acks()) {
                     case NONE -> AckMode.NONE;
@@ -86,7 +97,8 @@ final class ProducerClient implements KqProducer {
                     case SNAPPY -> CompressionCodec.SNAPPY;
                     case LZ4 -> CompressionCodec.LZ4;
                     case ZSTD -> CompressionCodec.ZSTD;
-                });
+                },
+                transactionalId);
     }
 
     /** After a bug nothing is known of what was sent: nobody is left waiting. */
@@ -99,10 +111,14 @@ final class ProducerClient implements KqProducer {
 
     @Override
     public CompletableFuture<RecordMetadata> send(ProducerRecord record) {
-        long timestampMillis = timestampMillis(record);
-        PendingSend pending = new PendingSend(record.topic(), timestampMillis);
-        send(record, timestampMillis, pending);
+        PendingSend pending = pending(record);
+        send(record, pending.timestampMillis(), pending);
         return pending;
+    }
+
+    /** The future of a record that is about to be sent. */
+    PendingSend pending(ProducerRecord record) {
+        return new PendingSend(record.topic(), timestampMillis(record));
     }
 
     @Override
@@ -114,7 +130,7 @@ final class ProducerClient implements KqProducer {
         return record.timestampMillis() >= 0 ? record.timestampMillis() : clock.epochMillis();
     }
 
-    private void send(ProducerRecord record, long timestampMillis, SendCallback callback) {
+    void send(ProducerRecord record, long timestampMillis, SendCallback callback) {
         accumulator.send(
                 record.topic(),
                 record.partition(),
@@ -183,7 +199,7 @@ final class ProducerClient implements KqProducer {
     }
 
     /** A send that is not done: the caller's future, and all that the producer keeps per record. */
-    private static final class PendingSend extends CompletableFuture<RecordMetadata>
+    static final class PendingSend extends CompletableFuture<RecordMetadata>
             implements SendCallback {
 
         private final String topic;
@@ -192,6 +208,10 @@ final class ProducerClient implements KqProducer {
         PendingSend(String topic, long timestampMillis) {
             this.topic = topic;
             this.timestampMillis = timestampMillis;
+        }
+
+        long timestampMillis() {
+            return timestampMillis;
         }
 
         @Override

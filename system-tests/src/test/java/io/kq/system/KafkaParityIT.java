@@ -88,7 +88,7 @@ class KafkaParityIT {
             assertThat(through(node, "describe-producers -t orders").out().lines().skip(1))
                     .singleElement()
                     .asString()
-                    .matches("orders +0 +\\d+ +0 +2 +\\S+Z");
+                    .matches("orders +0 +\\d+ +0 +2 +\\S+Z +-");
         }
         assertThat(through(0, "describe-producers -t orders --partition 9").err())
                 .contains("PARTITION_NOT_FOUND");

@@ -11,7 +11,9 @@ import io.kq.client.ConsumerConfig.Reset;
 import io.kq.client.KqConsumer;
 import io.kq.client.group.GroupConfig;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -126,7 +128,11 @@ public final class ConsumeCommand implements Callable<Integer> {
         @Option(
                 names = "--isolation-level",
                 paramLabel = "L",
-                description = "read_uncommitted or read_committed; they behave the same.")
+                description = {
+                    "read_uncommitted (default), or read_committed:",
+                    "skip aborted records, and wait for open",
+                    "transactions."
+                })
         @Nullable String isolation;
     }
 
@@ -136,8 +142,12 @@ public final class ConsumeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        Map<String, String> typed =
+                new LinkedHashMap<>(
+                        KafkaProperties.parse("--consumer-property", reading.properties));
         if (reading.isolation != null) {
-            ConsumerProperties.checkIsolation(reading.isolation);
+            // As in Kafka, the option overrides the setting.
+            typed.put(ConsumerProperties.ISOLATION, reading.isolation);
         }
         start.check();
         Pattern include = pattern();
@@ -145,7 +155,7 @@ public final class ConsumeCommand implements Callable<Integer> {
                 Session.open(
                         shell,
                         global,
-                        KafkaProperties.parse("--consumer-property", reading.properties),
+                        typed,
                         OutputFormat.TABLE,
                         OutputFormat.JSON,
                         OutputFormat.JSONL)) {

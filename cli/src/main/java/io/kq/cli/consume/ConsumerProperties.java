@@ -3,6 +3,7 @@ package io.kq.cli.consume;
 import io.kq.cli.failure.CommandFailure;
 import io.kq.cli.shell.Session;
 import io.kq.client.ConsumerConfig;
+import io.kq.client.ConsumerConfig.Isolation;
 import io.kq.client.ConsumerConfig.Reset;
 import io.kq.client.KqConsumer.Position;
 import io.kq.client.group.GroupConfig;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Kafka's consumer settings as kq's. */
 public final class ConsumerProperties {
 
+    static final String ISOLATION = "isolation.level";
     private static final String COMMIT_INTERVAL = "auto.commit.interval.ms";
 
     private static final Set<String> KNOWN =
@@ -22,7 +24,7 @@ public final class ConsumerProperties {
                     "auto.offset.reset",
                     "max.partition.fetch.bytes",
                     "fetch.max.bytes",
-                    "isolation.level",
+                    ISOLATION,
                     "group.id",
                     "group.instance.id",
                     "client.id",
@@ -33,16 +35,16 @@ public final class ConsumerProperties {
                     COMMIT_INTERVAL);
 
     private final Map<String, String> properties;
+    private final Isolation isolation;
 
     private ConsumerProperties(Map<String, String> properties) {
         this.properties = properties;
+        this.isolation = isolation(properties.getOrDefault(ISOLATION, "read_uncommitted"));
     }
 
     /** Checks the session's. */
     static ConsumerProperties of(Session session) {
-        ConsumerProperties known = new ConsumerProperties(session.properties(KNOWN));
-        checkIsolation(known.properties.getOrDefault("isolation.level", "read_uncommitted"));
-        return known;
+        return new ConsumerProperties(session.properties(KNOWN));
     }
 
     /**
@@ -64,7 +66,8 @@ public final class ConsumerProperties {
         return new ConsumerConfig(
                 bytes("max.partition.fetch.bytes", defaults.partitionBytesMax()),
                 bytes("fetch.max.bytes", (int) defaults.prefetchBytesMax()),
-                reset().orElse(reset));
+                reset().orElse(reset),
+                isolation);
     }
 
     /**
@@ -125,12 +128,16 @@ public final class ConsumerProperties {
         throw CommandFailure.usage(key + ": '" + text + "' is not a number of milliseconds");
     }
 
-    /** Without transactions all that can be read is committed: both levels are the same. */
-    static void checkIsolation(String level) {
-        if (!level.equals("read_committed") && !level.equals("read_uncommitted")) {
-            throw CommandFailure.usage(
-                    "isolation level '" + level + "' is not read_committed or read_uncommitted");
-        }
+    private static Isolation isolation(String level) {
+        return switch (level) {
+            case "read_committed" -> Isolation.READ_COMMITTED;
+            case "read_uncommitted" -> Isolation.READ_UNCOMMITTED;
+            default ->
+                    throw CommandFailure.usage(
+                            "isolation level '"
+                                    + level
+                                    + "' is not read_committed or read_uncommitted");
+        };
     }
 
     /** Kafka refuses the same. */

@@ -14,6 +14,7 @@ import io.kq.protocol.TopicPartition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -21,10 +22,14 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code kq describe-producers}: the idempotent producers of partitions. */
+/** {@code kq describe-producers}: the producers of partitions. */
 @Command(
         customSynopsis = "kq describe-producers --topic T [--partition N] [OPTIONS]",
-        description = {"", "List the idempotent producers that each partition's leader remembers."},
+        description = {
+            "",
+            "List the idempotent and transactional producers that each partition's leader",
+            "remembers. TRANSACTION-START is the first offset of an open transaction."
+        },
         footer = {
             "",
             "Examples:",
@@ -100,8 +105,11 @@ public final class DescribeProducersCommand implements Callable<Integer> {
                         "PRODUCER-ID",
                         "EPOCH",
                         "LAST-SEQUENCE",
-                        "LAST-TIMESTAMP");
+                        "LAST-TIMESTAMP",
+                        "TRANSACTION-START");
+
         for (ProducerDescription producer : producers) {
+            OptionalLong start = producer.transactionStartOffset();
             table.row(
                     producer.partition().topic(),
                     Integer.toString(producer.partition().partition()),
@@ -110,7 +118,8 @@ public final class DescribeProducersCommand implements Callable<Integer> {
                     Integer.toString(producer.lastSequence()),
                     producer.lastTimestampMillis() < 0
                             ? "-"
-                            : Instant.ofEpochMilli(producer.lastTimestampMillis()).toString());
+                            : Instant.ofEpochMilli(producer.lastTimestampMillis()).toString(),
+                    start.isPresent() ? Long.toString(start.getAsLong()) : "-");
         }
         return table;
     }
@@ -123,6 +132,8 @@ public final class DescribeProducersCommand implements Callable<Integer> {
         json.name("producerEpoch").value(producer.producerEpoch());
         json.name("lastSequence").value(producer.lastSequence());
         json.time("lastTimestamp", producer.lastTimestampMillis());
+        producer.transactionStartOffset()
+                .ifPresent(offset -> json.name("transactionStartOffset").value(offset));
         json.endObject();
     }
 }

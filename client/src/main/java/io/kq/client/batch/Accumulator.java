@@ -353,6 +353,18 @@ public final class Accumulator implements ClusterListener {
         return new RejectedException(ErrorCode.NOT_READY, "The producer is closed.");
     }
 
+    // ---- transactions
+
+    /** Sets the producer id and epoch of the next transaction. No record may be outstanding. */
+    public CompletableFuture<Void> useIdentity(ProducerIdentity identity) {
+        return sender.useIdentity(identity);
+    }
+
+    /** Fails all records taken so far, and sends nothing more until {@link #useIdentity}. */
+    public void discard(RejectedException why) {
+        sender.discard(why);
+    }
+
     // ---- ends
 
     /** Sends all that was taken so far; completes when each of it is acknowledged or has failed. */

@@ -1,5 +1,7 @@
 package io.kq.client.batch;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.kq.client.metadata.NodeAddress;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -55,6 +57,7 @@ final class NodeSender implements ProduceLink.Listener {
     private final ProducerSettings settings;
     private final Owner owner;
     private final NowNanos clock;
+    private final int headBytesMax;
 
     /** By correlation id, oldest first. */
     private final Map<Long, Attempt> attempts = new LinkedHashMap<>();
@@ -93,6 +96,7 @@ final class NodeSender implements ProduceLink.Listener {
         this.settings = settings;
         this.owner = owner;
         this.clock = clock;
+        this.headBytesMax = HEAD_BYTES_MAX + settings.transactionalId().getBytes(UTF_8).length;
         this.throttledNanos = clock.nanoTime();
         this.throttledUntilNanos = throttledNanos;
     }
@@ -125,8 +129,8 @@ final class NodeSender implements ProduceLink.Listener {
                         partition.topic(),
                         partition.topicId(),
                         partition.queue().partition(),
-                        batch.bytes(settings.codec()));
-        int bytes = outgoing.bytes().remaining() + outgoing.topic().length() + HEAD_BYTES_MAX;
+                        batch.bytes(settings.codec(), settings.isTransactional()));
+        int bytes = outgoing.bytes().remaining() + outgoing.topic().length() + headBytesMax;
         if (!gathered.isEmpty() && gatheredBytes + bytes > ProducerSettings.TRANSPORT_BYTES_MAX) {
             transmit();
         }

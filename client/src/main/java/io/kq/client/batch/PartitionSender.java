@@ -5,7 +5,6 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import io.kq.runtime.Invariant;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -26,9 +25,6 @@ import org.jspecify.annotations.Nullable;
  * fail for good.
  */
 final class PartitionSender {
-
-    private static final Duration PAUSE_MIN = Duration.ofMillis(20);
-    private static final Duration PAUSE_MAX = Duration.ofMillis(500);
 
     /** What the rules need from outside. */
     interface Environment {
@@ -78,12 +74,9 @@ final class PartitionSender {
     /** Counts the batches that were numbered. */
     private long nextOrdinal;
 
-    private long notBeforeNanos;
+    private final SendRetries retries;
 
     private final Patience patience;
-
-    /** Refusals since the last acceptance. */
-    private int failures;
 
     private PartitionLeader leader = PartitionLeader.NONE;
     private @Nullable RejectedException lastRefusal;
@@ -100,7 +93,7 @@ final class PartitionSender {
         this.queue = queue;
         this.settings = settings;
         this.environment = environment;
-        this.notBeforeNanos = nowNanos;
+        this.retries = new SendRetries(settings.idempotent(), nowNanos);
         this.patience = new Patience(settings.deliveryTimeout(), nowNanos);
     }
 
@@ -169,6 +162,11 @@ final class PartitionSender {
         nextSequence = 0;
     }
 
+    /** Nothing new is sent until {@link #setIdentity}. */
+    void clearIdentity() {
+        identity = null;
+    }
+
     // ---- sending
 
     /**
@@ -181,7 +179,7 @@ final class PartitionSender {
             settling = false;
         }
         if (settling
-                || nowNanos - notBeforeNanos < 0
+                || retries.isBackingOff(nowNanos)
                 || (sentCount > 0 && node != to)
                 || sentCount >= inFlightMax()) {
             return null;
@@ -242,7 +240,7 @@ final class PartitionSender {
         attemptEnded(batch, true);
         pending.remove(batch);
         confirmed |= batch.isNumberedBy(identity);
-        failures = 0;
+        retries.onAcknowledged();
         lastRefusal = null;
         environment.acknowledge(this, batch, baseOffset);
     }
@@ -260,10 +258,10 @@ final class PartitionSender {
         if (willBeRenumbered) {
             return;
         }
-        if (isSequenceError(why.code())) {
+        if (SendRetries.isSequenceError(why.code())) {
             sequenceRefused(batch, why, nowNanos);
-        } else if (mayRetry(why)) {
-            pause(why, nowNanos);
+        } else if (retries.mayRetry(why)) {
+            retries.backOff(why, nowNanos);
         } else if (!splits(batch, why)) {
             failForGood(batch, why);
         }
@@ -283,17 +281,13 @@ final class PartitionSender {
         }
         int index = pending.indexOf(batch);
         pending.remove(index);
-        pending.addAll(index, batch.halves());
-        if (settings.idempotent()) {
+        // A transaction has no other identity under which to number them.
+        boolean keepsNumbers = settings.isTransactional();
+        pending.addAll(index, keepsNumbers ? batch.numberedHalves() : batch.halves());
+        if (settings.idempotent() && !keepsNumbers) {
             gapFrom(index);
         }
         return true;
-    }
-
-    private static boolean isSequenceError(ErrorCode code) {
-        return code == ErrorCode.OUT_OF_ORDER_SEQUENCE
-                || code == ErrorCode.UNKNOWN_PRODUCER_ID
-                || code == ErrorCode.FENCED_PRODUCER_EPOCH;
     }
 
     /**
@@ -301,39 +295,17 @@ final class PartitionSender {
      * broker has lost what it knew of this producer, or a part of the log.
      */
     private void sequenceRefused(ProducerBatch batch, RejectedException why, long nowNanos) {
-        pause(why, nowNanos);
+        retries.backOff(why, nowNanos);
         if (pending.get(0) != batch) {
             return;
         }
         if (batch.maybeWritten()) {
             failForGood(batch, why.indefinite());
+        } else if (settings.isTransactional()) {
+            failForGood(batch, why);
         } else {
             gapFrom(0);
         }
-    }
-
-    /** Any unknown outcome is resolved by asking again under the same number. */
-    private boolean mayRetry(RejectedException why) {
-        return why.code().isRetriable()
-                || isUnknownThere(why)
-                || (settings.idempotent() && !why.definite());
-    }
-
-    /**
-     * Some node has told of the topic, so that this one is behind, as after the topic was made just
-     * now. Where it is really gone, {@link #abandon} follows. A refusal that names the caller is
-     * about what he may see, and no other node says otherwise.
-     */
-    private static boolean isUnknownThere(RejectedException why) {
-        return why.code().isUnknownPartition() && !why.metadata().containsKey("principal");
-    }
-
-    /** The first "somebody else leads" is followed at once: it costs one message. */
-    private void pause(RejectedException why, long nowNanos) {
-        boolean atOnce = failures == 0 && why.code().retry() == ErrorCode.Retry.REFRESH_METADATA;
-        long pauseNanos = PAUSE_MIN.toNanos() << Math.min(failures, 5);
-        failures++;
-        notBeforeNanos = nowNanos + (atOnce ? 0 : Math.min(pauseNanos, PAUSE_MAX.toNanos()));
     }
 
     /** The stream that carried the attempt is over. */
@@ -350,7 +322,7 @@ final class PartitionSender {
         leader = now;
         queue.setLed(now.isKnown());
         if (isNews && now.isKnown()) {
-            notBeforeNanos = nowNanos;
+            retries.onNewLeader(nowNanos);
         }
         if (moved && sentCount > 0) {
             recall();
@@ -482,6 +454,17 @@ final class PartitionSender {
 
     /** The partition is no more, or the producer: everything fails. */
     void abandon(RejectedException why) {
+        failPending(why);
+        queue.close().forEach(batch -> environment.fail(this, batch, why));
+    }
+
+    /** Everything fails, but the partition takes new records. */
+    void discard(RejectedException why, long nowNanos) {
+        failPending(why);
+        failWaiting(nowNanos, () -> why);
+    }
+
+    private void failPending(RejectedException why) {
         List<ProducerBatch> all = List.copyOf(pending);
         pending.clear();
         for (ProducerBatch batch : all) {
@@ -492,6 +475,5 @@ final class PartitionSender {
             }
             environment.fail(this, batch, unknown ? why.indefinite() : why);
         }
-        queue.close().forEach(batch -> environment.fail(this, batch, why));
     }
 }

@@ -10,6 +10,7 @@ import io.kq.protocol.record.RecordReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,7 +95,7 @@ final class ProducerBatch {
     // ---- on its way: on the loop
 
     /** The batch's bytes under its present number. */
-    ByteBuffer bytes(CompressionCodec codec) {
+    ByteBuffer bytes(CompressionCodec codec, boolean transactional) {
         ByteBuffer built = bytes;
         ProducerIdentity writer = identity;
         if (built == null) {
@@ -102,6 +103,9 @@ final class ProducerBatch {
                     writer == null
                             ? builder.build(codec)
                             : builder.build(codec, writer.producerId(), writer.epoch(), sequence);
+            if (transactional) {
+                RecordBatchBuilder.markTransactional(built);
+            }
             bytes = built;
         } else if (!stamped && writer != null) {
             RecordBatchBuilder.stampProducer(built, writer.producerId(), writer.epoch(), sequence);
@@ -213,6 +217,15 @@ final class ProducerBatch {
         first.onEnd(endBoth);
         second.onEnd(endBoth);
         return List.of(first, second);
+    }
+
+    /** The same under this batch's sequences, so that later batches keep theirs. */
+    List<ProducerBatch> numberedHalves() {
+        ProducerIdentity writer = Objects.requireNonNull(identity);
+        List<ProducerBatch> halves = halves();
+        halves.get(0).number(writer, sequence, ordinal);
+        halves.get(1).number(writer, halves.get(0).nextSequence(), ordinal);
+        return halves;
     }
 
     private ProducerBatch part(RecordReader records, int from, int to, long reserved) {

@@ -12,6 +12,7 @@ import java.time.Duration;
  * @param blockMax longest wait for room or for a topic
  * @param deliveryTimeout age at which a batch that is not done fails
  * @param requestTimeout a batch that is not answered after this, and a little, is lost
+ * @param transactionalId empty unless the producer is transactional
  */
 public record ProducerSettings(
         AckMode acks,
@@ -22,13 +23,18 @@ public record ProducerSettings(
         Duration blockMax,
         Duration deliveryTimeout,
         Duration requestTimeout,
-        CompressionCodec codec) {
+        CompressionCodec codec,
+        String transactionalId) {
 
     /**
      * Largest batch that any node's transport takes: its bound of one message is 4 MiB, and the
      * fields beside the batch need some of it. A topic's {@code max.message.bytes} can allow more.
      */
     public static final int TRANSPORT_BYTES_MAX = 4 * 1024 * 1024 - 4096;
+
+    boolean isTransactional() {
+        return !transactionalId.isEmpty();
+    }
 
     /** Linger, but no batch waits until it fails. */
     Duration lingerMax() {

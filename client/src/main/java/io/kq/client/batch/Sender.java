@@ -52,6 +52,7 @@ final class Sender implements ClusterListener {
     private final NodeRoutes routes;
     private final ProduceLinks links;
     private final IdentitySupply identities;
+    private final TransactionIdentity transaction = new TransactionIdentity();
     private final BufferBudget budget;
     private final BuilderPool pool;
     private final Gathering gathering;
@@ -115,7 +116,7 @@ final class Sender implements ClusterListener {
             partition.leaderIs(topic.partitions().get(queue.partition()), nowNanos);
             partitions.add(partition);
         }
-        if (settings.idempotent()) {
+        if (settings.idempotent() && !settings.isTransactional()) {
             identities.askShared();
         }
     }
@@ -192,7 +193,9 @@ final class Sender implements ClusterListener {
         if (!partition.leader().isKnown()) {
             return;
         }
-        if (partition.wantsIdentity()) {
+        if (partition.wantsIdentity() && settings.isTransactional()) {
+            transaction.giveTo(partition, nowNanos);
+        } else if (partition.wantsIdentity()) {
             identities.giveTo(partition);
         }
         NodeSender node = nodeFor(partition.leader().nodeId());
@@ -292,6 +295,26 @@ final class Sender implements ClusterListener {
     /** Whether room comes late only as a quota says so. Any thread. */
     boolean isThrottled() {
         return clock.nanoTime() - throttledNanos < THROTTLED.toNanos();
+    }
+
+    // ---- transactions
+
+    /** See {@link Accumulator#useIdentity}. */
+    CompletableFuture<Void> useIdentity(ProducerIdentity identity) {
+        return CompletableFuture.runAsync(() -> transaction.set(identity), loop::submit);
+    }
+
+    /** See {@link Accumulator#discard}. */
+    void discard(RejectedException why) {
+        loop.submit(
+                () -> {
+                    transaction.set(null);
+                    long nowNanos = clock.nanoTime();
+                    topics.values().stream()
+                            .flatMap(List::stream)
+                            .toList()
+                            .forEach(partition -> partition.discard(why, nowNanos));
+                });
     }
 
     // ---- ends

@@ -9,7 +9,6 @@ import io.kq.runtime.EventLoop;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -291,7 +290,7 @@ public final class GroupSession {
         trouble = why;
         commits.failAll(why);
         pulse.settled();
-        assignment = new MemberAssignment(incarnation, nextAssignment++, 0, Map.of(), false);
+        assignment = MemberAssignment.empty(incarnation, nextAssignment++);
         onNews.run();
     }
 
@@ -399,17 +398,11 @@ public final class GroupSession {
         }
 
         @Override
-        public void onAssignment(
-                int version,
-                int memberEpoch,
-                Map<TopicPartition, Optional<GroupOffset>> partitions,
-                boolean awaitsRelease) {
+        public void onAssignment(SessionLink.Assigned assigned) {
             if (isCurrent()) {
                 onAlive();
-                epoch = memberEpoch;
-                assignment =
-                        new MemberAssignment(
-                                incarnation, nextAssignment++, version, partitions, awaitsRelease);
+                epoch = assigned.epoch();
+                assignment = MemberAssignment.of(incarnation, nextAssignment++, memberId, assigned);
                 onNews.run();
             }
         }

@@ -5,6 +5,7 @@ import io.kq.protocol.TopicPartition;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** A stream to the coordinator, made by the rpc room. On the client's loop. */
 public interface SessionLink {
@@ -28,6 +29,18 @@ public interface SessionLink {
     /** Ends the stream; the listener is told nothing more. */
     void close();
 
+    /**
+     * An assignment as the coordinator sent it.
+     *
+     * @param pending the partitions whose committed offset a transaction may still replace
+     */
+    record Assigned(
+            int version,
+            int epoch,
+            Map<TopicPartition, Optional<GroupOffset>> partitions,
+            Set<TopicPartition> pending,
+            boolean awaitsRelease) {}
+
     /** Told on the loop. */
     interface Listener {
         /** The first message can be sent. */
@@ -35,11 +48,7 @@ public interface SessionLink {
 
         void onJoined(String memberId, int epoch, Duration heartbeatInterval);
 
-        void onAssignment(
-                int version,
-                int epoch,
-                Map<TopicPartition, Optional<GroupOffset>> partitions,
-                boolean awaitsRelease);
+        void onAssignment(Assigned assigned);
 
         /**
          * The outcome of a commit.

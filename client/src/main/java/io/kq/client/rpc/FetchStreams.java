@@ -14,6 +14,7 @@ import io.kq.protocol.rpc.TopicIds;
 import io.kq.v1.FetchData;
 import io.kq.v1.FetchRequest;
 import io.kq.v1.FetchSubscription;
+import io.kq.v1.IsolationLevel;
 import io.kq.v1.RecordFormat;
 import java.nio.ByteBuffer;
 import java.util.UUID;
@@ -27,11 +28,17 @@ public final class FetchStreams implements FetchLinks {
     private final ClientLoop loop;
     private final NodeChannels channels;
     private final int partitionBytesMax;
+    private final IsolationLevel isolation;
 
-    public FetchStreams(ClientLoop loop, NodeChannels channels, int partitionBytesMax) {
+    public FetchStreams(
+            ClientLoop loop, NodeChannels channels, int partitionBytesMax, boolean readCommitted) {
         this.loop = loop;
         this.channels = channels;
         this.partitionBytesMax = partitionBytesMax;
+        this.isolation =
+                readCommitted
+                        ? IsolationLevel.ISOLATION_LEVEL_READ_COMMITTED
+                        : IsolationLevel.ISOLATION_LEVEL_UNSPECIFIED;
     }
 
     @Override
@@ -66,6 +73,7 @@ public final class FetchStreams implements FetchLinks {
                             .setTopicId(TopicIds.toBytes(topicId))
                             .setOffset(from.offset())
                             .setFormat(RecordFormat.RECORD_FORMAT_PACKED)
+                            .setIsolation(isolation)
                             .setMaxBytes(partitionBytesMax);
             if (from.leaderEpoch() >= 0) {
                 subscription.setLeaderEpoch(from.leaderEpoch());

@@ -6,6 +6,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.v1.IsolationLevel;
 import io.kq.v1.ListOffsetsRequest;
 import io.kq.v1.ListOffsetsResponse;
 import io.kq.v1.LogServiceGrpc;
@@ -29,9 +30,20 @@ public final class OffsetCalls implements OffsetLookup {
     private static final int UNKNOWN_ROUNDS = 3;
 
     private final UnaryCalls calls;
+    private final IsolationLevel isolation;
 
     public OffsetCalls(UnaryCalls calls) {
+        this(calls, IsolationLevel.ISOLATION_LEVEL_UNSPECIFIED);
+    }
+
+    private OffsetCalls(UnaryCalls calls, IsolationLevel isolation) {
         this.calls = calls;
+        this.isolation = isolation;
+    }
+
+    /** The same calls, for which a partition ends at its last stable offset. */
+    public OffsetCalls readCommitted() {
+        return new OffsetCalls(calls, IsolationLevel.ISOLATION_LEVEL_READ_COMMITTED);
     }
 
     @Override
@@ -60,7 +72,11 @@ public final class OffsetCalls implements OffsetLookup {
                 return;
             }
             ListOffsetsRequest.Builder request = ListOffsetsRequest.newBuilder();
-            queries.forEach(query -> request.addQueries(AdminMapping.toProto(query)));
+            queries.forEach(
+                    query ->
+                            request.addQueries(
+                                    AdminMapping.toProto(query).toBuilder()
+                                            .setIsolation(isolation)));
             var unused =
                     calls.call(LogServiceGrpc.getListOffsetsMethod(), request.build())
                             .whenComplete(

@@ -30,14 +30,22 @@ public final class ProduceStreams implements ProduceLinks {
     private final NodeChannels channels;
     private final Acks acks;
     private final int timeoutMillis;
+    private final String transactionalId;
     private final Map<UUID, ByteString> topicIds = new HashMap<>();
 
     /**
      * Streams of one producer.
      *
      * @param timeout how long a broker may wait for replicas
+     * @param transactionalId empty unless the producer is transactional
      */
-    public ProduceStreams(ClientLoop loop, NodeChannels channels, AckMode acks, Duration timeout) {
+    public ProduceStreams(
+            ClientLoop loop,
+            NodeChannels channels,
+            AckMode acks,
+            Duration timeout,
+            String transactionalId) {
+        this.transactionalId = transactionalId;
         this.loop = loop;
         this.channels = channels;
         this.timeoutMillis = (int) Math.min(Integer.MAX_VALUE, timeout.toMillis());
@@ -69,6 +77,7 @@ public final class ProduceStreams implements ProduceLinks {
                         .setAcks(acks)
                         .setTopicId(topicId)
                         .setTimeoutMs(timeoutMillis)
+                        .setTransactionalId(transactionalId)
                         .build();
         return OutgoingProduce.Entry.packed(head, batch.bytes());
     }

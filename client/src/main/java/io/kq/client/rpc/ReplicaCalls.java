@@ -7,9 +7,11 @@ import io.kq.v1.ListProducersRequest;
 import io.kq.v1.ListProducersResponse;
 import io.kq.v1.ListReplicasRequest;
 import io.kq.v1.ListReplicasResponse;
+import io.kq.v1.PartitionProducer;
 import io.kq.v1.ReplicaServiceGrpc;
 import java.util.Collection;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /** What brokers store. Any thread; futures complete on the loop. */
@@ -62,15 +64,19 @@ public final class ReplicaCalls {
                                 ReplicaServiceGrpc.getListProducersMethod(),
                                 request.toBuilder().setPageToken(token).build()),
                 ListProducersResponse::getNextPageToken,
-                page ->
-                        page.getProducersList().stream()
-                                .map(
-                                        one ->
-                                                new ProducerDescription(
-                                                        partition,
-                                                        one.getProducerId(),
-                                                        one.getProducerEpoch(),
-                                                        one.getLastSequence(),
-                                                        one.getLastTimestampMs())));
+                page -> page.getProducersList().stream().map(one -> producer(partition, one)));
+    }
+
+    private static ProducerDescription producer(TopicPartition partition, PartitionProducer one) {
+        return new ProducerDescription(
+                partition,
+                one.getProducerId(),
+                one.getProducerEpoch(),
+                one.getLastSequence(),
+                one.getLastTimestampMs(),
+                one.getCoordinatorEpoch(),
+                one.hasTransactionStartOffset()
+                        ? OptionalLong.of(one.getTransactionStartOffset())
+                        : OptionalLong.empty());
     }
 }

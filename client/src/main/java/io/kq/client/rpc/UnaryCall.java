@@ -55,6 +55,12 @@ final class UnaryCall<Q, A> {
     private int refusals;
     private boolean maybeDone;
 
+    /** Whether older nodes lack the method. */
+    private boolean isNewer;
+
+    /** Attempts of the present round that found a server without the method. */
+    private int unimplemented;
+
     /**
      * Time of attempts that say nothing of whether a node is there, and so are no search: it was
      * connected and did not answer, or this process was held up beyond the attempt's deadline.
@@ -73,6 +79,10 @@ final class UnaryCall<Q, A> {
 
     CompletableFuture<A> result() {
         return result;
+    }
+
+    void failFastIfUnimplemented() {
+        isNewer = true;
     }
 
     void start() {
@@ -101,6 +111,7 @@ final class UnaryCall<Q, A> {
     private void newRound() {
         round = calls.addresses();
         next = 0;
+        unimplemented = 0;
         send();
     }
 
@@ -163,7 +174,20 @@ final class UnaryCall<Q, A> {
         }
         calls.channels().discard(address, channel);
         failures.failed(address, failure.rejection().getMessage());
-        if (next < round.size() && !left().isNegative()) {
+        if (failure.rejection().getMessage().equals(CallFailure.NOT_KQ)) {
+            unimplemented++;
+        }
+        if (isNewer && unimplemented == round.size()) {
+            result.completeExceptionally(
+                    new RejectedException(
+                            ErrorCode.UPGRADE_NEEDED,
+                            "The server at "
+                                    + address
+                                    + " does not have "
+                                    + method.getBareMethodName()
+                                    + ": it is an older version of kq, or not a client port of"
+                                    + " kq."));
+        } else if (next < round.size() && !left().isNegative()) {
             send();
         } else if (refusal == null) {
             searchAgain();

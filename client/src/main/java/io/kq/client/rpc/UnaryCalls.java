@@ -59,6 +59,17 @@ public final class UnaryCalls {
         return loop.awaited(call.result());
     }
 
+    /**
+     * The same for a method that older nodes lack. If only such nodes answer, it fails with
+     * UPGRADE_NEEDED.
+     */
+    public <Q, A> CompletableFuture<A> callNewer(MethodDescriptor<Q, A> method, Q request) {
+        UnaryCall<Q, A> call = new UnaryCall<>(this, method, request, "");
+        call.failFastIfUnimplemented();
+        loop.run(call.step(call::start));
+        return loop.awaited(call.result());
+    }
+
     ClientLoop loop() {
         return loop;
     }

@@ -21,7 +21,8 @@ class MessageSizeTest {
                         minute,
                         minute,
                         minute,
-                        CompressionCodec.NONE);
+                        CompressionCodec.NONE,
+                        "");
         SimulatedProducer producer = new SimulatedProducer(1, 1, oneRecordEach);
 
         for (int i = 0; i < 15_000; i++) {

@@ -35,7 +35,8 @@ class ProducerSimulationTest {
                     Duration.ofSeconds(60),
                     Duration.ofSeconds(120),
                     Duration.ofSeconds(10),
-                    CompressionCodec.NONE);
+                    CompressionCodec.NONE,
+                    "");
 
     private interface Scenario {
         void run(long seed);
@@ -107,7 +108,8 @@ class ProducerSimulationTest {
                 base.blockMax(),
                 timeout,
                 base.requestTimeout(),
-                base.codec());
+                base.codec(),
+                "");
     }
 
     private static void sendAndDisturb(SimulatedProducer producer, RandomSource random, int count) {

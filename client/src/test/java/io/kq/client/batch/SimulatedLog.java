@@ -76,6 +76,10 @@ final class SimulatedLog {
         if (header.producerEpoch() < producer.epoch) {
             throw new RejectedException(ErrorCode.FENCED_PRODUCER_EPOCH, "old epoch");
         }
+        if (header.producerEpoch() > producer.epoch && header.baseSequence() == 0) {
+            producer.lastFive.clear();
+            return null;
+        }
         for (Remembered each : producer.lastFive) {
             if (each.firstSequence() == header.baseSequence()
                     && each.lastSequence() == header.lastSequence()) {

@@ -64,7 +64,8 @@ final class SimulatedProducer {
                     Duration.ofSeconds(60),
                     Duration.ofSeconds(120),
                     Duration.ofSeconds(10),
-                    CompressionCodec.NONE);
+                    CompressionCodec.NONE,
+                    "");
 
     final ManualClock clock = new ManualClock();
     final ManualEventLoop loop = new ManualEventLoop(clock);

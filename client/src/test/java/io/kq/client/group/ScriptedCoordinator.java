@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Whoever a session speaks with: notes what it hears, and says what the test wants. */
 final class ScriptedCoordinator implements SessionLinks {
@@ -43,7 +44,9 @@ final class ScriptedCoordinator implements SessionLinks {
         for (int partition : partitions) {
             all.put(new TopicPartition("t", partition), Optional.empty());
         }
-        stream().onAssignment(version, epoch, all, awaitsRelease);
+        stream()
+                .onAssignment(
+                        new SessionLink.Assigned(version, epoch, all, Set.of(), awaitsRelease));
     }
 
     void loses() {

@@ -25,7 +25,11 @@ public final class EmbeddedCli {
     }
 
     public static EmbeddedCli against(Cluster cluster) {
-        return new EmbeddedCli(Map.of("KQ_BOOTSTRAP_SERVER", cluster.bootstrap()));
+        return against(cluster.bootstrap());
+    }
+
+    public static EmbeddedCli against(String bootstrap) {
+        return new EmbeddedCli(Map.of("KQ_BOOTSTRAP_SERVER", bootstrap));
     }
 
     /** Runs a command with {@code input} as its standard input. */

@@ -80,7 +80,8 @@ public class ProducerBenchmark {
                         Duration.ofSeconds(60),
                         Duration.ofSeconds(120),
                         Duration.ofSeconds(10),
-                        CompressionCodec.NONE);
+                        CompressionCodec.NONE,
+                        "");
         accumulator =
                 new Accumulator(
                         loop,

@@ -20,6 +20,7 @@ public enum Checks {
     DISKS(ClusterCheck::disks),
     LEADERS(LeaderCheck::check),
     GROUPS(GroupCheck::check),
+    TRANSACTIONS(TransactionCheck::check),
     SHARDS(ClusterCheck::shards),
     MACHINE(LocalCheck::check);
 

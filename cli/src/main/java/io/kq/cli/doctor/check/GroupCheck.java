@@ -3,6 +3,7 @@ package io.kq.cli.doctor.check;
 import io.kq.cli.doctor.facts.Facts;
 import io.kq.cli.doctor.facts.GroupFacts;
 import io.kq.cli.doctor.facts.Learned;
+import io.kq.cli.doctor.facts.TransactionFacts;
 import io.kq.cli.shell.Quantity;
 import io.kq.client.admin.GroupDescription;
 import io.kq.protocol.TopicPartition;
@@ -29,9 +30,10 @@ final class GroupCheck {
             return Learned.unknown(facts.groups().problem());
         }
         GroupFacts known = facts.groups().value().orElseThrow();
+        TransactionFacts transactions = facts.transactions().value().orElse(TransactionFacts.NONE);
         List<Finding> findings = new ArrayList<>();
         for (GroupDescription group : known.groups()) {
-            Unread unread = unread(group, known, facts.nowMillis());
+            Unread unread = unread(group, known, transactions, facts.nowMillis());
             if (!unread.partitions().isEmpty()) {
                 findings.add(finding(group, unread));
             }
@@ -58,7 +60,11 @@ final class GroupCheck {
      * Only partitions whose next record has been there for long, and of which nothing was committed
      * for as long: a group that had nothing to do is not late with the record that came just now.
      */
-    private static Unread unread(GroupDescription group, GroupFacts known, long nowMillis) {
+    private static Unread unread(
+            GroupDescription group,
+            GroupFacts known,
+            TransactionFacts transactions,
+            long nowMillis) {
         Set<TopicPartition> late = new TreeSet<>();
         long records = 0;
         long newestMillis = Long.MIN_VALUE;
@@ -69,7 +75,7 @@ final class GroupCheck {
                 continue;
             }
             long next = Math.max(log.start(), one.getValue().offset());
-            if (next < log.oldEnd()) {
+            if (next < log.oldEnd() && !transactions.blocks(one.getKey(), next)) {
                 late.add(one.getKey());
                 records += log.end() - next;
                 newestMillis = Math.max(newestMillis, committedMillis);

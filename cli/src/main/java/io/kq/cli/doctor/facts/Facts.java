@@ -22,6 +22,7 @@ public record Facts(
         Learned<HealthReport> health,
         Learned<List<TopicDescription>> topics,
         Learned<GroupFacts> groups,
+        Learned<TransactionFacts> transactions,
         List<AddressFacts> addresses,
         List<CertificateFile> certificates,
         Optional<LocalNode> local) {

@@ -6,6 +6,7 @@ import io.kq.cli.doctor.facts.Facts;
 import io.kq.cli.doctor.facts.GroupFacts;
 import io.kq.cli.doctor.facts.Learned;
 import io.kq.cli.doctor.facts.LocalNode;
+import io.kq.cli.doctor.facts.TransactionFacts;
 import io.kq.cli.shell.Clients;
 import io.kq.client.ClientConfig;
 import io.kq.client.KqAdmin;
@@ -51,10 +52,12 @@ public final class Survey {
             Learned<ClusterDescription> cluster,
             Learned<HealthReport> health,
             Learned<List<TopicDescription>> topics,
-            Learned<GroupFacts> groups) {
+            Learned<GroupFacts> groups,
+            Learned<TransactionFacts> transactions) {
 
         static Asked nobody(String problem) {
             return new Asked(
+                    Learned.unknown(problem),
                     Learned.unknown(problem),
                     Learned.unknown(problem),
                     Learned.unknown(problem),
@@ -107,6 +110,7 @@ public final class Survey {
                 asked.health(),
                 asked.topics(),
                 asked.groups(),
+                asked.transactions(),
                 withOwners(addresses, asked.cluster()),
                 certificates,
                 node);
@@ -149,6 +153,8 @@ public final class Survey {
             var health = admin.healthReport();
             var topics = admin.listTopics();
             var groups = admin.listGroups();
+            TransactionSurvey transactions =
+                    new TransactionSurvey(admin, deadline, clock.epochMillis());
             Learned<ClusterDescription> known = deadline.await(cluster);
             known.value().stream()
                     .flatMap(description -> description.brokers().stream())
@@ -156,7 +162,8 @@ public final class Survey {
             Learned<List<TopicDescription>> described = deadline.await(topics);
             GroupSurvey readers = new GroupSurvey(admin, deadline, clock.epochMillis());
             Learned<GroupFacts> read = readers.of(deadline.await(groups), described);
-            return new Asked(known, deadline.await(health), described, read);
+            return new Asked(
+                    known, deadline.await(health), described, read, transactions.of(described));
         }
     }
 

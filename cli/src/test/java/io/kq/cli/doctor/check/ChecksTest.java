@@ -108,6 +108,7 @@ class ChecksTest {
                         unknown(none),
                         unknown(none),
                         unknown(none),
+                        unknown(none),
                         List.of(AddressFacts.silent("a:1", "unknown host")),
                         List.of(),
                         Optional.empty());

@@ -6,6 +6,7 @@ import io.kq.cli.doctor.facts.Facts;
 import io.kq.cli.doctor.facts.GroupFacts;
 import io.kq.cli.doctor.facts.Learned;
 import io.kq.cli.doctor.facts.LocalNode;
+import io.kq.cli.doctor.facts.TransactionFacts;
 import io.kq.client.admin.ClusterDescription;
 import io.kq.client.admin.ClusterDescription.BrokerDescription;
 import io.kq.client.admin.ClusterDescription.DirectoryDescription;
@@ -33,6 +34,7 @@ final class SampleFacts {
     private final Map<String, AddressFacts> addresses = new TreeMap<>();
     private HealthReport health = HealthReport.of(new Health(true, List.of(), 0, 0, 0, 0));
     private Learned<GroupFacts> groups = Learned.of(new GroupFacts(List.of(), 0, Map.of()));
+    private TransactionFacts transactions = TransactionFacts.NONE;
     private List<CertificateFile> certificates = List.of();
     private Optional<LocalNode> local = Optional.empty();
 
@@ -137,6 +139,11 @@ final class SampleFacts {
         return this;
     }
 
+    SampleFacts transactions(TransactionFacts facts) {
+        transactions = facts;
+        return this;
+    }
+
     SampleFacts certificates(CertificateFile... files) {
         certificates = List.of(files);
         return this;
@@ -157,6 +164,7 @@ final class SampleFacts {
                 Learned.of(health),
                 Learned.of(List.of()),
                 groups,
+                Learned.of(transactions),
                 List.copyOf(addresses.values()),
                 certificates,
                 local);

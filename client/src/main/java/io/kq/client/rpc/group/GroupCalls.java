@@ -11,11 +11,13 @@ import io.kq.v1.CommitOffsetsRequest;
 import io.kq.v1.DeleteGroupRequest;
 import io.kq.v1.DeleteGroupResponse;
 import io.kq.v1.DeleteOffsetsRequest;
+import io.kq.v1.FetchOffsetsRequest;
 import io.kq.v1.GetGroupRequest;
 import io.kq.v1.GroupServiceGrpc;
 import io.kq.v1.ListGroupsRequest;
 import io.kq.v1.RemoveMembersRequest;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -92,6 +94,25 @@ public final class GroupCalls {
                             done.getDeletedList()
                                     .forEach(one -> deleted.add(GroupMapping.partition(one)));
                             return deleted;
+                        });
+    }
+
+    /** The committed offsets of some partitions, once no transaction can replace them. */
+    public CompletableFuture<Map<TopicPartition, Long>> stableOffsets(
+            String group, Set<TopicPartition> partitions) {
+        FetchOffsetsRequest.Builder request =
+                FetchOffsetsRequest.newBuilder().setGroup(group).setRequireStable(true);
+        partitions.forEach(partition -> request.addPartitions(GroupMapping.toProto(partition)));
+        return calls.call(GroupServiceGrpc.getFetchOffsetsMethod(), request.build())
+                .thenApply(
+                        response -> {
+                            Map<TopicPartition, Long> offsets = new HashMap<>();
+                            for (io.kq.v1.GroupOffset one : response.getOffsetsList()) {
+                                offsets.put(
+                                        new TopicPartition(one.getTopic(), one.getPartition()),
+                                        one.getOffset());
+                            }
+                            return offsets;
                         });
     }
 

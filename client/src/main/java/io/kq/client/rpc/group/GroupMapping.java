@@ -20,11 +20,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Between the wire's words of groups and the client's. */
-final class GroupMapping {
+public final class GroupMapping {
 
     private GroupMapping() {}
 
-    static io.kq.v1.GroupOffset toProto(TopicPartition partition, GroupOffset offset) {
+    public static io.kq.v1.GroupOffset toProto(TopicPartition partition, GroupOffset offset) {
         io.kq.v1.GroupOffset.Builder proto =
                 io.kq.v1.GroupOffset.newBuilder()
                         .setTopic(partition.topic())
@@ -53,7 +53,7 @@ final class GroupMapping {
                 .build();
     }
 
-    static TopicPartition partition(io.kq.v1.TopicPartition proto) {
+    public static TopicPartition partition(io.kq.v1.TopicPartition proto) {
         return new TopicPartition(proto.getTopic(), proto.getPartition());
     }
 

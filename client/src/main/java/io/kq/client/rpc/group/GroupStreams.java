@@ -31,8 +31,10 @@ import io.kq.v1.SessionRequest;
 import io.kq.v1.SessionResponse;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /** Opens {@code GroupService.Session} streams. On the loop. */
@@ -191,16 +193,21 @@ public final class GroupStreams implements SessionLinks {
 
         private void assignment(Assignment assignment) {
             Map<TopicPartition, Optional<GroupOffset>> partitions = new HashMap<>();
+            Set<TopicPartition> pending = new HashSet<>();
             for (AssignedPartition one : assignment.getAssignedList()) {
-                partitions.put(
-                        new TopicPartition(one.getTopic(), one.getPartition()),
-                        GroupMapping.committed(one));
+                TopicPartition partition = new TopicPartition(one.getTopic(), one.getPartition());
+                partitions.put(partition, GroupMapping.committed(one));
+                if (one.getOffsetPending()) {
+                    pending.add(partition);
+                }
             }
             listener.onAssignment(
-                    assignment.getVersion(),
-                    assignment.getMemberEpoch(),
-                    partitions,
-                    assignment.getAwaitsRelease());
+                    new Assigned(
+                            assignment.getVersion(),
+                            assignment.getMemberEpoch(),
+                            partitions,
+                            pending,
+                            assignment.getAwaitsRelease()));
         }
 
         private void committed(CommittedSession committed) {

@@ -1,0 +1,78 @@
+package io.kq.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.broker.config.ConfigSources;
+import io.kq.broker.config.Host;
+import io.kq.runtime.Clock;
+import io.kq.runtime.FreePorts;
+import io.kq.runtime.RandomSource;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/**
+ * A single node in the test's JVM, for tests of clients that need no process. It is in this package
+ * because starting a node is not public.
+ */
+public final class NodeInTest implements AutoCloseable {
+
+    private static final Host HOST = new Host("localhost", "localhost", false);
+
+    private final Queue<String> faults = new ConcurrentLinkedQueue<>();
+    private final int port = FreePorts.row(3);
+    private final Path directory;
+    private final List<String> moreSettings;
+    private StopSequence stop;
+
+    /** Starts the node with further {@code key=value} settings, and waits until it serves. */
+    public NodeInTest(Path directory, String... moreSettings) {
+        this.moreSettings = List.of(moreSettings);
+        this.directory = directory;
+        start();
+    }
+
+    public String address() {
+        return "127.0.0.1:" + port;
+    }
+
+    /** Starts it again after {@link #close}, with the same data and ports. */
+    public void start() {
+        List<String> settings =
+                new ArrayList<>(
+                        List.of(
+                                "node.id=0",
+                                "data.dirs=" + directory,
+                                "listeners=" + address(),
+                                "metadata.listener=127.0.0.1:" + (port + 1),
+                                "node.listener=127.0.0.1:" + (port + 2),
+                                "admin.listener=127.0.0.1:0",
+                                "coordination.shards=2",
+                                "group.initial.rebalance.delay.ms=0"));
+        settings.addAll(moreSettings);
+        NodeConfig config =
+                NodeConfig.from(
+                        ConfigSources.ofNode().read(Optional.empty(), Map.of(), settings), HOST);
+        stop = new StopSequence();
+        var unused =
+                Node.start(
+                        config,
+                        new NodeEnvironment(
+                                Clock.system(),
+                                RandomSource.secure(),
+                                (where, cause) -> faults.add(where + ": " + cause),
+                                HOST),
+                        stop);
+    }
+
+    /** Stops the node, and fails if it has had a fault. */
+    @Override
+    public void close() {
+        stop.run();
+        assertThat(faults).isEmpty();
+    }
+}
