@@ -28,11 +28,14 @@ public final class HistoryCheck {
     }
 
     /**
-     * @param dumps what each node had on its disk, by node id
+     * @param dumps what each node had on its disk, by node id; not used for a transactional history
      * @param ackedMin acknowledged writes without which a run does not count
      */
     public static Verdict check(Path history, Map<Integer, Path> dumps, long ackedMin)
             throws IOException {
+        if (TransactionCheck.isTransactional(history)) {
+            return TransactionCheck.check(history, ackedMin);
+        }
         HistoryCheck check = new HistoryCheck(ackedMin);
         try (HistoryReader reader = new HistoryReader(history)) {
             for (Event event = reader.next(); event != null; event = reader.next()) {

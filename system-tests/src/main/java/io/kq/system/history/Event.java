@@ -6,7 +6,23 @@ import java.util.List;
  * One line of a history. Times are nanoseconds since the history began; offsets and high watermarks
  * are -1 where they are not known; a value is a {@link WrittenValue}.
  */
-public sealed interface Event {
+public sealed interface Event
+        permits Event.Started,
+                Event.Sent,
+                Event.Acked,
+                Event.Failed,
+                Event.Positioned,
+                Event.Polled,
+                Event.Asked,
+                Event.OffsetTold,
+                Event.StateTold,
+                Event.AdminTold,
+                Event.ShareTold,
+                Event.CommitAsked,
+                Event.CommitTold,
+                Event.GroupTold,
+                Event.Marked,
+                TransactionEvent {
 
     long nanos();
 

@@ -28,6 +28,8 @@ final class EventText {
         } else if (event instanceof Event.Positioned e) {
             text(kind(to, "positioned"), "r", e.reader());
             number(number(to, "p", e.partition()), "o", e.offset());
+        } else if (event instanceof TransactionEvent e) {
+            TransactionEventText.write(e, to);
         } else {
             writeRest(event, to);
         }
@@ -129,7 +131,7 @@ final class EventText {
 
     /** Reads a line. Refuses what is none with IllegalArgumentException. */
     static Event read(String line) {
-        return JsonLine.read(line, Members.class).event();
+        return JsonLine.read(line, Members.class).event(line);
     }
 
     /** What stood in a line; the fields are named as its members. */
@@ -167,7 +169,7 @@ final class EventText {
         /** One value of a write, or all of a poll. */
         private JsonElement v = JsonNull.INSTANCE;
 
-        private Event event() {
+        private Event event(String line) {
             return switch (e) {
                 case "sent" -> new Event.Sent(t, value(v), p, constant(Event.Acks.class, acks));
                 case "acked" -> new Event.Acked(t, value(v), p, o);
@@ -192,7 +194,7 @@ final class EventText {
                                 p,
                                 o,
                                 owners.isEmpty() ? List.of() : List.of(owners.split(" ")));
-                default -> throw new IllegalArgumentException("no event is called '" + e + "'");
+                default -> TransactionEventText.read(e, t, line);
             };
         }
 
