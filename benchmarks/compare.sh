@@ -5,6 +5,7 @@
 #
 # Modes:
 #   --kafka-client   Kafka's Java client against both products, with shorter rounds; see docs/benchmarks-kafka-client.md
+#   --transactions   transactions and Kafka Streams, with that client against both; see docs/benchmarks-transactions.md
 #   --fsync          every row, with flush=fsync on all kq nodes
 #   --growth         cost with more partitions, topics, producers and nodes
 #   --machine        kq compared with a bare log that has only sockets, checksums and files
@@ -46,6 +47,7 @@ while (($# > 0)); do
   case $1 in
     --quick) quick=-quick ;;
     --kafka-client) kind=kafka-client ;;
+    --transactions) kind=transactions ;;
     --fsync) kind=fsync ;;
     --growth) kind=growth ;;
     --machine) kind=machine other=bare ;;
@@ -61,6 +63,8 @@ while (($# > 0)); do
 done
 if [[ $kind == kafka-client && ! $quick ]]; then
   : "${SECONDS_EACH:=5}" "${WARM_UP:=6}" "${NODES_WARM_UP:=40}" "${READ_RECORDS:=2000000}"
+elif [[ $kind == transactions && ! $quick ]]; then
+  : "${SECONDS_EACH:=5}" "${NODES_WARM_UP:=45}"
 fi
 ROUNDS=${ROUNDS:-$([[ $quick ]] && echo 1 || echo 3)}
 SECONDS_EACH=${SECONDS_EACH:-$([[ $quick ]] && echo 3 || echo 8)}
@@ -121,7 +125,7 @@ build() {
   program[kq]=io.kq.benchmark.compare.KqProduct
   "${other}_build"
   if [[ $own != kq ]]; then "${own}_build"; fi
-  if [[ $kind == kafka-client ]]; then use_kafka_client; fi
+  if [[ $kind == kafka-client || $kind == transactions ]]; then use_kafka_client; fi
 }
 
 make_archives() { # make_archives DISTRIBUTION: for this Java
@@ -257,7 +261,9 @@ main() {
   mapfile -t cases < <(printf '%s\n' "${rows[@]%-fsync}" | awk '!seen[$0]++')
   build
   [[ $step != build-only ]] || return 0
-  if [[ ! $quick || $baseline ]]; then hold_memory "$JAVA" "$probes_class_path"; fi # where it matters, it takes up to a minute
+  if [[ $kind != transactions && (! $quick || $baseline) ]]; then # where it matters, it takes up to a minute
+    hold_memory "$JAVA" "$probes_class_path"
+  fi
   rm -rf "$logs" && mkdir "$logs"
   for each in "${cases[@]}"; do run_case "$each"; done
   report

@@ -81,6 +81,8 @@ warm() { # warm PRODUCT: writes until the optimizing compilers of its nodes and 
     turn "$1" delete warm
   elif [[ $kind == kafka-client ]]; then # small batches: the code that runs once per request is the last to be compiled
     warm_writes "$1" 1024 default 0 "$NODES_WARM_UP"
+  elif [[ $kind == transactions ]]; then
+    warm_transactions "$1"
   else
     filled "$1" first 6 1024 $((READ_RECORDS / 4))
     filled "$1" second 6 100 "$READ_RECORDS"

@@ -7,11 +7,11 @@ import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 
 /** What a measurement found, by name. Printed as {@code name value name value}. */
-final class Figures {
+public final class Figures {
 
     private final Map<String, Double> byName = new LinkedHashMap<>();
 
-    Figures with(String name, double value) {
+    public Figures with(String name, double value) {
         byName.put(name, value);
         return this;
     }
@@ -22,7 +22,7 @@ final class Figures {
     }
 
     /** Median and 99th percentile in milliseconds of a histogram of nanoseconds. */
-    Figures with(Histogram nanos) {
+    public Figures with(Histogram nanos) {
         return with("p50", nanos.getValueAtPercentile(50) / 1e6)
                 .with("p99", nanos.getValueAtPercentile(99) / 1e6);
     }

@@ -43,7 +43,7 @@ public final class Measurement {
                     case "topics" -> topics(product, rest);
                     case "create" -> create(product, rest);
                     case "delete" -> delete(product, rest[0]);
-                    default -> throw new IllegalArgumentException(args[1]);
+                    default -> product.measure(args[1], rest);
                 };
         System.out.println(found);
         System.out.flush();

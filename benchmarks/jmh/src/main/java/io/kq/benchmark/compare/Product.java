@@ -1,5 +1,6 @@
 package io.kq.benchmark.compare;
 
+import java.io.IOException;
 import java.time.Duration;
 
 /** A log with clients, as the measurements need it. Has a main method that gives itself to them. */
@@ -27,6 +28,11 @@ public interface Product {
     Reader member(String topic, String group);
 
     Administration administration();
+
+    /** Runs a measurement that only this product's client can do. */
+    default Figures measure(String name, String[] args) throws IOException {
+        throw new IllegalArgumentException(name);
+    }
 
     /** A producer. */
     interface Writer extends AutoCloseable {

@@ -1,6 +1,7 @@
 package io.kq.benchmark.kafka;
 
 import io.kq.benchmark.compare.Administration;
+import io.kq.benchmark.compare.Figures;
 import io.kq.benchmark.compare.Measurement;
 import io.kq.benchmark.compare.Product;
 import java.io.IOException;
@@ -101,8 +102,7 @@ public final class KafkaProduct implements Product {
                                 "auto.offset.reset",
                                 "latest",
                                 "group.protocol",
-                                System.getenv()
-                                        .getOrDefault("KAFKA_GROUP_PROTOCOL", "classic")));
+                                System.getenv().getOrDefault("KAFKA_GROUP_PROTOCOL", "classic")));
         consumer.subscribe(List.of(topic));
         return new KafkaRecords(consumer);
     }
@@ -110,6 +110,16 @@ public final class KafkaProduct implements Product {
     @Override
     public Administration administration() {
         return new KafkaAdministration(bootstrap);
+    }
+
+    @Override
+    public Figures measure(String name, String[] args) throws IOException {
+        return switch (name) {
+            case "transactions" -> TransactionRate.run(connection(), args);
+            case "commit-gap" -> CommitGap.run(connection(), args);
+            case "streams" -> StreamsRate.run(connection(), args);
+            default -> throw new IllegalArgumentException(name);
+        };
     }
 
     private record KafkaWriter(KafkaProducer<byte[], byte[]> producer) implements Writer {
