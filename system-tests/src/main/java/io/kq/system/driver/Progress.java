@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /** How far a workload is. Any thread. */
-final class Progress {
+public final class Progress {
 
     private static final long LOOK_NANOS = Duration.ofMillis(20).toNanos();
 
@@ -79,7 +79,7 @@ final class Progress {
     }
 
     /** Waits until the condition holds; false: it did not in all that time. */
-    static boolean await(Duration bound, BooleanSupplier condition) {
+    public static boolean await(Duration bound, BooleanSupplier condition) {
         for (long looks = bound.toNanos() / LOOK_NANOS; looks >= 0; looks--) {
             if (condition.getAsBoolean()) {
                 return true;

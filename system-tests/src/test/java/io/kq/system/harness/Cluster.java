@@ -53,6 +53,12 @@ public final class Cluster implements AutoCloseable {
         return cluster;
     }
 
+    /** Makes such nodes, with more settings for all of them, without starting them. */
+    public static Cluster prepareBehindProxies(
+            Path directory, int count, Map<String, String> more) {
+        return prepare(new Cluster(), directory, count, more, true);
+    }
+
     private static Cluster prepare(
             Cluster cluster,
             Path directory,

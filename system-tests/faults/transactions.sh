@@ -1,0 +1,69 @@
+#!/usr/bin/env bash
+# Transactions under faults. For each client, three nodes on loopback go through the rows one after the other, under a workload
+# that commits, aborts, copies with offsets and has zombies. Then the history is checked against T1 to T7. Needs no root.
+#
+#   system-tests/faults/transactions.sh list
+#   system-tests/faults/transactions.sh [ROW...]      (default: all rows)
+#
+# Env: CLIENTS (default "kafka-consumer kafka-3 grpc"), SEED (default: random), KEEP=1 keeps the work directories of good runs,
+# NO_BUILD=1 uses what is built.
+#   kafka-consumer   Kafka's current Java client: KIP-890, and a KIP-848 group
+#   kafka-classic    the same with a classic group
+#   kafka-3          Kafka's Java client 3.9.1: the explicit path, and a classic group
+#   grpc             kq's Java client
+# Exits with 0, 1 if an invariant is violated or a row fails, 2 if it cannot run, or 3 if a run is inconclusive.
+set -uo pipefail
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd -P)
+read -r -a clients <<< "${CLIENTS:-kafka-consumer kafka-3 grpc}"
+seed=${SEED:-$((RANDOM * 32768 + RANDOM))}
+current=$(sed -n 's|.*<kafka.version>\(.*\)</kafka.version>.*|\1|p' "$root/pom.xml")
+jars=$root/system-tests/target/kafka
+
+refuse() {
+  printf 'error: %s\n  next: %s\n' "$1" "$2" >&2
+  exit 2
+}
+
+fetch() { # fetch VERSION: of kafka-clients, into $jars
+  [[ -f $jars/kafka-clients-$1.jar ]] || mvn -B -ntp -q -N -f "$root/pom.xml" dependency:copy "-DoutputDirectory=$jars" \
+    "-Dartifact=org.apache.kafka:kafka-clients:$1" >&2 || refuse "Maven could not fetch kafka-clients $1" "see its output above"
+}
+
+scenario() { # scenario KAFKA_VERSION ARGUMENT...
+  local path=target/classes:target/test-classes:$root/runtime/target/test-classes:$jars/kafka-clients-$1.jar
+  shift
+  "${KQ_JAVA_HOME:+$KQ_JAVA_HOME/bin/}java" -Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC \
+    -cp "$path:$(sed "s|@lib@|$home/lib|g" "$home/lib/cli.classpath")" io.kq.system.faults.transaction.TransactionFaultsMain "$@"
+}
+
+for client in "${clients[@]}"; do
+  [[ $client =~ ^(kafka-consumer|kafka-classic|kafka-3|grpc)$ ]] \
+    || refuse "there is no client '$client'" "use kafka-consumer, kafka-classic, kafka-3 or grpc"
+done
+if [[ -z ${NO_BUILD:-} ]]; then
+  mvn -B -ntp -q -f "$root/pom.xml" -Dfast -DskipTests -pl deploy,system-tests -am package >&2 || refuse "the build failed" "see above"
+fi
+cd "$root/system-tests" || exit 2 # the harness finds the distribution from here
+home=$(find "$root/deploy/target" -maxdepth 1 -type d -name 'kq-*' | sort | tail -n 1)
+[[ -f $home/lib/cli.classpath ]] || refuse "the distribution is not built" "run without NO_BUILD"
+if [[ ${1:-} == list ]]; then
+  scenario "$current" list
+  exit
+fi
+
+worst=0
+results=()
+for client in "${clients[@]}"; do
+  version=$current driver=$client began=$SECONDS
+  if [[ $client == kafka-3 ]]; then version=3.9.1 driver=kafka-classic; fi
+  [[ $client == grpc ]] || fetch "$version"
+  echo "== $client seed=$seed"
+  scenario "$version" "$driver" "$seed" "$@"
+  code=$?
+  ((code != 2)) || refuse "invalid arguments" "system-tests/faults/transactions.sh list"
+  ((code <= 3)) || exit "$code" # a signal
+  results+=("$client: exit $code after $((SECONDS - began)) s")
+  ((worst == 1 || code == 0)) || worst=$code
+done
+printf '%s\n' "${results[@]}"
+exit "$worst"

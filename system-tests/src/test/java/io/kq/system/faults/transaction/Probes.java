@@ -1,0 +1,84 @@
+package io.kq.system.faults.transaction;
+
+import io.kq.protocol.TopicPartition;
+import io.kq.system.driver.transaction.RecordedProducer;
+import io.kq.system.driver.transaction.RecordedProducer.Sent;
+import io.kq.system.driver.transaction.Topics;
+import io.kq.system.driver.transaction.TransactionWorkload;
+import java.util.List;
+
+/**
+ * Two transactions that are open during a fault: one commits afterwards, and one aborts. Unlike the
+ * background clients they may not fail, because nothing fences them and they do not time out.
+ */
+final class Probes implements AutoCloseable {
+
+    /** One record of each transaction. */
+    record Pair(Sent committed, Sent aborted) {}
+
+    private final RecordedProducer committing;
+    private final RecordedProducer aborting;
+
+    /** Keeps all its records, and so shows each outcome. */
+    private final List<TopicPartition> ledger;
+
+    /** Opens both transactions in every partition of the ledger. */
+    Probes(TransactionWorkload workload) {
+        ledger = workload.topics().of(Topics.LEDGER);
+        committing = workload.producer("committing-probe");
+        aborting = workload.producer("aborting-probe");
+        begin();
+    }
+
+    private void begin() {
+        committing.begin();
+        aborting.begin();
+        ledger.forEach(this::write);
+    }
+
+    RecordedProducer committing() {
+        return committing;
+    }
+
+    RecordedProducer aborting() {
+        return aborting;
+    }
+
+    /** Returns when both records are acknowledged. */
+    Pair write(TopicPartition partition) {
+        Pair pair = new Pair(committing.write(partition), aborting.write(partition));
+        require(committing.flush() && aborting.flush(), "a write to " + partition);
+        return pair;
+    }
+
+    /** Ends both transactions, and opens the next two, which wait for the markers of the first. */
+    void endAndBegin() {
+        ledger.forEach(this::write);
+        commitAndAbort();
+        begin();
+    }
+
+    /** Ends both transactions, and shows that their producers can go on. */
+    void end() {
+        endAndBegin();
+        commitAndAbort();
+    }
+
+    private void commitAndAbort() {
+        require(committing.commit(), "the commit");
+        require(aborting.abort(), "the abort");
+    }
+
+    static void require(boolean succeeded, String request) {
+        if (!succeeded) {
+            throw new AssertionError(
+                    request + " of a probe failed; see ClientError in the history");
+        }
+    }
+
+    @Override
+    public void close() {
+        committing.close();
+        aborting.close();
+    }
+}

@@ -1,0 +1,52 @@
+package io.kq.system.faults.transaction;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.broker.NodeInTest;
+import io.kq.system.check.HistoryCheck;
+import io.kq.system.check.Verdict;
+import io.kq.system.driver.transaction.TransactionWorkload;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The transactional workload on one node, through the rows that need no other. */
+@Tag("slow")
+@Timeout(400)
+class TransactionWorkloadIT {
+
+    @TempDir private Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kafka-consumer", "grpc"})
+    void theHistoryIsValid(String client) throws IOException, InterruptedException {
+        String[] settings =
+                Scenario.NODE_SETTINGS.entrySet().stream()
+                        .map(setting -> setting.getKey() + "=" + setting.getValue())
+                        .toArray(String[]::new);
+        Path history = directory.resolve("history.jsonl");
+        try (NodeInTest node = new NodeInTest(directory.resolve("data"), settings);
+                TransactionWorkload workload =
+                        new TransactionWorkload(
+                                List.of(node.address()),
+                                TransactionFaultsMain.clients(client),
+                                history,
+                                1)) {
+            Scenario.run(workload, Row.OF_ONE_NODE, Scenario.onOneNode(workload));
+        }
+        Verdict verdict = HistoryCheck.check(history, Map.of(), 100);
+        ByteArrayOutputStream report = new ByteArrayOutputStream();
+        verdict.print(new PrintStream(report, true, UTF_8));
+        System.out.print(report.toString(UTF_8));
+        assertThat(verdict.exitCode()).as(report.toString(UTF_8)).isZero();
+    }
+}

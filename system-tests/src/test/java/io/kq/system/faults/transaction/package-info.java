@@ -1,0 +1,5 @@
+/** Faults under a transactional workload. {@code system-tests/faults/transactions.sh} runs them. */
+@NullMarked
+package io.kq.system.faults.transaction;
+
+import org.jspecify.annotations.NullMarked;
