@@ -9,7 +9,7 @@
 # NO_BUILD=1 uses what is built.
 #   kafka-consumer   Kafka's current Java client: KIP-890, and a KIP-848 group
 #   kafka-classic    the same with a classic group
-#   kafka-3          Kafka's Java client 3.9.1: the explicit path, and a classic group
+#   kafka-3          Kafka's Java client 3.9.2: the explicit path, and a classic group
 #   grpc             kq's Java client
 # Exits with 0, 1 if an invariant is violated or a row fails, 2 if it cannot run, or 3 if a run is inconclusive.
 set -uo pipefail
@@ -55,7 +55,7 @@ worst=0
 results=()
 for client in "${clients[@]}"; do
   version=$current driver=$client began=$SECONDS
-  if [[ $client == kafka-3 ]]; then version=3.9.1 driver=kafka-classic; fi
+  if [[ $client == kafka-3 ]]; then version=3.9.2 driver=kafka-classic; fi
   [[ $client == grpc ]] || fetch "$version"
   echo "== $client seed=$seed"
   scenario "$version" "$driver" "$seed" "$@"
