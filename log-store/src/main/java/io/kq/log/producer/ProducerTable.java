@@ -63,7 +63,13 @@ public final class ProducerTable {
     public Optional<SequencedBatch> judge(RecordBatchHeader header, AppendOrigin origin) {
         Optional<SequencedBatch> repeated = judgeSequence(header);
         if (repeated.isEmpty() && (ledger != null || header.isTransactional())) {
-            rulesFor(header.producerId()).check(header, origin);
+            TransactionRules rules = rulesFor(header.producerId());
+            rules.check(header, origin);
+            if (!rules.open()
+                    && header.isTransactional()
+                    && origin instanceof AppendOrigin.Enlisted enlisted) {
+                ledger().onConfirmed(header.producerId(), enlisted.transactionNumber());
+            }
         }
         return repeated;
     }
@@ -84,7 +90,8 @@ public final class ProducerTable {
         TransactionRules rules = rulesFor(marker.producerId());
         return origin instanceof AppendOrigin.Operator
                 ? rules.fromOperator(marker)
-                : rules.fromCoordinator(marker);
+                : rules.fromCoordinator(
+                        marker, ledger == null ? 0 : ledger.confirmedNumber(marker.producerId()));
     }
 
     /**

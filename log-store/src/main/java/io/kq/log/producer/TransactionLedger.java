@@ -5,6 +5,7 @@ import io.kq.protocol.record.TransactionMarker;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,9 @@ public final class TransactionLedger {
 
     /** The first offset by producer id, in ascending order of that offset. */
     private final Map<Long, Long> open = new LinkedHashMap<>();
+
+    /** The numbers of the transactions that this replica opened as the leader. Not in snapshots. */
+    private final Map<Long, Integer> confirmed = new HashMap<>();
 
     /** Invariant: first offsets and marker offsets both ascend. */
     private final Deque<Span> ended;
@@ -46,10 +50,21 @@ public final class TransactionLedger {
         open.putIfAbsent(producerId, baseOffset);
     }
 
+    /** The producer's next batch opens the transaction with this number. */
+    void onConfirmed(long producerId, int number) {
+        confirmed.put(producerId, number);
+    }
+
+    /** Zero if another replica opened the producer's transaction, or none is open. */
+    int confirmedNumber(long producerId) {
+        return confirmed.getOrDefault(producerId, 0);
+    }
+
     /** A marker ends its producer's transaction, if that wrote to this log. */
     public void onMarker(TransactionMarker marker, long offset) {
         boolean follows = offset > 0 && offset == lastMarkers.markerOffset() + 1;
         lastMarkers = new Span(follows ? lastMarkers.firstOffset() : offset, offset);
+        confirmed.remove(marker.producerId());
         Long firstOffset = open.remove(marker.producerId());
         if (firstOffset == null) {
             return;

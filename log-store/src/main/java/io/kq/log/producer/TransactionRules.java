@@ -24,7 +24,7 @@ record TransactionRules(@Nullable ProducerState known, boolean open) {
     /**
      * Checks a batch that is new and in sequence.
      *
-     * @throws RejectedException INVALID_TXN_STATE, OUT_OF_ORDER_SEQUENCE
+     * @throws RejectedException INVALID_TXN_STATE, OUT_OF_ORDER_SEQUENCE, NOT_ENOUGH_REPLICAS
      */
     void check(RecordBatchHeader header, AppendOrigin origin) {
         if (!header.isTransactional()) {
@@ -37,6 +37,14 @@ record TransactionRules(@Nullable ProducerState known, boolean open) {
         if (continues(header)) {
             return;
         }
+        // The outcome of this batch must not become that of the older records. Retriable, because
+        // this leader may be deposed; if the marker was lost, the batch's own abort ends them.
+        if (open) {
+            throw new RejectedException(
+                    ErrorCode.NOT_ENOUGH_REPLICAS,
+                    "this leader has no marker for an earlier transaction of producer "
+                            + header.producerId());
+        }
         // If the marker came first, nothing would ever end what this batch opens.
         if (!(origin instanceof Enlisted enlisted)
                 || enlisted.transactionNumber() <= lastNumber()) {
@@ -48,9 +56,21 @@ record TransactionRules(@Nullable ProducerState known, boolean open) {
         }
     }
 
-    /** A copy of a marker that is in the log could end the producer's next transaction. */
-    Optional<TransactionMarker> fromCoordinator(TransactionMarker marker) {
-        return marker.coordinatorEpoch() > lastNumber() ? Optional.of(marker) : Optional.empty();
+    /**
+     * A copy of an earlier marker could end the producer's next transaction. The log lacks the
+     * first copy if it starts after it.
+     *
+     * @param openNumber the number of the open transaction, or a lower one
+     */
+    Optional<TransactionMarker> fromCoordinator(TransactionMarker marker, int openNumber) {
+        boolean precedesOpen =
+                open
+                        && known != null
+                        && (marker.producerEpoch() < known.epoch()
+                                || marker.coordinatorEpoch() < openNumber);
+        return marker.coordinatorEpoch() > lastNumber() && !precedesOpen
+                ? Optional.of(marker)
+                : Optional.empty();
     }
 
     /**

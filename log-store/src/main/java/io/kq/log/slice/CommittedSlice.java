@@ -42,6 +42,11 @@ public record CommittedSlice(LogSlice slice, List<AbortedTransaction> abortedTra
     }
 
     @Override
+    public void verifyInFile() throws IOException {
+        slice.verifyInFile();
+    }
+
+    @Override
     public @Nullable ByteBuffer inPlace(int position, int count) throws IOException {
         return slice.inPlace(position, count);
     }

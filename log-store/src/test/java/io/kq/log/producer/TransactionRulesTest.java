@@ -103,6 +103,35 @@ class TransactionRulesTest {
     }
 
     @Test
+    void aLateMarkerDoesNotEndATransactionInALogThatLacksItsFirstCopy() {
+        table.mayHaveForgotten();
+        write(PRODUCER, 5, 4, 0);
+
+        assertThat(abort(3, 3)).isFalse();
+        assertThat(abort(4, 4)).as("the previous marker, which has this epoch").isFalse();
+        assertThat(abort(5, 5)).isTrue();
+    }
+
+    @Test
+    void aFollowerThatBecomesLeaderKnowsALateMarkerByItsEpoch() {
+        table.appended(header(PRODUCER, TRANSACTIONAL, 4, 0), nowMillis);
+
+        assertThat(abort(3, 3)).isFalse();
+        assertThat(abort(5, 5)).isTrue();
+    }
+
+    @Test
+    void aTransactionWhoseMarkerWasLostDoesNotBecomePartOfTheNext() {
+        write(PRODUCER, 1, 0, 0);
+
+        assertRejected(ErrorCode.NOT_ENOUGH_REPLICAS, () -> write(PRODUCER, 2, 1, 0));
+
+        assertThat(abort(2, 2)).isTrue();
+        assertThat(table.openTransactions()).isEmpty();
+        write(PRODUCER, 3, 2, 0);
+    }
+
+    @Test
     void aMarkerWithAHigherEpochFencesAndRestartsSequences() {
         write(PRODUCER, 1, 0, 0);
         abort(1, 1);
