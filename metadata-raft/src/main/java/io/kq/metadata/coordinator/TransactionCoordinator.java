@@ -37,20 +37,21 @@ public final class TransactionCoordinator {
      * Completes with the resulting status once it is replicated. Markers are written afterwards.
      */
     public CompletableFuture<TransactionStatus> submit(String id, TransactionRequest request) {
-        if (request instanceof TransactionRequest.Add add
-                && add.participants().groups().isEmpty()) {
-            Optional<TransactionStatus> open = including(id, add);
-            if (open.isPresent()) {
-                return completedFuture(open.get());
-            }
-        }
         return call(tenure -> tenure.transactions().handle(id, request));
     }
 
     /**
-     * Needs no log entry, although this coordinator may be deposed and the transaction over: a
-     * partition rejects a write if it has the marker of that transaction number.
+     * The same for a participant that is about to take a write. A partition that is in the
+     * transaction needs no log entry, although this coordinator may be deposed and the transaction
+     * over: it rejects the write if it has the marker of that transaction number. A producer has no
+     * such check, so its own requests must use {@link #submit}.
      */
+    public CompletableFuture<TransactionStatus> enlist(String id, TransactionRequest.Add add) {
+        Optional<TransactionStatus> open =
+                add.participants().groups().isEmpty() ? including(id, add) : Optional.empty();
+        return open.isPresent() ? completedFuture(open.get()) : submit(id, add);
+    }
+
     private Optional<TransactionStatus> including(String id, TransactionRequest.Add add) {
         return committed
                 .get()

@@ -157,7 +157,10 @@ class TransactionCoordinatorTest implements TransactionPorts {
         int before = shard.entries;
         for (int i = 0; i < 5; i++) {
             TransactionStatus open = result(submit("t", new Add(producer, PARTITION, false)));
-            result(submit("t", new Add(producer, PARTITION, true)));
+            result(
+                    shard.coordinator
+                            .transactions()
+                            .enlist("t", new Add(producer, PARTITION, true)));
             producer = end("t", open, true);
         }
         assertThat(shard.entries - before).isEqualTo(10);
@@ -170,6 +173,15 @@ class TransactionCoordinatorTest implements TransactionPorts {
         shard.pass(Duration.ofSeconds(1));
         assertThat(stored("t")).contains(COMPLETE_COMMIT);
         assertThat(shard.transactions.counts().commits().sum()).isEqualTo(5);
+    }
+
+    /** A deposed coordinator would let the producer write into its previous transaction. */
+    @Test
+    void aProducerThatAddsAKnownPartitionWaitsForTheLog() {
+        TransactionStatus open = open("t", PARTITION);
+        shard.stalls();
+
+        assertThat(submit("t", new Add(open.producer(), PARTITION, false))).isNotDone();
     }
 
     @Test

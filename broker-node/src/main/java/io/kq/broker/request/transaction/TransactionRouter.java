@@ -96,6 +96,17 @@ public final class TransactionRouter implements TransactionEnlister {
                         (groups, target) -> doubt.watch(remote.submit(target, id, request))));
     }
 
+    /** Decides the request of a partition or group on another node. */
+    public CompletableFuture<TransactionStatus> enlistForPeer(
+            RequestContext context, String id, TransactionRequest.Add add) {
+        requireFeature();
+        return coordinators.call(
+                context,
+                coordinators.shardOf(id),
+                loop -> loop.transactions().enlist(id, add),
+                (groups, target) -> remote.submit(target, id, add));
+    }
+
     /** Empty if the id does not exist. */
     public CompletableFuture<Optional<Transaction>> describe(RequestContext context, String id) {
         requireFeature();
@@ -186,7 +197,7 @@ public final class TransactionRouter implements TransactionEnlister {
                 .callAnywhere(
                         internal.withTimeout(INTERNAL_TIMEOUT),
                         coordinators.shardOf(id),
-                        loop -> loop.transactions().submit(id, add),
+                        loop -> loop.transactions().enlist(id, add),
                         (groups, target) -> remote.submit(target, id, add))
                 .exceptionallyCompose(failure -> failedFuture(forWriter(failure)))
                 .thenApply(TransactionStatus::latest);

@@ -18,8 +18,11 @@ import io.kq.internal.v1.TransactionCoordinatorServiceGrpc.TransactionCoordinato
 import io.kq.internal.v1.WriteGroupMarkerRequest;
 import io.kq.internal.v1.WriteGroupMarkerResponse;
 import io.kq.metadata.codec.TransactionCodec;
+import io.kq.metadata.transaction.TransactionRequest;
+import io.kq.metadata.transaction.TransactionStatus;
 import io.kq.protocol.acl.Principal;
 import io.kq.runtime.Clock;
+import java.util.concurrent.CompletableFuture;
 
 /** This node's transaction coordinators, for other nodes. A call is never forwarded again. */
 public final class TransactionCoordinatorService extends TransactionCoordinatorServiceImplBase {
@@ -48,15 +51,18 @@ public final class TransactionCoordinatorService extends TransactionCoordinatorS
             DecideTransactionRequest request, StreamObserver<DecideTransactionResponse> observer) {
         Answers.unary(
                 observer,
-                () ->
-                        router.submit(
-                                context,
-                                request.getTransactionalId(),
-                                CoordinatorCodec.decode(request)),
+                () -> decide(request.getTransactionalId(), CoordinatorCodec.decode(request)),
                 status ->
                         DecideTransactionResponse.newBuilder()
                                 .setStatus(TransactionCodec.encode(status))
                                 .build());
+    }
+
+    /** Only Kafka clients add participants themselves, and their requests are never forwarded. */
+    private CompletableFuture<TransactionStatus> decide(String id, TransactionRequest request) {
+        return request instanceof TransactionRequest.Add add
+                ? router.enlistForPeer(context, id, add)
+                : router.submit(context, id, request);
     }
 
     @Override

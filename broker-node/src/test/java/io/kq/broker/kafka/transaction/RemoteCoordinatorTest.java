@@ -75,6 +75,17 @@ class RemoteCoordinatorTest {
                                 .join())
                 .isEqualTo(GroupError.NONE);
 
+        TransactionalOffsets strict =
+                new TransactionalOffsets(
+                        "t",
+                        producer.id(),
+                        "g",
+                        new MemberIdentity("m", ""),
+                        7,
+                        offsets(producer, 7).commits(),
+                        true);
+        assertThat(router.commitOffsets(context, strict, producer.epoch(), false).join())
+                .isEqualTo(GroupError.UNKNOWN_MEMBER_ID);
         Transaction open = router.describe(context, "t").join().orElseThrow();
         assertThat(open.participants().partitions()).containsExactly(A0);
         assertThat(open.participants().groups()).containsExactly("g");

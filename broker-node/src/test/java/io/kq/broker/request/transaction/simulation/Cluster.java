@@ -142,11 +142,12 @@ final class Cluster implements TransactionPorts {
 
     private CompletableFuture<TransactionKey> enlist(
             TransactionalProducer producer, Participants participants) {
-        TransactionRequest add =
+        TransactionRequest.Add add =
                 new TransactionRequest.Add(producer.epoch(), participants, !producer.bumpsEpoch());
+        String id = producer.transactionalId();
         return world.call(
-                        inFlightOf(producer.transactionalId()),
-                        () -> submit(producer.transactionalId(), add))
+                        inFlightOf(id),
+                        () -> shardOf(id).coordinator().transactions().enlist(id, add))
                 .thenApply(TransactionStatus::latest);
     }
 
