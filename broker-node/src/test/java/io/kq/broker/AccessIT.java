@@ -31,7 +31,12 @@ import io.kq.v1.DescribeConfigsRequest;
 import io.kq.v1.GetTopicRequest;
 import io.kq.v1.GroupOffset;
 import io.kq.v1.GroupServiceGrpc;
+import io.kq.v1.InitTransactionsRequest;
+import io.kq.v1.LogServiceGrpc;
+import io.kq.v1.ProduceOnceRequest;
 import io.kq.v1.TopicServiceGrpc;
+import io.kq.v1.TransactionServiceGrpc;
+import io.kq.v1.TransactionalProducer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,6 +119,9 @@ class AccessIT {
         if (name.contains("GroupService")) {
             commitForTheGroup();
         }
+        if (name.contains("TransactionService")) {
+            openTransaction();
+        }
         allow(name, rights);
         Outcome nobodys = method.call(node.channel());
         assertThat(nobodys.refusals())
@@ -148,7 +156,8 @@ class AccessIT {
 
     private static boolean namesSomething(Outcome outcome) {
         return outcome.answer().contains(PublicMethod.TOPIC)
-                || outcome.answer().contains(PublicMethod.GROUP);
+                || outcome.answer().contains(PublicMethod.GROUP)
+                || outcome.answer().contains(PublicMethod.TRANSACTIONAL_ID);
     }
 
     /**
@@ -184,9 +193,36 @@ class AccessIT {
                 switch (right.type()) {
                     case TOPIC -> right.every() ? AclBinding.ANY_NAME : PublicMethod.TOPIC;
                     case GROUP -> right.every() ? AclBinding.ANY_NAME : PublicMethod.GROUP;
+                    case TRANSACTIONAL_ID -> PublicMethod.TRANSACTIONAL_ID;
                     default -> ResourceType.CLUSTER_NAME;
                 };
         return GuardedNode.allows(user, right.operation(), right.type(), name);
+    }
+
+    private void openTransaction() {
+        Channel root = node.as(GuardedNode.ROOT);
+        TransactionalProducer producer =
+                TransactionServiceGrpc.newBlockingStub(root)
+                        .initTransactions(
+                                InitTransactionsRequest.newBuilder()
+                                        .setTransactionalId(PublicMethod.TRANSACTIONAL_ID)
+                                        .build())
+                        .getProducer();
+        ProduceOnceRequest.Builder request = ProduceOnceRequest.newBuilder();
+        request.addBatchesBuilder()
+                .setTopic(PublicMethod.TOPIC)
+                .setTransactionalId(PublicMethod.TRANSACTIONAL_ID)
+                .getPlainBuilder()
+                .setProducerId(producer.getProducerId())
+                .setProducerEpoch(producer.getProducerEpoch())
+                .addRecordsBuilder();
+        assertThat(
+                        LogServiceGrpc.newBlockingStub(root)
+                                .produceOnce(request.build())
+                                .getResults(0)
+                                .getError()
+                                .getReason())
+                .isEmpty();
     }
 
     /** Some of the methods forget it. */

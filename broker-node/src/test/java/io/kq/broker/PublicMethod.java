@@ -35,6 +35,7 @@ record PublicMethod(MethodDescriptor<DynamicMessage, DynamicMessage> method, Mes
     static final String TOPIC = "hidden-topic";
 
     static final String GROUP = "hidden-group";
+    static final String TRANSACTIONAL_ID = "hidden-id";
 
     /** No node has this id: whoever may do it does no harm. */
     private static final int NOBODY = 4711;
@@ -135,6 +136,12 @@ record PublicMethod(MethodDescriptor<DynamicMessage, DynamicMessage> method, Mes
         if (field.getJavaType() == FieldDescriptor.JavaType.ENUM) {
             EnumValueDescriptor first = field.getEnumType().findValueByNumber(1);
             return field.getName().equals("type") ? first : null;
+        }
+        if (field.getName().equals("transactional_id")) {
+            // In a batch it is optional, and would need a further right.
+            return field.getContainingType().getName().equals("ProduceBatch")
+                    ? null
+                    : TRANSACTIONAL_ID;
         }
         return WORDS.get(field.getName());
     }

@@ -84,6 +84,18 @@ class BackupCoversMetadataTest {
                     io.kq.internal.v1.ShardRecord.RecordCase.CLASSIC_MEMBER_CHANGED,
                     io.kq.internal.v1.ShardRecord.RecordCase.CLASSIC_ASSIGNMENTS_CHANGED);
 
+    /**
+     * The logs have moved on since the backup, so its transactions are stale. The restored cluster
+     * aborts those that are open in the logs, and producers initialize again.
+     */
+    private static final Set<io.kq.internal.v1.ShardRecord.RecordCase> OF_TRANSACTIONS =
+            EnumSet.of(
+                    io.kq.internal.v1.ShardRecord.RecordCase.TRANSACTION_CHANGED,
+                    io.kq.internal.v1.ShardRecord.RecordCase.PARTICIPANTS_ADDED,
+                    io.kq.internal.v1.ShardRecord.RecordCase.TRANSACTION_REMOVED,
+                    io.kq.internal.v1.ShardRecord.RecordCase.PENDING_OFFSETS_ADDED,
+                    io.kq.internal.v1.ShardRecord.RecordCase.PENDING_OFFSETS_RESOLVED);
+
     private static final ClusterBackup BACKUP =
             BackupText.parse(
                     BackupText.of(
@@ -111,7 +123,9 @@ class BackupCoversMetadataTest {
         List<Message> before = records(SampleMetadata.GROUPS);
         List<Message> after = records(RESTORED.shards().values().iterator().next());
         for (var kind : io.kq.internal.v1.ShardRecord.RecordCase.values()) {
-            if (kind.getNumber() != 0 && !OF_MEMBERS.contains(kind)) {
+            if (kind.getNumber() != 0
+                    && !OF_MEMBERS.contains(kind)
+                    && !OF_TRANSACTIONS.contains(kind)) {
                 assertThat(of(kind, before)).as("sample of " + kind).isNotEmpty();
                 assertThat(of(kind, after)).as("restored " + kind).isEqualTo(of(kind, before));
             }
