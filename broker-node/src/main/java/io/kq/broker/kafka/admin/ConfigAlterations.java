@@ -78,9 +78,12 @@ final class ConfigAlterations {
         ConfigResource resource = ConfigCodes.resource(alteration.type(), alteration.name());
         List<ConfigEdit> requested = alteration.edits().get();
         CompletableFuture<List<ConfigEdit>> effective =
-                resource.type() != ConfigResource.Type.BROKER
-                        ? completedFuture(withoutUnknownDeletions(requested))
-                        : withoutUnchangedReadOnly(context, resource, brokers.toKq(requested));
+                switch (resource.type()) {
+                    case TOPIC -> completedFuture(withoutUnknownDeletions(requested));
+                    case GROUP -> completedFuture(requested);
+                    case BROKER ->
+                            withoutUnchangedReadOnly(context, resource, brokers.toKq(requested));
+                };
         return effective.thenCompose(
                 edits ->
                         admin.configs()
