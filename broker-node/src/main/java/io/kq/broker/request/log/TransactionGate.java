@@ -81,10 +81,17 @@ final class TransactionGate {
     void hold(
             PartitionLeader leader, Offer offer, Append.Listener listener, TransactionClaim claim) {
         BatchBytes copy = BatchBytes.of(offer.batch().toContiguous());
+        Append.Listener once = new SingleOutcome(listener);
         Offer owned =
-                offer.with(offer.batch().isValidated() ? copy.validated() : copy, offer.origin());
+                new Offer(
+                        offer.batch().isValidated() ? copy.validated() : copy,
+                        offer.wanted(),
+                        offer.timeoutNanos(),
+                        offer.listener() == null ? null : once,
+                        offer.needsMinIsr(),
+                        offer.origin());
         Lane lane = new Lane(leader, copy.header().producerId());
-        if (enqueue(lane, new Held(owned, listener, claim))) {
+        if (enqueue(lane, new Held(owned, once, claim))) {
             advance(lane);
         }
     }
@@ -132,7 +139,8 @@ final class TransactionGate {
         for (List<Held> next = takeRun(lane); !next.isEmpty(); next = takeRun(lane)) {
             List<Held> run = next;
             CompletableFuture<?> done =
-                    authority(lane, run.get(0))
+                    CompletableFuture.completedFuture(run.get(0))
+                            .thenCompose(first -> authority(lane, first))
                             .handle((origin, failure) -> finish(lane, run, origin, failure));
             if (!done.isDone()) {
                 CompletableFuture<?> unused = done.whenComplete((result, bug) -> advance(lane));
@@ -155,15 +163,12 @@ final class TransactionGate {
                 claim.verifyOnly()
                         ? firstSequences.offer(partition, leader.leaderEpoch(), header)
                         : 0;
-        return CompletableFuture.completedFuture(claim.transactionalId())
-                .thenCompose(
-                        id ->
-                                enlister.enlist(
-                                        id,
-                                        header.producerId(),
-                                        header.producerEpoch(),
-                                        partition,
-                                        claim.verifyOnly()))
+        return enlister.enlist(
+                        claim.transactionalId(),
+                        header.producerId(),
+                        header.producerEpoch(),
+                        partition,
+                        claim.verifyOnly())
                 .thenApply(
                         number -> {
                             firstSequences.confirm(partition, leader.leaderEpoch(), header);
@@ -186,6 +191,8 @@ final class TransactionGate {
                     "Could not append transactional batches partition={}",
                     lane.leader().partition(),
                     bug);
+            run.forEach(batch -> batch.listener().onRejected(internalError().indefinite()));
+            run.forEach(batch -> batch.listener().onTurnEnd());
         } finally {
             release(run);
         }
@@ -212,7 +219,7 @@ final class TransactionGate {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (!(cause instanceof RejectedException rejection)) {
             LOG.error("Could not ask the transaction coordinator", cause);
-            return new RejectedException(ErrorCode.INTERNAL, "a bug in kq; see the node's log");
+            return internalError();
         }
         if (rejection.code().isRetriable() || rejection.code() == ErrorCode.DEADLINE_EXCEEDED) {
             return new RejectedException(
@@ -222,5 +229,9 @@ final class TransactionGate {
         }
         return new RejectedException(
                 rejection.code(), rejection.getMessage(), true, rejection.metadata());
+    }
+
+    private static RejectedException internalError() {
+        return new RejectedException(ErrorCode.INTERNAL, "a bug in kq; see the node's log");
     }
 }
