@@ -170,7 +170,8 @@ final class LogWriter {
             long nowMillis) {
         lock.lock();
         try {
-            requireOpen();
+            requireNotEnded();
+            services.disk().requireNotFailed();
             AppendChecks.requireEpoch(leaderEpoch, contents.tail());
             long offset = contents.tail().endOffset();
             Optional<TransactionMarker> admitted = producers.table().judge(marker, origin);
@@ -206,11 +207,15 @@ final class LogWriter {
     }
 
     private void requireOpen() {
+        requireNotEnded();
+        services.disk().requireWritable();
+    }
+
+    private void requireNotEnded() {
         RejectedException why = ended;
         if (why != null) {
             throw why;
         }
-        services.disk().requireWritable();
     }
 
     /**
@@ -246,7 +251,11 @@ final class LogWriter {
     /** Puts batches that follow each other into one segment by one write. */
     private void write(List<StampedBatch> run, LogConfig config, long nowMillis) {
         int bytes = StampedBatch.sizeBytes(run);
-        services.space().requireRoom(bytes);
+        if (StampedBatch.areMarkers(run)) {
+            services.space().requireRoomForMarkers(bytes);
+        } else {
+            services.space().requireRoom(bytes);
+        }
         Segment active = activeFor(bytes, config, nowMillis);
         boolean synced = config.flush() == LogConfig.Flush.FSYNC;
         blocks.beforeAppend(

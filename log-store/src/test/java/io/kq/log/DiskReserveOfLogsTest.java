@@ -156,4 +156,26 @@ class DiskReserveOfLogsTest {
             assertThat(taken * 90_000L).isLessThan(5L << 20);
         }
     }
+
+    @Test
+    void markersMayUseHalfOfTheReserve() {
+        free = RESERVE + 400;
+        try (TestStore test = store(files)) {
+            PartitionLog log = test.open();
+            TransactionBatches.write(log, 1, TransactionBatches.batch(7, 0, 0, "a=1"));
+            TransactionBatches.write(log, 1, TransactionBatches.batch(8, 0, 0, "b=1"));
+            free = RESERVE - 1;
+            assertThatThrownBy(() -> log.append(Batches.of("c".repeat(1000)), 1, NOW))
+                    .hasMessageContaining("is full");
+
+            TransactionBatches.end(log, 7, 1, 1, true);
+            log.flush();
+
+            assertThat(log.transactions().openTransactions()).containsOnlyKeys(8L);
+            assertThat(test.health()).isEqualTo(DiskHealth.DISK_FULL);
+            free = RESERVE / 2;
+            assertThatThrownBy(() -> TransactionBatches.end(log, 8, 1, 1, true))
+                    .hasMessageContaining("is full");
+        }
+    }
 }

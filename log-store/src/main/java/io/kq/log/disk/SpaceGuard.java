@@ -56,6 +56,23 @@ public final class SpaceGuard {
         allowance.set(Math.min(most, (room - bytes) / SHARE_PER_LOOK));
     }
 
+    /**
+     * The same for transaction markers, which may use half of the reserve: consumers wait for them.
+     * The other half stays free, because a client can cause markers without writing a record.
+     */
+    public void requireRoomForMarkers(int bytes) {
+        state.requireNotFailed();
+        if (state.current() == DiskHealth.WRITABLE && allowance.addAndGet(-bytes) >= 0) {
+            return;
+        }
+        DiskSpace space = measured();
+        if (reserve.roomOn(space) < bytes - reserve.bytesOn(space) / 2) {
+            throw state.failed(
+                    StorageFaultException.reserveReached(
+                            space.freeBytes(), reserve.bytesOn(space)));
+        }
+    }
+
     /** Appends leave so much from now on; a disk that is full by that finds out by itself. */
     public void keepFree(DiskReserve changed) {
         reserve = changed;

@@ -115,4 +115,14 @@ public record StampedBatch(
                 sent.baseSequence(),
                 sent.recordCount());
     }
+
+    /** Whether all of them are transaction markers. */
+    public static boolean areMarkers(List<StampedBatch> run) {
+        for (int i = 0; i < run.size(); i++) {
+            if (!run.get(i).header().isControl()) {
+                return false;
+            }
+        }
+        return true;
+    }
 }
