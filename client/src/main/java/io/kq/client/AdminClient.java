@@ -423,6 +423,13 @@ final class AdminClient implements KqAdmin {
     }
 
     @Override
+    public CompletableFuture<Map<TopicPartition, Long>> listRecordEndOffsets(
+            Set<TopicPartition> partitions) {
+        return offsets.withoutTrailingMarkers()
+                .find(partitions.stream().map(StartOffsets::latest).toList());
+    }
+
+    @Override
     public void close() {
         loop.close();
     }

@@ -38,6 +38,7 @@ import io.kq.protocol.scram.ScramCredential;
 import io.kq.protocol.scram.ScramCredentialInfo;
 import io.kq.protocol.scram.ScramMechanism;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -402,6 +403,17 @@ public interface KqAdmin extends AutoCloseable {
         return CompletableFuture.failedFuture(
                 new RejectedException(
                         ErrorCode.UNSUPPORTED, "This KqAdmin cannot list stable offsets."));
+    }
+
+    /**
+     * The offsets from which to compute a consumer's lag: the high watermarks, less the transaction
+     * markers that end the partitions. A consumer that has read every record may be at either.
+     */
+    default CompletableFuture<Map<TopicPartition, Long>> listRecordEndOffsets(
+            Set<TopicPartition> partitions) {
+        Map<TopicPartition, KqConsumer.Position> positions = new HashMap<>();
+        partitions.forEach(partition -> positions.put(partition, KqConsumer.Position.LATEST));
+        return listOffsets(positions);
     }
 
     /** Forgets a broker that is down and has no replicas. */

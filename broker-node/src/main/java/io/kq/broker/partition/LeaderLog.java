@@ -377,6 +377,12 @@ public final class LeaderLog {
         return end(latestOffset(), isolation);
     }
 
+    /** The same before trailing markers, and at least the log start offset. */
+    public long recordsEnd(Isolation isolation) {
+        long end = latestOffset(isolation);
+        return Math.max(log.logStartOffset(), log.transactions().withoutLastMarkers(end));
+    }
+
     /** The first committed record that is at least as young. Blocking. */
     public Optional<TimestampAndOffset> findByTimestamp(long timestampMillis, Isolation isolation) {
         return log.findByTimestamp(timestampMillis, latestOffset(isolation));

@@ -17,6 +17,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 
 /** How far a group is behind, by partition. */
 final class GroupLags {
@@ -25,7 +26,7 @@ final class GroupLags {
      * One partition of a group.
      *
      * @param current committed; empty: nowhere yet
-     * @param start where its log begins, if the group is behind; 0: not known
+     * @param lag records that are not read yet and still exist; empty: not known
      * @param end where its log ends; empty: nobody can say now
      * @param metadata the committer's own words
      */
@@ -33,20 +34,10 @@ final class GroupLags {
             TopicPartition partition,
             OptionalLong current,
             OptionalInt leaderEpoch,
-            long start,
+            OptionalLong lag,
             OptionalLong end,
             String metadata,
-            Optional<GroupDescription.Member> member) {
-
-        /** Records that are not read yet and still exist; empty: not known. */
-        OptionalLong lag() {
-            if (current.isEmpty() || end.isEmpty()) {
-                return OptionalLong.empty();
-            }
-            long next = Math.max(start, current.getAsLong());
-            return OptionalLong.of(Math.max(0, end.getAsLong() - next));
-        }
-    }
+            Optional<GroupDescription.Member> member) {}
 
     private GroupLags() {}
 
@@ -54,7 +45,7 @@ final class GroupLags {
     static List<Row> of(Session session, GroupDescription group) {
         Set<TopicPartition> partitions = group.partitions();
         Set<TopicPartition> led = led(session, partitions);
-        Map<TopicPartition, Long> ends = offsets(session, led, Position.LATEST);
+        Map<TopicPartition, Long> ends = offsets(session, led, at(session, Position.LATEST));
         Set<TopicPartition> behind = new HashSet<>();
         ends.forEach(
                 (partition, end) -> {
@@ -63,17 +54,25 @@ final class GroupLags {
                         behind.add(partition);
                     }
                 });
-        Map<TopicPartition, Long> starts = offsets(session, behind, Position.EARLIEST);
+        Map<TopicPartition, Long> starts = offsets(session, behind, at(session, Position.EARLIEST));
+        Map<TopicPartition, Long> recordEnds =
+                offsets(session, behind, session.admin()::listRecordEndOffsets);
         List<Row> rows = new ArrayList<>();
         for (TopicPartition partition : partitions) {
             GroupDescription.Offset at = group.offsets().get(partition);
             Long end = ends.get(partition);
+            OptionalLong lag = OptionalLong.empty();
+            if (at != null && end != null) {
+                long next = Math.max(starts.getOrDefault(partition, 0L), at.offset());
+                long recordEnd = Math.min(end, recordEnds.getOrDefault(partition, end));
+                lag = OptionalLong.of(Math.max(0, recordEnd - next));
+            }
             rows.add(
                     new Row(
                             partition,
                             at == null ? OptionalLong.empty() : OptionalLong.of(at.offset()),
                             at == null ? OptionalInt.empty() : at.leaderEpoch(),
-                            starts.getOrDefault(partition, 0L),
+                            lag,
                             end == null ? OptionalLong.empty() : OptionalLong.of(end),
                             at == null ? "" : at.metadata(),
                             group.owner(partition)));
@@ -83,12 +82,12 @@ final class GroupLags {
 
     /** Without those whose leader does not answer: the rest is worth to be seen. */
     private static Map<TopicPartition, Long> offsets(
-            Session session, Set<TopicPartition> partitions, Position which) {
+            Session session, Set<TopicPartition> partitions, Lookup lookup) {
         if (partitions.isEmpty()) {
             return Map.of();
         }
         try {
-            return ask(session, partitions, which);
+            return session.await(lookup.find(partitions));
         } catch (RejectedException e) {
             if (e.code() == ErrorCode.UNREACHABLE) {
                 throw e;
@@ -96,7 +95,7 @@ final class GroupLags {
             Map<TopicPartition, Long> known = new HashMap<>();
             for (TopicPartition partition : partitions) {
                 try {
-                    known.putAll(ask(session, List.of(partition), which));
+                    known.putAll(session.await(lookup.find(Set.of(partition))));
                 } catch (RejectedException one) {
                     session.trace(
                             "cannot get the offset of " + partition + ": " + one.getMessage());
@@ -122,10 +121,11 @@ final class GroupLags {
         return led;
     }
 
-    private static Map<TopicPartition, Long> ask(
-            Session session, Iterable<TopicPartition> partitions, Position which) {
-        Map<TopicPartition, Position> positions = new HashMap<>();
-        partitions.forEach(partition -> positions.put(partition, which));
-        return session.await(session.admin().listOffsets(positions));
+    private static Lookup at(Session session, Position position) {
+        return partitions -> LeaderOffsets.ask(session.admin(), List.copyOf(partitions), position);
+    }
+
+    private interface Lookup {
+        CompletableFuture<Map<TopicPartition, Long>> find(Set<TopicPartition> partitions);
     }
 }

@@ -3,7 +3,6 @@ package io.kq.cli.top;
 import io.kq.cli.groups.LeaderOffsets;
 import io.kq.cli.shell.Session;
 import io.kq.client.KqAdmin;
-import io.kq.client.KqConsumer.Position;
 import io.kq.client.admin.GroupDescription;
 import io.kq.client.admin.GroupListing;
 import io.kq.client.admin.TopicDescription;
@@ -91,7 +90,7 @@ final class Sampler {
                         : told(admin.describeTopics(names)).map(Map::values).orElse(List.of());
         List<CompletableFuture<Map<TopicPartition, Long>>> asked =
                 LeaderOffsets.byLeader(topics, read).stream()
-                        .map(some -> LeaderOffsets.ask(admin, some, Position.LATEST))
+                        .map(some -> admin.listRecordEndOffsets(Set.copyOf(some)))
                         .toList();
         Map<TopicPartition, Long> ends = new HashMap<>();
         asked.forEach(some -> told(some).ifPresent(ends::putAll));

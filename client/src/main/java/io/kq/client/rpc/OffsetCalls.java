@@ -31,19 +31,26 @@ public final class OffsetCalls implements OffsetLookup {
 
     private final UnaryCalls calls;
     private final IsolationLevel isolation;
+    private final boolean skipsMarkers;
 
     public OffsetCalls(UnaryCalls calls) {
-        this(calls, IsolationLevel.ISOLATION_LEVEL_UNSPECIFIED);
+        this(calls, IsolationLevel.ISOLATION_LEVEL_UNSPECIFIED, false);
     }
 
-    private OffsetCalls(UnaryCalls calls, IsolationLevel isolation) {
+    private OffsetCalls(UnaryCalls calls, IsolationLevel isolation, boolean skipsMarkers) {
         this.calls = calls;
         this.isolation = isolation;
+        this.skipsMarkers = skipsMarkers;
     }
 
     /** The same calls, for which a partition ends at its last stable offset. */
     public OffsetCalls readCommitted() {
-        return new OffsetCalls(calls, IsolationLevel.ISOLATION_LEVEL_READ_COMMITTED);
+        return new OffsetCalls(calls, IsolationLevel.ISOLATION_LEVEL_READ_COMMITTED, skipsMarkers);
+    }
+
+    /** The same calls, for which a partition ends before its trailing transaction markers. */
+    public OffsetCalls withoutTrailingMarkers() {
+        return new OffsetCalls(calls, isolation, true);
     }
 
     @Override
@@ -76,7 +83,8 @@ public final class OffsetCalls implements OffsetLookup {
                     query ->
                             request.addQueries(
                                     AdminMapping.toProto(query).toBuilder()
-                                            .setIsolation(isolation)));
+                                            .setIsolation(isolation)
+                                            .setSkipTrailingMarkers(skipsMarkers)));
             var unused =
                     calls.call(LogServiceGrpc.getListOffsetsMethod(), request.build())
                             .whenComplete(

@@ -274,4 +274,23 @@ class TransactionToolsIT {
                                                 + " blocks read_committed consumers of blocked-0"
                                                 + " \\(group readers\\).*"));
     }
+
+    @Test
+    void aTrailingMarkerIsNoLag() {
+        clients.createTopics("idle");
+        TopicPartition partition = new TopicPartition("idle", 0);
+        TransactionalProducer producer = init("idle");
+        produce(producer, "idle", "v");
+        end(producer, TransactionOutcome.TRANSACTION_OUTCOME_COMMIT);
+        eventually("the marker", () -> output("offsets --topic idle").contains("idle:0:2"));
+
+        for (int read = 0; read <= 2; read++) {
+            clients.admin()
+                    .setGroupOffsets("idle", Map.of(partition, GroupOffset.of(read)), false)
+                    .join();
+            assertThat(output("groups --describe --group idle"))
+                    .as("current offset, log end offset and lag")
+                    .containsPattern("idle +0 +" + read + " +2 +" + (read == 0 ? 1 : 0) + "\\b");
+        }
+    }
 }

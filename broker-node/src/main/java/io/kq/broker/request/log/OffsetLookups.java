@@ -112,6 +112,7 @@ public final class OffsetLookups {
         return switch (spec.kind()) {
             case EARLIEST -> new TimestampAndOffset(-1, log.earliestOffset());
             case LATEST -> new TimestampAndOffset(-1, log.latestOffset(spec.isolation()));
+            case RECORDS_END -> new TimestampAndOffset(-1, log.recordsEnd(spec.isolation()));
             case TIMESTAMP ->
                     log.findByTimestamp(spec.timestampMillis(), spec.isolation()).orElse(NOT_FOUND);
             case MAX_TIMESTAMP -> log.findMaxTimestamp(spec.isolation()).orElse(NOT_FOUND);

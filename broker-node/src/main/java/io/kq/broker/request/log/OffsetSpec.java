@@ -10,6 +10,7 @@ import io.kq.broker.partition.Isolation;
 public record OffsetSpec(Kind kind, long timestampMillis, Isolation isolation) {
     public static final OffsetSpec EARLIEST = new OffsetSpec(Kind.EARLIEST, -1);
     public static final OffsetSpec LATEST = new OffsetSpec(Kind.LATEST, -1);
+    public static final OffsetSpec RECORDS_END = new OffsetSpec(Kind.RECORDS_END, -1);
     public static final OffsetSpec MAX_TIMESTAMP = new OffsetSpec(Kind.MAX_TIMESTAMP, -1);
     public static final OffsetSpec TIERED = new OffsetSpec(Kind.TIERED, -1);
 
@@ -19,6 +20,8 @@ public record OffsetSpec(Kind kind, long timestampMillis, Isolation isolation) {
         EARLIEST,
         /** The high watermark, or the last stable offset for a caller that reads committed. */
         LATEST,
+        /** The same, before the transaction markers that directly precede it. */
+        RECORDS_END,
         /** The first record with at least a given timestamp. */
         TIMESTAMP,
         /** The first record with the largest timestamp. */

@@ -88,7 +88,8 @@ final class ListOffsetsCall {
     private static OffsetSpec spec(OffsetQuery query) {
         return switch (query.getPositionCase()) {
             case EARLIEST -> OffsetSpec.EARLIEST;
-            case LATEST -> OffsetSpec.LATEST;
+            case LATEST ->
+                    query.getSkipTrailingMarkers() ? OffsetSpec.RECORDS_END : OffsetSpec.LATEST;
             case TIMESTAMP_MS -> OffsetSpec.at(query.getTimestampMs());
             case MAX_TIMESTAMP -> OffsetSpec.MAX_TIMESTAMP;
             case POSITION_NOT_SET ->

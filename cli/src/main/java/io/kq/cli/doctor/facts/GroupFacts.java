@@ -27,13 +27,14 @@ public record GroupFacts(
     /**
      * Where a partition begins and ends.
      *
+     * @param end before the transaction markers that follow its last record
      * @param young its first record that is younger than {@link #LATE}; -1: all are older
      */
     public record Log(long start, long end, long young) {
 
         /** Where the records end that are older than {@link #LATE}. */
         public long oldEnd() {
-            return young < 0 ? end : young;
+            return young < 0 ? end : Math.min(young, end);
         }
     }
 }

@@ -76,7 +76,7 @@ final class GroupSurvey {
 
     private CompletableFuture<Map<TopicPartition, GroupFacts.Log>> ask(List<TopicPartition> ids) {
         var starts = LeaderOffsets.ask(admin, ids, Position.EARLIEST);
-        var ends = LeaderOffsets.ask(admin, ids, Position.LATEST);
+        var ends = admin.listRecordEndOffsets(Set.copyOf(ids));
         var young = LeaderOffsets.ask(admin, ids, Position.timestamp(youngMillis));
         return CompletableFuture.allOf(starts, ends, young)
                 .thenApply(
