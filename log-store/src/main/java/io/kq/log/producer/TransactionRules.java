@@ -45,10 +45,18 @@ record TransactionRules(@Nullable ProducerState known, boolean open) {
                     "this leader has no marker for an earlier transaction of producer "
                             + header.producerId());
         }
-        // If the marker came first, nothing would ever end what this batch opens.
-        if (!(origin instanceof Enlisted enlisted)
-                || enlisted.transactionNumber() <= lastNumber()) {
+        if (!(origin instanceof Enlisted enlisted)) {
             throw invalid(header, "sent a batch of a transaction that has ended");
+        }
+        // If the marker came first, nothing would ever end what this batch opens. Retriable,
+        // because a deposed coordinator confirms the old number for the producer's next
+        // transaction. The current one rejects the retry if the producer has no open transaction.
+        if (enlisted.transactionNumber() <= lastNumber()) {
+            throw new RejectedException(
+                    ErrorCode.NOT_ENOUGH_REPLICAS,
+                    "the coordinator confirmed a transaction of producer "
+                            + header.producerId()
+                            + " that has ended");
         }
         boolean isFirst = known == null || known.lastBatches().isEmpty();
         if (isFirst && header.baseSequence() > enlisted.firstSequenceMax()) {

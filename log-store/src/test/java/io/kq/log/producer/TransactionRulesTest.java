@@ -88,7 +88,8 @@ class TransactionRulesTest {
     void aBatchThatItsMarkerHasOvertakenOpensNothing() {
         abort(1, 0);
 
-        assertRejected(ErrorCode.INVALID_TXN_STATE, () -> write(PRODUCER, 1, 0, 0));
+        // Retriable, because a deposed coordinator confirms the old number for a healthy producer.
+        assertRejected(ErrorCode.NOT_ENOUGH_REPLICAS, () -> write(PRODUCER, 1, 0, 0));
         write(PRODUCER, 2, 0, 0);
     }
 

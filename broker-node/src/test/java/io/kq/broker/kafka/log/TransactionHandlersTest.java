@@ -2,11 +2,13 @@ package io.kq.broker.kafka.log;
 
 import static io.kq.broker.kafka.log.Requests.batch;
 import static io.kq.broker.kafka.log.Requests.partitions;
+import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.kq.broker.doubles.ManualEnlister.Call;
+import io.kq.broker.doubles.MemoryLogStore;
 import io.kq.broker.kafka.Reply;
 import io.kq.broker.kafka.testing.HandlerDriver;
 import io.kq.broker.request.Resource;
@@ -198,7 +200,7 @@ class TransactionHandlersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, INVALID_TXN_STATE", "1, INVALID_PRODUCER_EPOCH"})
+    @CsvSource({"0, NOT_ENOUGH_REPLICAS", "1, INVALID_PRODUCER_EPOCH"})
     void aConfirmationThatArrivesAfterTheMarkerOpensNothing(int markerEpoch, Errors expected) {
         CompletableFuture<Reply> reply = send(0, 0);
         Call call = node.coordinator.next();
@@ -428,5 +430,25 @@ class TransactionHandlersTest {
     @Test
     void anUnknownIsolationLevelIsRejected() {
         assertThat(Errors.forCode(fetch(0, 2).errorCode())).isEqualTo(Errors.INVALID_REQUEST);
+    }
+
+    @Test
+    void aBugInTheLogIsReportedToEveryHeldBatch() {
+        // A log in memory throws UnsupportedOperationException for a transactional batch.
+        try (LogNode broken = LogNode.inMemory(new MemoryLogStore())) {
+            topic = broken.topic(1);
+            producer = broken.connect(ApiKeys.PRODUCE);
+            List<CompletableFuture<Reply>> replies = List.of(send(0, 0), send(0, 1), send(0, 2));
+
+            eventually(
+                    "a response to each",
+                    () -> {
+                        while (!broken.coordinator.isIdle()) {
+                            broken.coordinator.next().response().complete(1);
+                        }
+                        return replies.stream().allMatch(CompletableFuture::isDone);
+                    });
+            assertThat(replies).allMatch(reply -> error(reply) != Errors.NONE);
+        }
     }
 }
