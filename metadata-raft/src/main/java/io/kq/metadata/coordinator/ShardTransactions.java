@@ -112,7 +112,13 @@ final class ShardTransactions {
             if (result.changed() && decision.request() instanceof TransactionRequest.Abort abort) {
                 onAborted(decision.id(), respond.status(), abort.transaction().isPresent());
             }
-            return completedFuture(respond.status());
+            TransactionStatus status = respond.status();
+            boolean acknowledgesCommit =
+                    decision.request() instanceof TransactionRequest.End
+                            && status.state() == TransactionState.PREPARE_COMMIT;
+            return acknowledgesCommit
+                    ? afterMarkers(decision.id(), status)
+                    : completedFuture(status);
         }
         if (transition instanceof Transition.AwaitMarkers await) {
             // The unused id is dropped, because the decision may have used it.
@@ -125,6 +131,22 @@ final class ShardTransactions {
                 .nextProducerId()
                 .thenComposeAsync(
                         producerId -> run(decision.with(producerId)), ports.loop()::submit);
+    }
+
+    /**
+     * A cluster that is restored from a backup has the logs, but not this shard's state. So a
+     * commit is acknowledged only once it is in the logs. It is decided even if the wait fails.
+     */
+    private CompletableFuture<TransactionStatus> afterMarkers(String id, TransactionStatus status) {
+        return completions
+                .await(id, status)
+                .thenApply(written -> status)
+                .exceptionallyCompose(
+                        failure ->
+                                CompletableFuture.failedFuture(
+                                        failure.getCause() instanceof RejectedException rejection
+                                                ? rejection.indefinite()
+                                                : failure));
     }
 
     /** Kafka's responses have no message, so an operator would not learn of the limit. */

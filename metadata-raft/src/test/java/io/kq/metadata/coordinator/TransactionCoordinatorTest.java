@@ -115,6 +115,12 @@ class TransactionCoordinatorTest implements TransactionPorts {
         return result(submit(id, new End(open.producer(), commit, true))).producer();
     }
 
+    /** Commits without waiting for the response. Returns the producer's next epoch. */
+    private ProducerEpoch decideCommit(String id) {
+        var unused = submit(id, new End(open(id, PARTITION).producer(), true, true));
+        return shard.image.transactions().get(id).orElseThrow().status().producer();
+    }
+
     private Optional<TransactionState> stored(String id) {
         return shard.image.transactions().get(id).map(Transaction::state);
     }
@@ -187,7 +193,7 @@ class TransactionCoordinatorTest implements TransactionPorts {
     @Test
     void theNextTransactionWaitsForTheMarkersButNotForever() {
         hasLeader = false;
-        ProducerEpoch next = end("t", open("t", PARTITION), true);
+        ProducerEpoch next = decideCommit("t");
         CompletableFuture<TransactionStatus> first = submit("t", new Add(next, PARTITION, false));
         shard.pass(Duration.ofSeconds(3));
         assertFails(first, ErrorCode.CONCURRENT_TRANSACTIONS);
@@ -199,10 +205,48 @@ class TransactionCoordinatorTest implements TransactionPorts {
         assertThat(result(second).latest().number()).isEqualTo(2);
     }
 
+    /** A restore from a backup keeps the logs, and loses what only the coordinator knows. */
+    @Test
+    void aCommitIsAcknowledgedOnlyWhenEveryPartitionHasItsMarker() {
+        hasLeader = false;
+        End commit = new End(open("t", PARTITION).producer(), true, true);
+        CompletableFuture<TransactionStatus> first = submit("t", commit);
+        assertThat(stored("t")).contains(PREPARE_COMMIT);
+        assertThat(first).isNotDone();
+
+        shard.pass(Duration.ofSeconds(3));
+        assertFails(first, ErrorCode.CONCURRENT_TRANSACTIONS);
+        assertMayHaveCommitted(first);
+        CompletableFuture<TransactionStatus> second = submit("t", commit);
+        shard.failOver();
+        assertMayHaveCommitted(second);
+        CompletableFuture<TransactionStatus> third = submit("t", commit);
+        assertThat(third).isNotDone();
+
+        hasLeader = true;
+        shard.pass(Duration.ofSeconds(1));
+        assertThat(result(third).producer()).isEqualTo(commit.producer().next());
+        assertThat(written).extracting(Marker::commit).containsExactly(true);
+    }
+
+    private void assertMayHaveCommitted(CompletableFuture<?> reply) {
+        assertThatThrownBy(() -> result(reply))
+                .cause()
+                .isInstanceOfSatisfying(
+                        RejectedException.class, error -> assertThat(error.definite()).isFalse());
+    }
+
+    @Test
+    void anAbortDoesNotWaitForItsMarkers() {
+        hasLeader = false;
+        end("t", open("t", PARTITION), false);
+        assertThat(stored("t")).contains(TransactionState.PREPARE_ABORT);
+    }
+
     @Test
     void theNextCoordinatorWritesTheSameMarker() {
         hasLeader = false;
-        ProducerEpoch next = end("t", open("t", PARTITION), true);
+        ProducerEpoch next = decideCommit("t");
         CompletableFuture<TransactionStatus> waiting = submit("t", new Add(next, PARTITION, false));
 
         hasLeader = true;
@@ -217,7 +261,7 @@ class TransactionCoordinatorTest implements TransactionPorts {
     @Test
     void aDeletedTopicNeedsNoMarker() {
         hasLeader = false;
-        end("t", open("t", PARTITION), true);
+        decideCommit("t");
         shard.pass(Duration.ofSeconds(2));
         assertThat(stored("t")).contains(PREPARE_COMMIT);
 
@@ -243,7 +287,7 @@ class TransactionCoordinatorTest implements TransactionPorts {
     void anIdleIdExpiresAndOneThatIsCompletingDoesNot() {
         ProducerEpoch idle = result(init("idle")).producer();
         hasLeader = false;
-        end("busy", open("busy", PARTITION), true);
+        decideCommit("busy");
 
         shard.clock.advance(SimulatedShard.RETENTION);
         shard.pass(Duration.ofSeconds(2));
