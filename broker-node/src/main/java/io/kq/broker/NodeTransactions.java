@@ -7,6 +7,7 @@ import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.log.MarkerWriter;
 import io.kq.broker.request.log.ProducerIds;
 import io.kq.broker.request.transaction.ClusterPorts;
+import io.kq.broker.request.transaction.CommitSearch;
 import io.kq.broker.request.transaction.OrphanedTransactions;
 import io.kq.broker.request.transaction.TransactionRequests;
 import io.kq.broker.request.transaction.TransactionRouter;
@@ -41,7 +42,8 @@ record NodeTransactions(TransactionRouter router, TransactionRequests requests) 
      * partitions.
      */
     void connect(NodeServices node, LogOperations log, ProducerIds producerIds, StopSequence stop) {
-        MarkerWriter markers = log.markers(new GrpcRemoteMarkers(node.channels()));
+        GrpcRemoteMarkers remote = new GrpcRemoteMarkers(node.channels());
+        MarkerWriter markers = log.markers(remote);
         node.knowledge().transactions().connect(new ClusterPorts(router, markers, producerIds));
         node.born()
                 .server()
@@ -50,6 +52,12 @@ record NodeTransactions(TransactionRouter router, TransactionRequests requests) 
         node.born().server().serveNodesEarly(new MarkerService(log));
         EventLoop loop = EventLoop.start("kq-orphaned-transactions", node.environment().faults());
         stop.add(Stage.LEAVE, "orphaned transactions", loop);
-        new OrphanedTransactions(node.knowledge().source()::image, log.producers(), loop).start();
+        CommitSearch search =
+                new CommitSearch(
+                        (nodeId, partitions, producers) ->
+                                nodeId == node.config().nodeId()
+                                        ? log.lastCommits().find(partitions, producers)
+                                        : remote.findCommits(nodeId, partitions, producers));
+        new OrphanedTransactions(log, search, loop).start();
     }
 }

@@ -86,7 +86,7 @@ class BackupCoversMetadataTest {
 
     /**
      * The logs have moved on since the backup, so its transactions are stale. The restored cluster
-     * aborts those that are open in the logs, and producers initialize again.
+     * ends those that are open by the logs alone, and producers initialize again.
      */
     private static final Set<io.kq.internal.v1.ShardRecord.RecordCase> OF_TRANSACTIONS =
             EnumSet.of(

@@ -162,6 +162,10 @@ public final class LogOperations implements AutoCloseable {
         return producers;
     }
 
+    public LastCommits lastCommits() {
+        return new LastCommits(resources);
+    }
+
     public Markers markers() {
         return markers;
     }

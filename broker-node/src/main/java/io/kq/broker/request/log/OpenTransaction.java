@@ -1,6 +1,7 @@
 package io.kq.broker.request.log;
 
 import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.record.TransactionMarker;
 
 /**
  * A transaction that has records in a partition, and no marker yet.
@@ -12,4 +13,17 @@ public record OpenTransaction(
         long producerId,
         short producerEpoch,
         int coordinatorEpoch,
-        long firstOffset) {}
+        long firstOffset) {
+
+    /**
+     * Whether a marker from another partition commits this transaction. Only a marker that bumped
+     * the epoch shows that: on the explicit path, one with the same epoch may be an earlier
+     * transaction's.
+     */
+    public boolean isCommittedBy(TransactionMarker marker) {
+        return marker.commit()
+                && marker.producerId() == producerId
+                && marker.producerEpoch() == producerEpoch + 1
+                && marker.coordinatorEpoch() > coordinatorEpoch;
+    }
+}

@@ -1,22 +1,29 @@
 package io.kq.broker.rpc.log;
 
 import io.grpc.stub.StreamObserver;
+import io.kq.broker.request.log.LastCommits;
 import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.log.Markers;
 import io.kq.broker.rpc.Answers;
 import io.kq.broker.rpc.UuidBytes;
+import io.kq.internal.v1.FindCommitsRequest;
+import io.kq.internal.v1.FindCommitsResponse;
 import io.kq.internal.v1.MarkerServiceGrpc.MarkerServiceImplBase;
 import io.kq.internal.v1.WriteMarkerRequest;
 import io.kq.internal.v1.WriteMarkerResponse;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.record.TransactionMarker;
+import java.util.List;
+import java.util.Set;
 
-/** Appends the markers of coordinators on other nodes. Served on the node port only. */
+/** Appends and finds markers for other nodes. Served on the node port only. */
 public final class MarkerService extends MarkerServiceImplBase {
     private final Markers markers;
+    private final LastCommits lastCommits;
 
     public MarkerService(LogOperations operations) {
         this.markers = operations.markers();
+        this.lastCommits = operations.lastCommits();
     }
 
     @Override
@@ -35,5 +42,33 @@ public final class MarkerService extends MarkerServiceImplBase {
                 observer,
                 () -> markers.writeLocally(partition, marker),
                 done -> WriteMarkerResponse.getDefaultInstance());
+    }
+
+    @Override
+    public void findCommits(
+            FindCommitsRequest request, StreamObserver<FindCommitsResponse> observer) {
+        List<TopicIdPartition> partitions =
+                request.getPartitionsList().stream()
+                        .map(
+                                one ->
+                                        new TopicIdPartition(
+                                                UuidBytes.parse(one.getTopicId(), "topic_id"),
+                                                one.getPartition()))
+                        .toList();
+        Answers.unary(
+                observer,
+                () -> lastCommits.find(partitions, Set.copyOf(request.getProducerIdsList())),
+                MarkerService::response);
+    }
+
+    private static FindCommitsResponse response(Set<TransactionMarker> commits) {
+        FindCommitsResponse.Builder response = FindCommitsResponse.newBuilder();
+        for (TransactionMarker commit : commits) {
+            response.addCommitsBuilder()
+                    .setProducerId(commit.producerId())
+                    .setProducerEpoch(commit.producerEpoch())
+                    .setCoordinatorEpoch(commit.coordinatorEpoch());
+        }
+        return response.build();
     }
 }

@@ -31,11 +31,14 @@ import io.kq.v1.RecordFormat;
 import io.kq.v1.WriteAbortMarkerRequest;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -259,5 +262,29 @@ class TransactionsIT {
 
         assertThat(latest(COMMITTED)).isEqualTo(3);
         assertThat(fetchOnce(RecordFormat.RECORD_FORMAT_PLAIN, COMMITTED)).isEmpty();
+    }
+
+    @Test
+    void anotherNodeFindsOnlyACommitThatNothingFollows() {
+        GrpcRemoteMarkers remote = new GrpcRemoteMarkers(one);
+        List<TopicIdPartition> partitions = List.of(new TopicIdPartition(topicId, 0));
+        Supplier<Set<TransactionMarker>> found =
+                () -> remote.findCommits(2, partitions, Set.of(PRODUCER)).join();
+        begin(0);
+        end(1, true).join();
+        assertThat(found.get())
+                .containsExactly(new TransactionMarker(PRODUCER, (short) 1, true, 1));
+        assertThat(remote.findCommits(2, partitions, Set.of(PRODUCER + 1)).join()).isEmpty();
+
+        begin(1);
+        assertThat(found.get()).isEmpty();
+        end(2, false).join();
+        assertThat(found.get()).isEmpty();
+
+        List<TopicIdPartition> absent = List.of(new TopicIdPartition(topicId, 1));
+        assertThat(remote.findCommits(2, absent, Set.of(PRODUCER)))
+                .failsWithin(Duration.ofMinutes(1))
+                .withThrowableThat()
+                .withMessageContaining("is not open");
     }
 }
