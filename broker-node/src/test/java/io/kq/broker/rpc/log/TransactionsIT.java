@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -283,6 +284,9 @@ class TransactionsIT {
 
         List<TopicIdPartition> absent = List.of(new TopicIdPartition(topicId, 1));
         assertThat(remote.findCommits(2, absent, Set.of(PRODUCER)))
+                .failsWithin(Duration.ofMinutes(1))
+                .withThrowableOfType(ExecutionException.class);
+        assertThat(two.operations.lastCommits().find(absent, Set.of(PRODUCER)))
                 .failsWithin(Duration.ofMinutes(1))
                 .withThrowableThat()
                 .withMessageContaining("is not open");
