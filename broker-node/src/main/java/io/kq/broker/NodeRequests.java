@@ -4,6 +4,7 @@ import io.kq.broker.request.RequestPolicy;
 import io.kq.broker.request.admin.AdminOperations;
 import io.kq.broker.request.group.GroupRequests;
 import io.kq.broker.request.log.LogOperations;
+import io.kq.broker.request.schema.LazyRegistry;
 import io.kq.broker.request.security.SecurityAdmin;
 import io.kq.broker.request.transaction.TransactionRequests;
 
@@ -14,4 +15,5 @@ record NodeRequests(
         AdminOperations admin,
         GroupRequests groups,
         TransactionRequests transactions,
-        SecurityAdmin security) {}
+        SecurityAdmin security,
+        LazyRegistry schemas) {}

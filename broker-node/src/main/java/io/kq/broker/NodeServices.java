@@ -31,6 +31,7 @@ import io.kq.broker.request.admin.QuorumDescriber;
 import io.kq.broker.request.group.GroupRequests;
 import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.log.ProducerIds;
+import io.kq.broker.request.schema.LazyRegistry;
 import io.kq.broker.request.security.SecurityAdmin;
 import io.kq.broker.rpc.ControllerCalls;
 import io.kq.broker.rpc.NodeChannels;
@@ -54,6 +55,7 @@ import io.kq.broker.rpc.node.MetadataFeedService;
 import io.kq.broker.rpc.node.StorageService;
 import io.kq.broker.rpc.node.VoterService;
 import io.kq.broker.rpc.replica.ReplicationService;
+import io.kq.broker.rpc.schema.SchemaService;
 import io.kq.broker.rpc.security.AclService;
 import io.kq.broker.rpc.security.QuotaService;
 import io.kq.broker.rpc.security.UserService;
@@ -85,7 +87,11 @@ record NodeServices(
 
     /** What is looked at from outside. */
     record Served(
-            LogService logs, AccessRecord refusals, LocalHealth health, NodeRequests requests) {}
+            LogService logs,
+            AccessRecord refusals,
+            LocalHealth health,
+            NodeRequests requests,
+            NodeSchemas schemas) {}
 
     /** Makes all services and opens them to callers. */
     Served serve(
@@ -119,11 +125,13 @@ record NodeServices(
 
         NodeAccess access =
                 new NodeAccess(config.access(), metadata, logs.traffic(), environment, stop);
-
+        NodeSchemas schemas = new NodeSchemas(this, partitions, admin, logOperations, access, stop);
+        LazyRegistry registry = schemas.registry();
         born.server()
                 .serve(
                         List.of(
                                 logs,
+                                new SchemaService(registry),
                                 GroupService.of(groups, channels, groupBudget()),
                                 new TransactionService(transactions.requests()),
                                 new TopicService(metadata, admin),
@@ -153,9 +161,9 @@ record NodeServices(
                         admin,
                         groups,
                         transactions.requests(),
-                        security);
+                        security, registry);
         serveKafka(requests, access.kafkaAuthenticator(), lifecycle, stop);
-        return new Served(logs, access.record(), health, requests);
+        return new Served(logs, access.record(), health, requests, schemas);
     }
 
     private MetadataWatch metadataWatch(
@@ -319,6 +327,7 @@ record NodeServices(
                 new NodeMetrics(sources, config.settings().get(NodeKeys.METRICS_TOPIC_LABELS_MAX));
         metrics.subscriptions().forEach(one -> stop.add(Stage.LEAVE, "metrics", one));
         Optional<Console> console = console(history, stop);
+        served.schemas().serveRest(stop);
         CatchUp catchUp = new CatchUp(config.nodeId(), knowledge.source());
         health.awaitStartup(
                 () -> served.health().readinessBlocker().or(catchUp::missing), born.control());

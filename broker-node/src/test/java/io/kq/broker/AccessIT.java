@@ -21,6 +21,10 @@ import io.kq.protocol.acl.AclOperation;
 import io.kq.protocol.acl.ResourceType;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.v1.AlterConfigsRequest;
+import io.kq.protocol.schema.NewSchema;
+import io.kq.protocol.schema.SchemaDefinition;
+import io.kq.protocol.schema.SchemaType;
+import io.kq.protocol.schema.codec.SchemaCodec;
 import io.kq.v1.CommitOffsetsRequest;
 import io.kq.v1.CommitOffsetsResponse;
 import io.kq.v1.ConfigChange;
@@ -34,6 +38,9 @@ import io.kq.v1.GroupServiceGrpc;
 import io.kq.v1.InitTransactionsRequest;
 import io.kq.v1.LogServiceGrpc;
 import io.kq.v1.ProduceOnceRequest;
+import io.kq.v1.RegisterSchemaRequest;
+import io.kq.v1.RegisterSchemaResponse;
+import io.kq.v1.SchemaServiceGrpc;
 import io.kq.v1.TopicServiceGrpc;
 import io.kq.v1.TransactionServiceGrpc;
 import io.kq.v1.TransactionalProducer;
@@ -122,6 +129,9 @@ class AccessIT {
         if (name.contains("TransactionService")) {
             openTransaction();
         }
+        if (name.contains("SchemaService")) {
+            registerForTheSubject();
+        }
         allow(name, rights);
         Outcome nobodys = method.call(node.channel());
         assertThat(nobodys.refusals())
@@ -157,7 +167,8 @@ class AccessIT {
     private static boolean namesSomething(Outcome outcome) {
         return outcome.answer().contains(PublicMethod.TOPIC)
                 || outcome.answer().contains(PublicMethod.GROUP)
-                || outcome.answer().contains(PublicMethod.TRANSACTIONAL_ID);
+                || outcome.answer().contains(PublicMethod.TRANSACTIONAL_ID)
+                || outcome.answer().contains(PublicMethod.SUBJECT);
     }
 
     /**
@@ -167,7 +178,7 @@ class AccessIT {
         boolean groupConfigs =
                 right.type() == ResourceType.GROUP && CONFIGS.contains(right.operation());
         return (right.type() == ResourceType.CLUSTER || groupConfigs)
-                && rights.stream().anyMatch(other -> other.type() == ResourceType.TOPIC);
+                && rights.stream().anyMatch(other -> other.type() == ResourceType.TOPIC || other.type() == ResourceType.SUBJECT);
     }
 
     private static String without(Right missing, String method) {
@@ -194,6 +205,7 @@ class AccessIT {
                     case TOPIC -> right.every() ? AclBinding.ANY_NAME : PublicMethod.TOPIC;
                     case GROUP -> right.every() ? AclBinding.ANY_NAME : PublicMethod.GROUP;
                     case TRANSACTIONAL_ID -> PublicMethod.TRANSACTIONAL_ID;
+                    case SUBJECT -> right.every() ? AclBinding.ANY_NAME : PublicMethod.SUBJECT;
                     default -> ResourceType.CLUSTER_NAME;
                 };
         return GuardedNode.allows(user, right.operation(), right.type(), name);
@@ -223,6 +235,17 @@ class AccessIT {
                                 .getError()
                                 .getReason())
                 .isEmpty();
+    }
+
+    private void registerForTheSubject() {
+        NewSchema schema =
+                NewSchema.of(PublicMethod.SUBJECT, SchemaDefinition.of(SchemaType.AVRO, "\"int\""));
+        RegisterSchemaResponse unused =
+                SchemaServiceGrpc.newBlockingStub(node.as(GuardedNode.ROOT))
+                        .registerSchema(
+                                RegisterSchemaRequest.newBuilder()
+                                        .setSchema(SchemaCodec.toProto(schema))
+                                        .build());
     }
 
     /** Some of the methods forget it. */

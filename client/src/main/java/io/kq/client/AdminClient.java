@@ -18,6 +18,7 @@ import io.kq.client.admin.PlacementWish;
 import io.kq.client.admin.ProducerDescription;
 import io.kq.client.admin.ReassignmentDescription;
 import io.kq.client.admin.ReplicaDescription;
+import io.kq.client.admin.SchemaRegistry;
 import io.kq.client.admin.TopicCreated;
 import io.kq.client.admin.TopicDescription;
 import io.kq.client.admin.TrafficCounts;
@@ -43,6 +44,7 @@ import io.kq.client.rpc.access.UserCalls;
 import io.kq.client.rpc.group.GroupCalls;
 import io.kq.client.rpc.login.Credentials;
 import io.kq.client.rpc.transaction.TransactionCalls;
+import io.kq.client.rpc.schema.SchemaCalls;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.AclFilter;
@@ -83,6 +85,7 @@ final class AdminClient implements KqAdmin {
     private final AclCalls acls;
     private final QuotaCalls quotas;
     private final UserCalls users;
+    private final SchemaRegistry schemas;
     private final ReplicaCalls replicas;
     private final TransactionCalls transactions;
     private final OffsetCalls stableOffsets;
@@ -113,6 +116,7 @@ final class AdminClient implements KqAdmin {
         acls = new AclCalls(unary, RandomSource.secure());
         quotas = new QuotaCalls(unary, RandomSource.secure());
         users = new UserCalls(unary, RandomSource.secure());
+        schemas = new SchemaCalls(unary);
     }
 
     @Override
@@ -354,6 +358,11 @@ final class AdminClient implements KqAdmin {
     @Override
     public CompletableFuture<List<ScramCredentialInfo>> listScramCredentials() {
         return users.list();
+    }
+
+    @Override
+    public SchemaRegistry schemas() {
+        return schemas;
     }
 
     @Override

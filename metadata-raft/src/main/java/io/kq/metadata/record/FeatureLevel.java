@@ -10,7 +10,7 @@ public final class FeatureLevel {
     public static final String METADATA = "metadata.version";
 
     /** The level a new cluster is born with, and the highest that this version knows. */
-    public static final int METADATA_LATEST = 4;
+    public static final int METADATA_LATEST = FeatureLevel.METADATA_SCHEMAS;
 
     /** The first one: of a cluster that says nothing of it, and of nodes that do not. */
     public static final int METADATA_FIRST = 1;
@@ -23,6 +23,9 @@ public final class FeatureLevel {
 
     /** Adds transactions: their coordinator's records, and control batches in partitions. */
     public static final int METADATA_TRANSACTIONS = 4;
+
+    /** Adds the schema registry: its topic, ACLs on subjects, and validation by topic config. */
+    public static final int METADATA_SCHEMAS = 5;
 
     private FeatureLevel() {}
 

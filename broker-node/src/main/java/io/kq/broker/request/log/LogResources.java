@@ -15,7 +15,8 @@ record LogResources(
         MetadataSource metadata,
         PartitionReads reads,
         LogTraffic traffic,
-        Clock clock) {
+        Clock clock,
+ SchemaGate gate) {
 
     /**
      * An older node would replicate transactional batches without tracking them, and would append

@@ -28,6 +28,9 @@ public final class ProduceRoute {
 
     private @Nullable PartitionLeader leader;
 
+    /** Null until a batch has had to wait for the schema registry. */
+    private @Nullable HeldBatches held;
+
     /** Of the last transactional batch. */
     private @Nullable Authorized transaction;
 
@@ -93,6 +96,18 @@ public final class ProduceRoute {
         known.permit().require();
         resources.requireTransactions();
         return known.claim();
+    }
+
+    /** Whether a new batch must queue behind held ones. */
+    boolean isHolding() {
+        return held != null && !held.isEmpty();
+    }
+
+    void hold(Append append) {
+        if (held == null) {
+            held = new HeldBatches(resources);
+        }
+        held.add(leader(), append);
     }
 
     PartitionLeader leader() {

@@ -8,11 +8,14 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Iterator;
@@ -45,7 +48,12 @@ public final class HttpPort implements AutoCloseable {
                     1, new DefaultThreadFactory("kq-http", true), NioIoHandler.newFactory());
 
     private final Consumer<HttpCall> site;
+    private final boolean asksForCertificates;
     private final Channel listening;
+
+    /** Netty does not close them if its loop is told to stop in the middle of an iteration. */
+    private final ChannelGroup connections =
+            new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE, true);
 
     /** Oldest first. Only on the loop. */
     private final Set<Channel> waiting = new LinkedHashSet<>();
@@ -53,8 +61,13 @@ public final class HttpPort implements AutoCloseable {
     /** Only on the loop. */
     private long bodyBytes;
 
-    private HttpPort(InetSocketAddress address, Optional<SSLContext> tls, Consumer<HttpCall> site)
+    private HttpPort(
+            InetSocketAddress address,
+            Optional<SSLContext> tls,
+            boolean asksForCertificates,
+            Consumer<HttpCall> site)
             throws IOException {
+        this.asksForCertificates = asksForCertificates;
         this.site = site;
         ChannelFuture bound =
                 new ServerBootstrap()
@@ -90,13 +103,25 @@ public final class HttpPort implements AutoCloseable {
     public static HttpPort open(
             InetSocketAddress address, Optional<SSLContext> tls, Consumer<HttpCall> site)
             throws IOException {
-        return new HttpPort(address, tls, site);
+        return open(address, tls, false, site);
+    }
+
+    /** The same for a port that may ask clients for a certificate. The site must require it. */
+    public static HttpPort open(
+            InetSocketAddress address,
+            Optional<SSLContext> tls,
+            boolean asksForCertificates,
+            Consumer<HttpCall> site)
+            throws IOException {
+        return new HttpPort(address, tls, asksForCertificates, site);
     }
 
     private void begin(Channel connection, Optional<SSLContext> tls) {
+        connections.add(connection);
         if (tls.isPresent()) {
             SSLEngine engine = tls.get().createSSLEngine();
             engine.setUseClientMode(false);
+            engine.setWantClientAuth(asksForCertificates);
             engine.setEnabledProtocols(new String[] {TlsCredentials.VERSION});
             connection.pipeline().addLast(new SslHandler(engine));
         }
@@ -148,6 +173,7 @@ public final class HttpPort implements AutoCloseable {
     @Override
     public void close() {
         listening.close().awaitUninterruptibly();
+        connections.close().awaitUninterruptibly(2, TimeUnit.SECONDS);
         loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);
     }
 }
