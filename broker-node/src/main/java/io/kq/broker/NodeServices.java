@@ -161,7 +161,8 @@ record NodeServices(
                         admin,
                         groups,
                         transactions.requests(),
-                        security, registry);
+                        security,
+                        registry);
         serveKafka(requests, access.kafkaAuthenticator(), lifecycle, stop);
         return new Served(logs, access.record(), health, requests, schemas);
     }

@@ -20,11 +20,11 @@ import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.AclOperation;
 import io.kq.protocol.acl.ResourceType;
 import io.kq.protocol.rpc.RejectionCodec;
-import io.kq.v1.AlterConfigsRequest;
 import io.kq.protocol.schema.NewSchema;
 import io.kq.protocol.schema.SchemaDefinition;
 import io.kq.protocol.schema.SchemaType;
 import io.kq.protocol.schema.codec.SchemaCodec;
+import io.kq.v1.AlterConfigsRequest;
 import io.kq.v1.CommitOffsetsRequest;
 import io.kq.v1.CommitOffsetsResponse;
 import io.kq.v1.ConfigChange;
@@ -178,7 +178,11 @@ class AccessIT {
         boolean groupConfigs =
                 right.type() == ResourceType.GROUP && CONFIGS.contains(right.operation());
         return (right.type() == ResourceType.CLUSTER || groupConfigs)
-                && rights.stream().anyMatch(other -> other.type() == ResourceType.TOPIC || other.type() == ResourceType.SUBJECT);
+                && rights.stream()
+                        .anyMatch(
+                                other ->
+                                        other.type() == ResourceType.TOPIC
+                                                || other.type() == ResourceType.SUBJECT);
     }
 
     private static String without(Right missing, String method) {

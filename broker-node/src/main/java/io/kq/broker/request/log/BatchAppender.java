@@ -74,7 +74,7 @@ public final class BatchAppender {
         PartitionLeader leader = route.leader();
         if (route.isHolding() || !resources.gate().passes(leader, append.batch())) {
             flush();
-            route.hold(append);
+            route.hold(append, gate);
             return;
         }
         add(leader, append, leader.validator().validateIfNeeded(append.batch(), turn.nowMillis()));

@@ -20,12 +20,14 @@ final class HeldBatches {
     private record Held(PartitionLeader leader, Append append) {}
 
     private final LogResources resources;
+    private final TransactionGate transactions;
 
     /** Guarded by this. The first is being checked, and leaves once it has been appended. */
     private final Deque<Held> queue = new ArrayDeque<>();
 
-    HeldBatches(LogResources resources) {
+    HeldBatches(LogResources resources, TransactionGate transactions) {
         this.resources = resources;
+ this.transactions = transactions;
     }
 
     synchronized boolean isEmpty() {
@@ -41,7 +43,7 @@ final class HeldBatches {
                                 BatchBytes.of(append.batch().toContiguous()),
                                 append.acks(),
                                 append.timeoutNanos(),
-                                append.listener()));
+                                append.listener(), append.transaction()));
         synchronized (this) {
             queue.add(held);
             if (queue.size() > 1) {
@@ -74,7 +76,7 @@ final class HeldBatches {
                 .thenRun(
                         () -> {
                             BatchAppender appender =
-                                    new BatchAppender(resources, ProduceRules.GRPC);
+                                    new BatchAppender(resources, ProduceRules.GRPC, transactions);
                             appender.begin();
                             appender.add(held.leader(), held.append(), stored);
                             appender.end();

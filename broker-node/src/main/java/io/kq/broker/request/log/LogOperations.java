@@ -70,7 +70,11 @@ public final class LogOperations implements AutoCloseable {
                         new SchemaGate(metadata, validators));
         this.markers = new Markers(resources);
         this.producers = new Producers(resources, producerIds, markers);
-        this.gate = new TransactionGate(enlister, this::appender, Runtime.getRuntime().maxMemory() / HELD_HEAP_FRACTION);
+        this.gate =
+                new TransactionGate(
+                        enlister,
+                        this::appender,
+                        Runtime.getRuntime().maxMemory() / HELD_HEAP_FRACTION);
     }
 
     /**

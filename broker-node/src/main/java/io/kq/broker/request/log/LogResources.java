@@ -16,7 +16,7 @@ record LogResources(
         PartitionReads reads,
         LogTraffic traffic,
         Clock clock,
- SchemaGate gate) {
+        SchemaGate gate) {
 
     /**
      * An older node would replicate transactional batches without tracking them, and would append

@@ -103,9 +103,9 @@ public final class ProduceRoute {
         return held != null && !held.isEmpty();
     }
 
-    void hold(Append append) {
+    void hold(Append append, TransactionGate transactions) {
         if (held == null) {
-            held = new HeldBatches(resources);
+            held = new HeldBatches(resources, transactions);
         }
         held.add(leader(), append);
     }
