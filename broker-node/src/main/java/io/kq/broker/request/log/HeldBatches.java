@@ -27,7 +27,7 @@ final class HeldBatches {
 
     HeldBatches(LogResources resources, TransactionGate transactions) {
         this.resources = resources;
- this.transactions = transactions;
+        this.transactions = transactions;
     }
 
     synchronized boolean isEmpty() {
@@ -43,7 +43,8 @@ final class HeldBatches {
                                 BatchBytes.of(append.batch().toContiguous()),
                                 append.acks(),
                                 append.timeoutNanos(),
-                                append.listener(), append.transaction()));
+                                append.listener(),
+                                append.transaction()));
         synchronized (this) {
             queue.add(held);
             if (queue.size() > 1) {
