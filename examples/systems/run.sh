@@ -5,7 +5,7 @@
 #
 #   --brokers N              the size of the cluster: 1, 3 (default) or 5
 #   --bootstrap HOST:PORT    use this plaintext cluster instead; no broker is killed, and the example's topics remain
-#   --quick                  the short Streams and Connect cases, on one node
+#   --quick                  instead of systems: short Streams and Connect cases, together on one node
 #
 # Env: KQ (the launcher, default ./kq), KEEP=1 keeps the data and logs, LOG_LEVEL=info makes the systems log more.
 # Libraries come from Maven Central. PostgreSQL and rsyslog come from Debian if they are missing (installed as root).
@@ -40,20 +40,21 @@ while [[ ${1-} == -* ]]; do
       bootstrap=$2
       shift
       ;;
-    --quick) is_quick=true brokers=1 all=(streams connect) ;;
+    --quick) is_quick=true brokers=1 all=(quick) ;;
     *) refuse "unknown option $1" ;;
   esac
   shift
 done
 
 build() { # build SYSTEM: leaves the list of its jars and its classes in $tools/SYSTEM
-  local out=$tools/$1 path
+  local out=$tools/$1 profiles=$1 path
+  if [[ $1 == quick ]]; then profiles=streams,connect; fi
   mkdir -p "$out" || return
   if [[ ! $out/resolved -nt $here/pom.xml ]]; then
-    mvn -B -q -f "$here/pom.xml" -P"$1" dependency:build-classpath -Dmdep.outputFile="$out/jars" >&2 || return
+    mvn -B -q -f "$here/pom.xml" -P"$profiles" dependency:build-classpath -Dmdep.outputFile="$out/jars" >&2 || return
     touch "$out/resolved"
   fi
-  path=$here/common:$here/connect
+  path=$here/common:$here/connect:$here/streams
   if [[ ! -f $out/compiled || $(find "$here" -type f -newer "$out/compiled" \( -name '*.java' -o -name pom.xml \)) ]]; then
     javac -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -proc:none -cp "$(<"$out/jars")" -sourcepath "$path" -d "$out/classes" \
       "$here/$1"/*.java && touch "$out/compiled"
@@ -85,6 +86,7 @@ find_postgres() {
   command -v initdb >/dev/null
 }
 
+claim_quick() { example quick; }
 claim_streams() { example streams; }
 claim_connect() { example connect; }
 claim_debezium() { { find_postgres || { with_debian postgresql && find_postgres; }; } && example debezium; }
@@ -100,6 +102,8 @@ if [[ -z $bootstrap ]]; then
   # The launcher of a checkout builds kq first, which must not count against an example's timeouts.
   "$KQ" --version >/dev/null || exit 1
   KQ=$(realpath -s "$(command -v "$KQ")")
+  # The nodes stop too soon to profit from the C2 compiler.
+  export KQ_JVM_OPTS=${KQ_JVM_OPTS--XX:TieredStopAtLevel=1}
 fi
 run_claims "$@"
 finish

@@ -4,11 +4,11 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -22,7 +22,7 @@ final class Example {
     static final Path DIRECTORY = Path.of(System.getProperty("java.io.tmpdir"));
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
-    private static final Set<Integer> PORTS = new HashSet<>();
+    private static final Set<Integer> PORTS = ConcurrentHashMap.newKeySet();
 
     interface Scenario {
         void play(Cluster kq) throws Exception;

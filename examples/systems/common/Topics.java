@@ -34,7 +34,7 @@ final class Topics {
                                 .formatted(existing, names));
             }
         }
-        this.producer = producer(Map.of());
+        this.producer = producer(Map.of("linger.ms", 50));
     }
 
     Admin admin() {

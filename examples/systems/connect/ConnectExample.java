@@ -13,7 +13,7 @@ public final class ConnectExample {
         Example.run(ConnectExample::play);
     }
 
-    private static void play(Cluster kq) throws Exception {
+    static void play(Cluster kq) throws Exception {
         Topics topics = new Topics(kq.bootstrap(), "example-connect-.*");
         Path original = Files.createFile(Example.DIRECTORY.resolve("original.txt"));
         Path copy = Files.createFile(Example.DIRECTORY.resolve("copy.txt"));

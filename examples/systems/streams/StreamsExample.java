@@ -27,7 +27,11 @@ public final class StreamsExample {
     }
 
     public static void main(String[] args) {
-        Example.run(kq -> new StreamsExample(kq).play());
+        Example.run(StreamsExample::play);
+    }
+
+    static void play(Cluster kq) throws Exception {
+        new StreamsExample(kq).play();
     }
 
     private void play() throws Exception {
