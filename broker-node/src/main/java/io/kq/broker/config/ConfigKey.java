@@ -10,9 +10,16 @@ import java.util.Locale;
  * @param defaultText in the form a person would write it; empty: the setting may be absent
  * @param defaultNote what an empty default means, for the reference
  * @param doc one or two sentences, for the reference
+ * @param clusterWide whether a change at runtime must be for all brokers. The active controller
+ *     applies such a setting, so one broker's value would come and go with controller elections.
  */
 public record ConfigKey<T>(
-        String name, ConfigType<T> type, String defaultText, String defaultNote, String doc) {
+        String name,
+        ConfigType<T> type,
+        String defaultText,
+        String defaultNote,
+        String doc,
+        boolean clusterWide) {
 
     /** Prefix of environment variables that are settings. */
     public static final String VARIABLE_PREFIX = "KQ_CONF_";
@@ -24,12 +31,17 @@ public record ConfigKey<T>(
     }
 
     static <T> ConfigKey<T> of(String name, ConfigType<T> type, String defaultText, String doc) {
-        return new ConfigKey<>(name, type, defaultText, "", doc);
+        return new ConfigKey<>(name, type, defaultText, "", doc, false);
     }
 
     /** A setting without a value by default; {@code note} says what happens then. */
     static <T> ConfigKey<T> absent(String name, ConfigType<T> type, String note, String doc) {
-        return new ConfigKey<>(name, type, "", note, doc);
+        return new ConfigKey<>(name, type, "", note, doc, false);
+    }
+
+    /** The same setting, declared {@link #clusterWide}. */
+    ConfigKey<T> asClusterWide() {
+        return new ConfigKey<>(name, type, defaultText, defaultNote, doc, true);
     }
 
     /** The environment variable that sets it, for example {@code KQ_CONF_NODE_ID}. */

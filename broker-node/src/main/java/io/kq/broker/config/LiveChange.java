@@ -3,7 +3,9 @@ package io.kq.broker.config;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.Suggestion;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Whether a setting may be changed while nodes run, and to what. Pure. */
 public final class LiveChange {
@@ -33,6 +35,34 @@ public final class LiveChange {
                     .with("name", name);
         }
         value.ifPresent(text -> checkValue(key, text));
+    }
+
+    /**
+     * Those of the {@linkplain #check checked} changes that are stored for one broker. Tools write
+     * back what they described, so a cluster-wide setting with its current value is dropped.
+     *
+     * @throws RejectedException INVALID_CONFIG: a cluster-wide setting has another value
+     */
+    public static Map<String, Optional<String>> forOneBroker(
+            Map<String, Optional<String>> changes, Settings current) {
+        Map<String, Optional<String>> stored = new TreeMap<>(changes);
+        for (ConfigKey<?> key : KeyCatalog.LIVE) {
+            Optional<String> text = changes.getOrDefault(key.name(), Optional.empty());
+            if (!key.clusterWide() || text.isEmpty()) {
+                continue;
+            }
+            if (!key.type().parser().apply(text.get()).equals(current.get(key))) {
+                throw new RejectedException(
+                                ErrorCode.INVALID_CONFIG,
+                                "Setting '"
+                                        + key.name()
+                                        + "' cannot be set for one broker, because the controller"
+                                        + " applies it. Set it for all brokers.")
+                        .with("name", key.name());
+            }
+            stored.remove(key.name());
+        }
+        return stored;
     }
 
     private static void checkValue(ConfigKey<?> key, String text) {

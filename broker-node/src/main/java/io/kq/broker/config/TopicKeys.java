@@ -14,13 +14,15 @@ public final class TopicKeys {
 
     public static final ConfigKey<Boolean> UNCLEAN_LEADER_ELECTION =
             ConfigKey.of(
-                    "unclean.leader.election.enable",
-                    ConfigType.flag(),
-                    "false",
-                    "The default of the topic config of this name, which gives up acknowledged"
-                            + " records for availability. The active controller's value applies, so"
-                            + " give all nodes the same one. At runtime it can be set only for all"
-                            + " brokers. It has no effect below `metadata.version` 3.");
+                            "unclean.leader.election.enable",
+                            ConfigType.flag(),
+                            "false",
+                            "The default of the topic config of this name, which gives up"
+                                + " acknowledged records for availability. The active controller's"
+                                + " value applies, so give all nodes the same one. At runtime it"
+                                + " can be set only for all brokers. It has no effect below"
+                                + " `metadata.version` 3.")
+                    .asClusterWide();
 
     private TopicKeys() {}
 }

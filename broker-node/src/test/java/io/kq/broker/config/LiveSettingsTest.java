@@ -70,6 +70,19 @@ class LiveSettingsTest {
                         e -> assertThat(e.metadata()).containsEntry("suggestion", KEY));
     }
 
+    @Test
+    void oneBrokerCannotHaveItsOwnValueOfAClusterWideSetting() {
+        String name = TopicKeys.UNCLEAN_LEADER_ELECTION.name();
+        Map<String, Optional<String>> enable =
+                Map.of(name, Optional.of("true"), KEY, Optional.of("3d"));
+        assertThatThrownBy(() -> LiveChange.forOneBroker(enable, live.now()))
+                .hasMessageContaining("'" + name + "' cannot be set for one broker");
+
+        live.set(Map.of(name, "true"), Map.of());
+
+        assertThat(LiveChange.forOneBroker(enable, live.now())).containsOnlyKeys(KEY);
+    }
+
     private static void assertRefused(String name, String text, ErrorCode code, String why) {
         assertThatThrownBy(() -> LiveChange.check(name, Optional.of(text)))
                 .isInstanceOfSatisfying(

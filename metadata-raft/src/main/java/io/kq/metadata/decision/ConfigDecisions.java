@@ -8,8 +8,6 @@ import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.metadata.record.MetadataRecord.TopicConfigChanged;
-import io.kq.protocol.ErrorCode;
-import io.kq.protocol.RejectedException;
 import io.kq.protocol.config.TopicConfig;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +67,6 @@ public final class ConfigDecisions {
         int id = operation.brokerId();
         if (id != BrokerConfigChanged.ALL) {
             DrainDecisions.require(id, image);
-            rejectClusterWideSettings(operation.changes());
         }
         List<MetadataRecord> records = new ArrayList<>();
         operation
@@ -85,20 +82,6 @@ public final class ConfigDecisions {
         return records.isEmpty() || operation.validateOnly()
                 ? Decision.nothing(id)
                 : Decision.of(records, id);
-    }
-
-    /** A value for one broker would come and go with the choice of the active controller. */
-    private static void rejectClusterWideSettings(Map<String, Optional<String>> changes) {
-        String key = TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE.key();
-        if (changes.getOrDefault(key, Optional.empty()).isPresent()) {
-            throw new RejectedException(
-                            ErrorCode.INVALID_CONFIG,
-                            "Setting '"
-                                    + key
-                                    + "' cannot be set for one broker, because the controller"
-                                    + " applies it. Set it for all brokers or for a topic.")
-                    .with("name", key);
-        }
     }
 
     private static Map<String, Optional<String>> normalized(Map<String, Optional<String>> changes) {

@@ -1,7 +1,6 @@
 package io.kq.metadata.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.metadata.decision.MetadataOperation.AlterBrokerConfigs;
 import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
@@ -112,12 +111,6 @@ class UncleanElectorTest {
         passSeconds(LONGER_THAN_THE_DELAY);
 
         assertThat(partition().hasLeader()).isEqualTo(elects);
-    }
-
-    @Test
-    void cannotBeSetForOneBroker() {
-        assertThatThrownBy(() -> brokers.call(new AlterBrokerConfigs(1, change("true"), false)))
-                .hasMessageContaining("cannot be set for one broker");
     }
 
     @Test

@@ -8,7 +8,6 @@ import io.kq.broker.config.GroupConfig;
 import io.kq.broker.config.KeyCatalog;
 import io.kq.broker.config.LiveChange;
 import io.kq.broker.config.LiveSettings;
-import io.kq.broker.config.TopicKeys;
 import io.kq.broker.request.Change;
 import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
@@ -271,18 +270,13 @@ public final class ConfigAdmin {
             int brokerId,
             List<ConfigEdit> edits,
             boolean validateOnly) {
-        Map<String, Optional<String>> values = scalarValues(edits);
-        values.forEach(LiveChange::check);
-        if (brokerId != BrokerConfigChanged.ALL) {
-            // One broker cannot have a value of its own, but tools write back what they described.
-            ConfigKey<Boolean> clusterWide = TopicKeys.UNCLEAN_LEADER_ELECTION;
-            values.remove(
-                    clusterWide.name(), Optional.of(settings.now().get(clusterWide).toString()));
-        }
+        Map<String, Optional<String>> requested = scalarValues(edits);
+        requested.forEach(LiveChange::check);
+        boolean forAll = brokerId == BrokerConfigChanged.ALL;
+        Map<String, Optional<String>> values =
+                forAll ? requested : LiveChange.forOneBroker(requested, settings.now());
         List<String> warnings =
-                brokerId == BrokerConfigChanged.ALL
-                        ? List.of()
-                        : ConfigWarnings.ofOneBroker(present(values).keySet());
+                forAll ? List.of() : ConfigWarnings.ofOneBroker(present(values).keySet());
         return changes.submit(
                         context, requestId, new AlterBrokerConfigs(brokerId, values, validateOnly))
                 .thenApply(applied -> new Applied<>(warnings, applied.version()));
