@@ -60,12 +60,13 @@ final class NodeGroups {
                 settings.get(GroupKeys.MIN_SESSION_TIMEOUT),
                 settings.get(GroupKeys.MAX_SESSION_TIMEOUT),
                 () -> live.now().get(GroupKeys.CONSUMER_ENABLED),
-                groupId -> timing(metadata.image().groupConfigs().of(groupId), settings));
+                groupId -> timing(metadata.image().groupConfigs().of(groupId), live.now()));
     }
 
     private static MemberTiming timing(Map<String, String> configs, Settings settings) {
         return new MemberTiming(
                 GroupConfig.SESSION_TIMEOUT.millis(configs, settings),
-                GroupConfig.heartbeatMillis(configs, settings));
+                GroupConfig.heartbeatMillis(configs, settings),
+                GroupConfig.ASSIGNMENT_INTERVAL.millis(configs, settings));
     }
 }

@@ -132,13 +132,14 @@ class LiveSettingsIT {
     }
 
     /**
-     * Two settings need several brokers or a Kafka client. {@link UncleanElectionIT} and {@code
+     * Three settings need several brokers or a Kafka client. {@link UncleanElectionIT} and {@code
      * ControllersAndGroupConfigsIT} change those at runtime.
      */
     static Stream<ConfigKey<?>> live() {
         return KeyCatalog.LIVE.stream()
                 .filter(key -> !key.equals(TopicKeys.UNCLEAN_LEADER_ELECTION))
-                .filter(key -> !key.equals(GroupKeys.CONSUMER_ENABLED));
+                .filter(key -> !key.equals(GroupKeys.CONSUMER_ENABLED))
+                .filter(key -> !key.equals(GroupKeys.CONSUMER_ASSIGNMENT_INTERVAL));
     }
 
     @ParameterizedTest(name = "{0}")

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 
 /** The configs of a group, under Kafka's names. Each overrides a node setting. Pure. */
 public enum GroupConfig {
+    ASSIGNMENT_INTERVAL("consumer.assignment.interval.ms", GroupKeys.CONSUMER_ASSIGNMENT_INTERVAL),
     HEARTBEAT_INTERVAL("consumer.heartbeat.interval.ms", GroupKeys.CONSUMER_HEARTBEAT_INTERVAL),
     SESSION_TIMEOUT("consumer.session.timeout.ms", GroupKeys.CONSUMER_SESSION_TIMEOUT);
 

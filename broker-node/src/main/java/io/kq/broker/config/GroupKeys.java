@@ -62,5 +62,14 @@ public final class GroupKeys {
                     "How often such a consumer sends a heartbeat while its assignment is stable."
                             + " At most a third of its session timeout is used.");
 
+    public static final ConfigKey<Integer> CONSUMER_ASSIGNMENT_INTERVAL =
+            ConfigKey.of(
+                    "group.consumer.assignment.interval.ms",
+                    ConfigType.integer(0, 15_000),
+                    "1000",
+                    "The shortest time between two target assignments of a group whose members all"
+                            + " use `group.protocol=consumer`. Changes within that time share one"
+                            + " rebalance.");
+
     private GroupKeys() {}
 }

@@ -36,6 +36,7 @@ public final class KeyCatalog {
                     GroupKeys.CONSUMER_ENABLED,
                     GroupKeys.CONSUMER_SESSION_TIMEOUT,
                     GroupKeys.CONSUMER_HEARTBEAT_INTERVAL,
+                    GroupKeys.CONSUMER_ASSIGNMENT_INTERVAL,
                     TransactionKeys.MAX_TIMEOUT,
                     TransactionKeys.ID_EXPIRATION,
                     NodeKeys.ADMIN_LISTENER,
@@ -102,6 +103,7 @@ public final class KeyCatalog {
     public static final List<ConfigKey<?>> LIVE =
             List.of(
                     GroupKeys.CONSUMER_ENABLED,
+                    GroupKeys.CONSUMER_ASSIGNMENT_INTERVAL,
                     TopicKeys.AUTO_CREATE_TOPICS,
                     TopicKeys.UNCLEAN_LEADER_ELECTION,
                     NodeKeys.REPLICATION_CATCHUP_RATE,

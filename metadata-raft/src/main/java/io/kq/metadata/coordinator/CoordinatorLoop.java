@@ -180,6 +180,7 @@ public final class CoordinatorLoop implements AutoCloseable {
                 enqueued(
                         (present, reply) -> {
                             present.sessions().joins(membership);
+                            present.pacing().onJoinStarted(membership, stream);
                             if (!membership.known()) {
                                 present.classic().upgrade(membership.groupId());
                             }
@@ -201,6 +202,7 @@ public final class CoordinatorLoop implements AutoCloseable {
         long now = ports.clock().nanoTime();
         if (present != null) {
             present.sessions().joinDone(membership, now);
+            present.pacing().onJoinEnded(membership, stream);
         }
         if (failure != null) {
             stream.fenced(RejectionCodec.fromThrowable(failure));

@@ -76,6 +76,7 @@ final class CoordinatorTenure implements OperationQueue {
     private final Runnable onLost;
     private final Deque<Waiting> queue = new ArrayDeque<>();
     private final MemberSessions sessions;
+    private final AssignmentPacing pacing;
     private final ClassicGroups classic;
     private final ShardTransactions transactions;
     private final PendingOffsetCommits pendingOffsets;
@@ -120,6 +121,7 @@ final class CoordinatorTenure implements OperationQueue {
         ShardImage image = ports.committed().get();
         this.sequence = image.lastBatchSequence();
         this.sessions = new MemberSessions(image, ports.clock().nanoTime());
+        this.pacing = new AssignmentPacing(image, sessions, ports.clock());
         this.classic = new ClassicGroups(ports, image, sessions, this::enqueue);
         this.transactions = new ShardTransactions(ports, environment, image, this);
         this.pendingOffsets = new PendingOffsetCommits(ports, this);
@@ -131,6 +133,10 @@ final class CoordinatorTenure implements OperationQueue {
 
     MemberSessions sessions() {
         return sessions;
+    }
+
+    AssignmentPacing pacing() {
+        return pacing;
     }
 
     ClassicGroups classic() {
@@ -221,6 +227,7 @@ final class CoordinatorTenure implements OperationQueue {
                     death.cause());
             remove(death);
         }
+        assignDelayedGroups();
         classic.tick();
         transactions.tick();
         if (now - sweptNanos >= SWEEP.toNanos()) {
@@ -237,6 +244,12 @@ final class CoordinatorTenure implements OperationQueue {
             submit(newBatch(ports.committed().get()));
         }
         scheduleTick(now, sessions.isEmpty() && classic.isEmpty() ? IDLE_TICK : TICK);
+    }
+
+    private void assignDelayedGroups() {
+        for (String groupId : pacing.due(ports.committed().get())) {
+            enqueue(ports.decisions().assign(groupId), new CompletableFuture<>());
+        }
     }
 
     /** The first member of an idle shard may start a timer that is shorter than the idle tick. */
@@ -392,7 +405,7 @@ final class CoordinatorTenure implements OperationQueue {
     }
 
     private TurnBatch newBatch(ShardImage image) {
-        return new TurnBatch(image, ports.decisions(), nowMillis);
+        return new TurnBatch(image, ports.decisions(), pacing, nowMillis);
     }
 
     private void decideAll(TurnBatch batch) {
@@ -457,7 +470,10 @@ final class CoordinatorTenure implements OperationQueue {
         transactions.onCommitted(batch.records(), image);
         batch.answer();
         long now = ports.clock().nanoTime();
-        batch.changedGroups().forEach(groupId -> sessions.tell(groupId, image, now));
+        for (String groupId : batch.changedGroups()) {
+            sessions.tell(groupId, image, now);
+            pacing.onChanged(groupId, image);
+        }
         scheduleTurn();
     }
 }

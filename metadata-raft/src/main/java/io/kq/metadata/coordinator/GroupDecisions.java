@@ -247,6 +247,11 @@ public final class GroupDecisions {
                 });
     }
 
+    /** Computes the target assignment that was delayed, unless another change has done so. */
+    GroupOperation<Boolean> assign(String groupId) {
+        return change(groupId, change -> {});
+    }
+
     private static GroupOperation<Boolean> change(String groupId, Consumer<GroupChange> what) {
         return new GroupOperation<>() {
             @Override

@@ -4,6 +4,7 @@ import io.kq.metadata.group.GroupMember;
 import io.kq.metadata.shard.CommittedOffset;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 
@@ -12,6 +13,11 @@ public interface MemberStream {
 
     /** Whether it can be told anything. Any thread. */
     boolean isOpen();
+
+    /** The shortest time between two target assignments that this member asks for. Any thread. */
+    default Duration assignmentInterval() {
+        return Duration.ZERO;
+    }
 
     /** It is a member. The first word; again after each other subscription. */
     void joined(GroupMember member);

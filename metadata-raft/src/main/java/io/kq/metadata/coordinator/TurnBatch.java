@@ -3,6 +3,7 @@ package io.kq.metadata.coordinator;
 import io.kq.metadata.coordinator.ShardOperation.Decided;
 import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.GroupChange;
+import io.kq.metadata.group.HandOver;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.shard.GroupImage;
 import io.kq.metadata.shard.GroupRecords;
@@ -33,6 +34,7 @@ final class TurnBatch {
     private static final long BYTES_FULL = 1 << 19;
 
     private final GroupDecisions decisions;
+    private final AssignmentPacing pacing;
     private final long nowMillis;
     private final ShardImage before;
     private ShardImage scratch;
@@ -69,10 +71,15 @@ final class TurnBatch {
         }
     }
 
-    TurnBatch(ShardImage committed, GroupDecisions decisions, long nowMillis) {
+    TurnBatch(
+            ShardImage committed,
+            GroupDecisions decisions,
+            AssignmentPacing pacing,
+            long nowMillis) {
         this.before = committed;
         this.scratch = committed;
         this.decisions = decisions;
+        this.pacing = pacing;
         this.nowMillis = nowMillis;
     }
 
@@ -186,7 +193,7 @@ final class TurnBatch {
         // The initial offset of a new partition must not overwrite a commit of this turn.
         catchUp();
         for (Pending pending : changes.values()) {
-            ConsumerGroup after = decisions.after(pending.change);
+            ConsumerGroup after = after(pending.change);
             List<ShardRecord> change =
                     new ArrayList<>(
                             GroupRecords.between(pending.known.consumerGroup(), after, nowMillis));
@@ -195,6 +202,7 @@ final class TurnBatch {
             change.addAll(pending.besides);
             try {
                 if (write(change)) {
+                    pacing.onAccepted(pending.change.before(), after);
                     answers.add(() -> pending.replies.forEach(reply -> reply.done().accept(after)));
                 } else {
                     postponed.addAll(pending.words);
@@ -207,6 +215,16 @@ final class TurnBatch {
             }
         }
         changes.clear();
+    }
+
+    /** A delayed assignment must fit an entry: no request would be left to reject if it did not. */
+    private ConsumerGroup after(GroupChange change) {
+        if (!pacing.delays(change)) {
+            return decisions.after(change);
+        }
+        return change.delayed(decisions.topics(), HandOver.STRICT)
+                .filter(group -> ShardRecordSize.boundOfAssignment(group) <= BYTES_MAX)
+                .orElseGet(() -> decisions.after(change));
     }
 
     /**

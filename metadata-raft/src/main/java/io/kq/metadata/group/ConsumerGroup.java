@@ -31,6 +31,12 @@ public record ConsumerGroup(
         Shares target)
         implements Group {
 
+    /**
+     * Starts the reason of a group whose target waits for the assignment interval. The reason is
+     * replicated, so the next coordinator knows that an assignment is owed.
+     */
+    static final String DELAYED = "waiting for the assignment interval: ";
+
     public ConsumerGroup {
         partitionCounts = Map.copyOf(partitionCounts);
         members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
@@ -71,7 +77,12 @@ public record ConsumerGroup(
             return State.EMPTY;
         }
         boolean settled = members.values().stream().allMatch(m -> m.has(target.of(m.id()), epoch));
-        return settled ? State.STABLE : State.RECONCILING;
+        return settled && !isAssignmentDelayed() ? State.STABLE : State.RECONCILING;
+    }
+
+    /** Whether members or topics have changed and the target does not reflect that yet. */
+    public boolean isAssignmentDelayed() {
+        return reason.startsWith(DELAYED);
     }
 
     /** The name of the assignor that most members want. */

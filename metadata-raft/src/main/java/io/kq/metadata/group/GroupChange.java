@@ -12,9 +12,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,9 @@ public final class GroupChange {
         this.before = before;
         this.members = new TreeMap<>(before.members());
         this.target = before.target();
+        if (before.isAssignmentDelayed()) {
+            reasons.add(before.reason().substring(ConsumerGroup.DELAYED.length()));
+        }
     }
 
     /**
@@ -70,6 +75,11 @@ public final class GroupChange {
     /** Whether it is a member by now. */
     public boolean has(String memberId) {
         return members.containsKey(memberId);
+    }
+
+    /** The members after the changes so far. */
+    public Set<String> memberIds() {
+        return Collections.unmodifiableSet(members.keySet());
     }
 
     private void anewIf(boolean different, String reason) {
@@ -135,6 +145,33 @@ public final class GroupChange {
 
     /** The group afterwards; the same one if nothing has happened. */
     public ConsumerGroup done(TopicIndex topics, HandOver handOver) {
+        GroupSpec spec = spec(topics);
+        Map<UUID, Integer> counts = spec.partitionCounts();
+        ConsumerGroup next = group(before.epoch(), before.reason(), counts, target);
+        if (!reasons.isEmpty()) {
+            Assignor assignor = Assignors.of(next.assignor()).orElseThrow();
+            next = group(before.epoch() + 1, reason(), counts, assignor.assign(spec));
+        }
+        return handedOver(next, handOver);
+    }
+
+    /**
+     * The group afterwards if its assignment has to wait: it keeps its epoch and what is still
+     * valid of its target. Empty if no assignment is needed. {@link #done} may follow.
+     */
+    public Optional<ConsumerGroup> delayed(TopicIndex topics, HandOver handOver) {
+        GroupSpec spec = spec(topics);
+        if (reasons.isEmpty()) {
+            return Optional.empty();
+        }
+        String reason = ConsumerGroup.DELAYED + reasons.get(0);
+        Shares kept = stillSubscribed(spec.members());
+        return Optional.of(
+                handedOver(group(before.epoch(), reason, spec.partitionCounts(), kept), handOver));
+    }
+
+    /** The assignor's input. Changed topics are one more reason for an assignment. */
+    private GroupSpec spec(TopicIndex topics) {
         SortedMap<String, MemberSpec> specs = new TreeMap<>();
         Map<UUID, Integer> counts = new TreeMap<>();
         for (GroupMember member : members.values()) {
@@ -150,13 +187,10 @@ public final class GroupChange {
         anewIf(
                 reasons.isEmpty() && !counts.equals(before.partitionCounts()),
                 "its topics are other ones, or have more partitions");
-        ConsumerGroup next = group(before.epoch(), before.reason(), counts);
-        if (!reasons.isEmpty()) {
-            next = group(before.epoch() + 1, reason(), counts);
-            Assignor assignor = Assignors.of(next.assignor()).orElseThrow();
-            target = assignor.assign(new GroupSpec(specs, counts));
-            next = group(next.epoch(), next.reason(), counts);
-        }
+        return new GroupSpec(specs, counts);
+    }
+
+    private ConsumerGroup handedOver(ConsumerGroup next, HandOver handOver) {
         SortedMap<String, GroupMember> moved = new TreeMap<>(members);
         handOver.proceed(next, moved);
         return new ConsumerGroup(
@@ -168,7 +202,20 @@ public final class GroupChange {
                 next.target());
     }
 
-    private ConsumerGroup group(int epoch, String reason, Map<UUID, Integer> counts) {
-        return new ConsumerGroup(before.id(), epoch, reason, counts, members, target);
+    /** A member must not keep a topic that it has unsubscribed from, or that is deleted. */
+    private static Shares stillSubscribed(SortedMap<String, MemberSpec> specs) {
+        Map<String, Set<TopicIdPartition>> kept = new HashMap<>();
+        specs.forEach(
+                (memberId, spec) -> {
+                    Set<TopicIdPartition> partitions = new TreeSet<>(spec.share());
+                    partitions.removeIf(partition -> !spec.topics().contains(partition.topicId()));
+                    kept.put(memberId, partitions);
+                });
+        return new Shares(kept);
+    }
+
+    private ConsumerGroup group(
+            int epoch, String reason, Map<UUID, Integer> counts, Shares shares) {
+        return new ConsumerGroup(before.id(), epoch, reason, counts, members, shares);
     }
 }

@@ -6,5 +6,7 @@ package io.kq.metadata.heartbeat;
  *
  * @param sessionMillis a member is removed after this long without a heartbeat
  * @param intervalMillisMax the heartbeat interval of a member whose assignment is stable
+ * @param assignmentIntervalMillis the shortest time between two target assignments
  */
-public record MemberTiming(int sessionMillis, int intervalMillisMax) {}
+public record MemberTiming(
+        int sessionMillis, int intervalMillisMax, int assignmentIntervalMillis) {}

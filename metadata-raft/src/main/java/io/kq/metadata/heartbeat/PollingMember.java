@@ -8,6 +8,7 @@ import io.kq.metadata.group.MemberInfo;
 import io.kq.metadata.shard.CommittedOffset;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -50,6 +51,9 @@ final class PollingMember implements MemberStream {
     private boolean reportRequested;
     private boolean stopped;
 
+    /** That of the group at the last heartbeat. */
+    private volatile Duration assignmentInterval = Duration.ZERO;
+
     PollingMember(
             CoordinatorLoop coordinator, Membership identity, Consumer<PollingMember> onFenced) {
         this.coordinator = coordinator;
@@ -66,7 +70,8 @@ final class PollingMember implements MemberStream {
     }
 
     /** Joins, or takes over the session of an existing member. Called once. */
-    void attach() {
+    void attach(MemberTiming timing) {
+        assignmentInterval = Duration.ofMillis(timing.assignmentIntervalMillis());
         coordinator.join(identity, this);
     }
 
@@ -77,6 +82,7 @@ final class PollingMember implements MemberStream {
 
     /** Applies a heartbeat once any join in progress is applied. */
     CompletableFuture<HeartbeatReply> heartbeat(MemberHeartbeat heartbeat, MemberTiming timing) {
+        assignmentInterval = Duration.ofMillis(timing.assignmentIntervalMillis());
         return whenAttached()
                 .thenCompose(ready -> update(heartbeat, timing.sessionMillis()))
                 .thenApply(updated -> reply(heartbeat, timing.intervalMillisMax()));
@@ -167,6 +173,11 @@ final class PollingMember implements MemberStream {
     @Override
     public boolean isOpen() {
         return true;
+    }
+
+    @Override
+    public Duration assignmentInterval() {
+        return assignmentInterval;
     }
 
     @Override

@@ -44,8 +44,8 @@ public final class PollingMembers {
         }
         CompletableFuture<PollingMember> member =
                 heartbeat.epoch() == MemberHeartbeat.JOIN
-                        ? join(coordinator, heartbeat, timing.sessionMillis())
-                        : find(coordinator, heartbeat);
+                        ? join(coordinator, heartbeat, timing)
+                        : find(coordinator, heartbeat, timing);
         return member.thenCompose(found -> found.heartbeat(heartbeat, timing));
     }
 
@@ -71,7 +71,7 @@ public final class PollingMembers {
     }
 
     private synchronized CompletableFuture<PollingMember> join(
-            CoordinatorLoop coordinator, MemberHeartbeat heartbeat, int sessionTimeoutMillis) {
+            CoordinatorLoop coordinator, MemberHeartbeat heartbeat, MemberTiming timing) {
         PollingMember holder =
                 byInstanceId.get(new Key(heartbeat.groupId(), heartbeat.instanceId()));
         if (holder != null
@@ -82,11 +82,16 @@ public final class PollingMembers {
                             heartbeat.instanceId(), holder.identity().memberId()));
         }
         return CompletableFuture.completedFuture(
-                attach(coordinator, heartbeat, false, heartbeat.joiningInfo(sessionTimeoutMillis)));
+                attach(
+                        coordinator,
+                        heartbeat,
+                        false,
+                        heartbeat.joiningInfo(timing.sessionMillis()),
+                        timing));
     }
 
     private CompletableFuture<PollingMember> find(
-            CoordinatorLoop coordinator, MemberHeartbeat heartbeat) {
+            CoordinatorLoop coordinator, MemberHeartbeat heartbeat, MemberTiming timing) {
         PollingMember known = get(heartbeat);
         if (known != null) {
             return CompletableFuture.completedFuture(known);
@@ -95,7 +100,7 @@ public final class PollingMembers {
                 .submit(
                         ShardOperation.read(
                                 image -> image.groupOrEmpty(heartbeat.groupId()).consumerGroup()))
-                .thenApply(group -> resume(coordinator, heartbeat, group));
+                .thenApply(group -> resume(coordinator, heartbeat, group, timing));
     }
 
     private synchronized @Nullable PollingMember get(MemberHeartbeat heartbeat) {
@@ -103,7 +108,10 @@ public final class PollingMembers {
     }
 
     private synchronized PollingMember resume(
-            CoordinatorLoop coordinator, MemberHeartbeat heartbeat, ConsumerGroup group) {
+            CoordinatorLoop coordinator,
+            MemberHeartbeat heartbeat,
+            ConsumerGroup group,
+            MemberTiming timing) {
         PollingMember resumedMeanwhile = get(heartbeat);
         if (resumedMeanwhile != null) {
             return resumedMeanwhile;
@@ -111,14 +119,15 @@ public final class PollingMembers {
         GroupMember stored =
                 group.member(heartbeat.memberId())
                         .orElseThrow(() -> HeartbeatErrors.notAMember(group, heartbeat));
-        return attach(coordinator, heartbeat, true, stored.info());
+        return attach(coordinator, heartbeat, true, stored.info(), timing);
     }
 
     private PollingMember attach(
             CoordinatorLoop coordinator,
             MemberHeartbeat heartbeat,
             boolean known,
-            MemberInfo info) {
+            MemberInfo info,
+            MemberTiming timing) {
         String groupId = heartbeat.groupId();
         PollingMember member =
                 new PollingMember(
@@ -129,7 +138,7 @@ public final class PollingMembers {
         if (info.isStatic()) {
             byInstanceId.put(new Key(groupId, info.instanceId()), member);
         }
-        member.attach();
+        member.attach(timing);
         return member;
     }
 

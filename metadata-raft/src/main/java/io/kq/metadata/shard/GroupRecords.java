@@ -29,6 +29,7 @@ public final class GroupRecords {
         String id = after.id();
         List<ShardRecord> records = new ArrayList<>();
         if (before.epoch() != after.epoch()
+                || before.isAssignmentDelayed() != after.isAssignmentDelayed()
                 || !before.partitionCounts().equals(after.partitionCounts())) {
             records.add(
                     new GroupChanged(

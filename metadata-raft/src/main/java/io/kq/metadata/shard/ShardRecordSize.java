@@ -2,6 +2,7 @@ package io.kq.metadata.shard;
 
 import io.kq.metadata.group.ClassicGroup;
 import io.kq.metadata.group.ClassicMember;
+import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.GroupMember;
 import io.kq.metadata.group.MemberInfo;
 import io.kq.metadata.group.OpaqueBytes;
@@ -53,6 +54,16 @@ public final class ShardRecordSize {
     public static long bound(ShardRecord record) {
         return frame(record)
                 + (record instanceof TransactionRecord change ? transaction(change) : body(record));
+    }
+
+    /** Of the change that gives {@code group} its next target, whichever partitions move. */
+    public static long boundOfAssignment(ConsumerGroup group) {
+        long partitions = group.partitionCounts().values().stream().mapToLong(count -> count).sum();
+        long topicEntries =
+                Math.min(partitions, (long) group.memberCount() * group.partitionCounts().size());
+        // A partition can be added to a target and to a member.
+        return bound(GroupRecords.snapshot(group, 0))
+                + 2 * (TOPIC * topicEntries + PARTITION * partitions);
     }
 
     /** Of a record but for what it says of the group. */

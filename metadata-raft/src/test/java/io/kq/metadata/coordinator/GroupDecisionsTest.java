@@ -15,6 +15,7 @@ import io.kq.metadata.shard.ShardRecord;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.runtime.ManualClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +63,9 @@ class GroupDecisionsTest {
 
     /** In a turn of its own. */
     private void run(Consumer<TurnBatch> what) {
-        TurnBatch batch = new TurnBatch(image, decisions, 77);
+        AssignmentPacing pacing =
+                new AssignmentPacing(image, new MemberSessions(image, 0), new ManualClock());
+        TurnBatch batch = new TurnBatch(image, decisions, pacing, 77);
         what.accept(batch);
         batch.decideChanges();
         image = image.with(batch.records());

@@ -39,7 +39,7 @@ class PollingMembersTest {
 
     private final SimulatedShard shard = new SimulatedShard();
     private final PollingMembers members = new PollingMembers();
-    private MemberTiming timing = new MemberTiming((int) SESSION.toMillis(), 1_000);
+    private MemberTiming timing = new MemberTiming((int) SESSION.toMillis(), 1_000, 0);
 
     private CompletableFuture<HeartbeatReply> send(
             String id,
@@ -179,7 +179,7 @@ class PollingMembersTest {
     @Test
     void memberAdoptsAShorterSessionWithoutARebalance() {
         HeartbeatReply before = acknowledge(join("m1"));
-        timing = new MemberTiming(3_000, 50);
+        timing = new MemberTiming(3_000, 50, 0);
 
         HeartbeatReply after = beat(before);
 
@@ -194,7 +194,7 @@ class PollingMembersTest {
     @Test
     void longerSessionSurvivesAFailover() {
         HeartbeatReply reply = acknowledge(join("m1"));
-        timing = new MemberTiming(120_000, 1_000);
+        timing = new MemberTiming(120_000, 1_000, 0);
         beat(reply);
 
         shard.failOver();

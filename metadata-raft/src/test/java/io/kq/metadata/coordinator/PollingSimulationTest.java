@@ -68,11 +68,13 @@ class PollingSimulationTest {
         private final List<Client> clients = new ArrayList<>();
         private final RandomSource random;
         private final boolean reportsEarly;
+        private final int assignmentIntervalMillis;
         private int partitions = 2;
 
         Run(long seed, boolean reportsEarly) {
             this.random = RandomSource.seeded(seed);
             this.reportsEarly = reportsEarly;
+            this.assignmentIntervalMillis = seed % 2 == 0 ? 0 : 200;
             for (int i = 0; i < CLIENTS; i++) {
                 clients.add(new Client("m" + i));
             }
@@ -159,7 +161,7 @@ class PollingSimulationTest {
                                         new MemberHeartbeat.Client(id, "/10.0.0.1"),
                                         sendsAll ? FULL : Changes.NONE,
                                         reports ? Optional.of(report) : Optional.empty()),
-                                new MemberTiming(TIMEOUT_MILLIS, 1_000));
+                                new MemberTiming(TIMEOUT_MILLIS, 1_000, assignmentIntervalMillis));
                 reportDue = false;
             }
 

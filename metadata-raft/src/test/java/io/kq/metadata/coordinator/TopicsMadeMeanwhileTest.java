@@ -11,6 +11,7 @@ import io.kq.metadata.shard.CommittedOffset;
 import io.kq.metadata.shard.GroupImage;
 import io.kq.metadata.shard.ShardImage;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.runtime.ManualClock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -34,7 +35,9 @@ class TopicsMadeMeanwhileTest {
     private long nowMillis = 77;
 
     private void turn(Consumer<TurnBatch> what) {
-        TurnBatch batch = new TurnBatch(image, decisions, nowMillis);
+        AssignmentPacing pacing =
+                new AssignmentPacing(image, new MemberSessions(image, 0), new ManualClock());
+        TurnBatch batch = new TurnBatch(image, decisions, pacing, nowMillis);
         what.accept(batch);
         batch.decideChanges();
         image = image.with(batch.records());

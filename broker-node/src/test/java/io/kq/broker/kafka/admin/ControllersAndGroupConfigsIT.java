@@ -43,6 +43,7 @@ class ControllersAndGroupConfigsIT {
 
     private static final String SESSION = "consumer.session.timeout.ms";
     private static final String HEARTBEAT = "consumer.heartbeat.interval.ms";
+    private static final String ASSIGNMENT = "consumer.assignment.interval.ms";
 
     private static KafkaCluster cluster;
     private static Admin admin;
@@ -78,10 +79,15 @@ class ControllersAndGroupConfigsIT {
     }
 
     private static ConsumerGroupHeartbeatResponseData heartbeat(String group, int epoch) {
+        return heartbeat(group, "m", epoch);
+    }
+
+    private static ConsumerGroupHeartbeatResponseData heartbeat(
+            String group, String memberId, int epoch) {
         ConsumerGroupHeartbeatRequestData request =
                 new ConsumerGroupHeartbeatRequestData()
                         .setGroupId(group)
-                        .setMemberId("m")
+                        .setMemberId(memberId)
                         .setMemberEpoch(epoch)
                         .setRebalanceTimeoutMs(600_000)
                         .setSubscribedTopicNames(List.of("t"))
@@ -165,6 +171,23 @@ class ControllersAndGroupConfigsIT {
 
         eventually("the silent member is removed", () -> memberCount("tuned") == 0);
         assertThat(memberCount("other")).isOne();
+    }
+
+    @Test
+    void assignmentIntervalOfTheBrokersAppliesUnlessTheGroupOverridesIt() throws Exception {
+        ConfigResource brokers = new ConfigResource(ConfigResource.Type.BROKER, "");
+        alter(admin, brokers, OpType.SET, "group." + ASSIGNMENT, "15000");
+        try {
+            int epoch = join("paced");
+            assertThat(heartbeat("paced", "second", 0).memberEpoch()).isEqualTo(epoch);
+            assertThat(describe(admin, group("paced")).get(ASSIGNMENT).value()).isEqualTo("15000");
+
+            alter(admin, group("eager"), OpType.SET, ASSIGNMENT, "0");
+            int eagerEpoch = join("eager");
+            assertThat(heartbeat("eager", "second", 0).memberEpoch()).isEqualTo(eagerEpoch + 1);
+        } finally {
+            alter(admin, brokers, OpType.DELETE, "group." + ASSIGNMENT, "");
+        }
     }
 
     @Test

@@ -42,6 +42,8 @@ class GroupConfigsTest {
         "consumer.session.timeout.ms, soon, not a whole number",
         "consumer.session.timeout.ms, 499, 500 ..",
         "consumer.heartbeat.interval.ms, 15001, a third of consumer.session.timeout.ms=45000",
+        "consumer.assignment.interval.ms, -1, 0 .. 15000",
+        "consumer.assignment.interval.ms, 15001, 0 .. 15000",
         "share.auto.offset.reset, earliest, no group config 'share.auto.offset.reset'",
     })
     void rejectsAValueThatWouldNotTakeEffect(String name, String value, String message) {
@@ -79,6 +81,19 @@ class GroupConfigsTest {
                 .isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED.code());
         assertError(
                 set("ann", ConfigCodes.GROUP, "own", SESSION, "0"), Errors.INVALID_CONFIG, SESSION);
+    }
+
+    @Test
+    void rejectsAClusterWideSettingForOneBroker() {
+        assertError(
+                set(
+                        TestPolicy.ROOT,
+                        ConfigCodes.BROKER,
+                        "0",
+                        "unclean.leader.election.enable",
+                        "true"),
+                Errors.INVALID_CONFIG,
+                "cannot be set for one broker");
     }
 
     @Test

@@ -186,7 +186,7 @@ public final class InMemoryGroups implements LocalShards, AutoCloseable {
                         6_000,
                         600_000,
                         () -> true,
-                        groupId -> new MemberTiming(600_000, 1_000)),
+                        groupId -> new MemberTiming(600_000, 1_000, 0)),
                 RandomSource.secure(),
                 clock);
     }
