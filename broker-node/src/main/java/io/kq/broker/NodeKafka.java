@@ -5,9 +5,11 @@ import io.kq.broker.config.ListenerKeys;
 import io.kq.broker.config.LiveSettings;
 import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.Settings;
+import io.kq.broker.config.TransactionKeys;
 import io.kq.broker.kafka.ApiHandler;
 import io.kq.broker.kafka.Authenticator;
 import io.kq.broker.kafka.connection.ConnectionLimits;
+import io.kq.broker.kafka.connection.Features;
 import io.kq.broker.kafka.connection.KafkaServer;
 import io.kq.broker.membership.BrokerLifecycle;
 import io.kq.broker.rpc.server.NodeServer;
@@ -33,7 +35,9 @@ record NodeKafka(NodeServer ports, LiveSettings settings, MetadataSource metadat
                         limits(settings.now()),
                         areas.stream().flatMap(List::stream).toList(),
                         authenticator,
-                        () -> metadata.image().cluster().metadataVersion(),
+                        new Features(
+                                () -> metadata.image().cluster().metadataVersion(),
+                                settings.now().get(TransactionKeys.VERSION)),
                         ports.kafkaTraffic(),
                         clock);
         stop.add(Stage.SERVICES, "Kafka connections", server);

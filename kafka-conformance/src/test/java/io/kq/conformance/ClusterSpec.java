@@ -84,6 +84,10 @@ record ClusterSpec(
         if (config.features().getOrDefault(Feature.GROUP_VERSION, (short) 1) == 0) {
             requested.put("group.consumer.enabled", "false");
         }
+        // Levels 0 and 1 differ only in the format of Kafka's own transaction log.
+        if (config.features().getOrDefault(Feature.TRANSACTION_VERSION, (short) 2) < 2) {
+            requested.put("transaction.version", "1");
+        }
         requested.putAll(config.perServerOverrideProperties().getOrDefault(nodeId, Map.of()));
         List<String> settings = new ArrayList<>();
         requested.forEach(

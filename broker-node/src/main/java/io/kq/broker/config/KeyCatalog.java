@@ -39,6 +39,7 @@ public final class KeyCatalog {
                     GroupKeys.CONSUMER_ASSIGNMENT_INTERVAL,
                     TransactionKeys.MAX_TIMEOUT,
                     TransactionKeys.ID_EXPIRATION,
+                    TransactionKeys.VERSION,
                     NodeKeys.ADMIN_LISTENER,
                     NodeKeys.CONSOLE_ENABLED,
                     NodeKeys.CONSOLE_READONLY,

@@ -19,5 +19,14 @@ public final class TransactionKeys {
                     "A coordinator removes a transactional id that has had no transaction for this"
                             + " long.");
 
+    public static final ConfigKey<Integer> VERSION =
+            ConfigKey.of(
+                    "transaction.version",
+                    ConfigType.integer(1, 2),
+                    "2",
+                    "The level of this feature that the node reports to Kafka clients. At 1, Java"
+                            + " clients add partitions explicitly and lose the protection of"
+                            + " KIP-890 against late requests. Give all nodes the same value.");
+
     private TransactionKeys() {}
 }

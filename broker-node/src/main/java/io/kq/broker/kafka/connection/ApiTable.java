@@ -7,7 +7,6 @@ import io.kq.runtime.Invariant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The handlers by API key, including the one for ApiVersions that advertises them. Immutable. */
@@ -19,9 +18,9 @@ final class ApiTable {
     record Route<Q extends ApiMessage>(ApiHandler<Q> handler, ServedApi<Q> api) {}
 
     /** Loads Kafka's classes, which takes too long for an event loop. */
-    ApiTable(List<ApiHandler<?>> handlers, IntSupplier metadataVersion) {
+    ApiTable(List<ApiHandler<?>> handlers, Features features) {
         handlers.forEach(this::add);
-        add(new ApiVersionsHandler(served(), metadataVersion));
+        add(new ApiVersionsHandler(served(), features));
     }
 
     private <Q extends ApiMessage> void add(ApiHandler<Q> handler) {

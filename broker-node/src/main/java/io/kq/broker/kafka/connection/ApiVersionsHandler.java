@@ -17,7 +17,6 @@ import io.kq.metadata.record.FeatureLevel;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /** ApiVersions: advertises what the handlers have declared, and the finalized features. */
@@ -39,9 +38,9 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData> {
     private final List<ServedApi<?>> served;
     private final boolean servesConsumerGroups;
     private final boolean servesTransactions;
-    private final IntSupplier metadataVersion;
+    private final Features features;
 
-    ApiVersionsHandler(List<ServedApi<?>> others, IntSupplier metadataVersion) {
+    ApiVersionsHandler(List<ServedApi<?>> others, Features features) {
         this.served =
                 Stream.concat(others.stream(), Stream.of(api()))
                         .sorted(Comparator.comparingInt(api -> api.key().id))
@@ -49,7 +48,7 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData> {
         this.servesConsumerGroups =
                 others.stream().anyMatch(api -> api.key() == ApiKeys.CONSUMER_GROUP_HEARTBEAT);
         this.servesTransactions = others.stream().anyMatch(api -> api.key() == ApiKeys.END_TXN);
-        this.metadataVersion = metadataVersion;
+        this.features = features;
     }
 
     @Override
@@ -70,7 +69,7 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData> {
         }
         ApiVersionsResponseData response = new ApiVersionsResponseData();
         served.forEach(api -> response.apiKeys().add(advertised(api)));
-        int level = metadataVersion.getAsInt();
+        int level = features.metadataVersion().getAsInt();
         // The level only rises, so it serves as the epoch.
         response.setFinalizedFeaturesEpoch(level);
         addFeature(
@@ -83,7 +82,7 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData> {
             addFeature(response, GROUP_FEATURE, 1, 1, 1);
         }
         if (servesTransactions && level >= FeatureLevel.METADATA_TRANSACTIONS) {
-            addFeature(response, TRANSACTION_FEATURE, 2, 2, 2);
+            addFeature(response, TRANSACTION_FEATURE, 1, 2, features.transactionVersion());
         }
         return Reply.of(response).now();
     }

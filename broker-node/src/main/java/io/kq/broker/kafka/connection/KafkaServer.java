@@ -14,7 +14,6 @@ import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,20 +40,19 @@ public final class KafkaServer implements KafkaAcceptor, AutoCloseable {
      * A server without connections.
      *
      * @param handlers of all APIs but ApiVersions
-     * @param metadataVersion the cluster's finalized level
      */
     public KafkaServer(
             ConnectionLimits limits,
             List<ApiHandler<?>> handlers,
             Authenticator authenticator,
-            IntSupplier metadataVersion,
+            Features features,
             KafkaTraffic traffic,
             Clock clock) {
         RequestMemory memory = new RequestMemory(limits.inflightBytesMax(), clock);
         this.context =
                 new ServerContext(
                         limits, authenticator, memory, traffic, new CloseLog(clock), clock);
-        this.loader = () -> new ApiTable(handlers, metadataVersion);
+        this.loader = () -> new ApiTable(handlers, features);
     }
 
     @Override

@@ -83,7 +83,7 @@ final class TestServer implements Authenticator, KafkaTraffic, AutoCloseable {
                                                         key.messageType.newRequest().getClass()))
                                 .toList(),
                         this,
-                        () -> 3,
+                        new Features(() -> 3, 2),
                         this,
                         clock);
         assertThat(server.apis().join()).isNotNull();
