@@ -107,7 +107,7 @@ public final class SegmentFile {
     }
 
     /** Whether a look at the page cache a short while before says enough. */
-    boolean isCached(long position) {
+    public boolean isCached(long position) {
         Stretch known = cached;
         return position >= known.position() && position < known.endPosition();
     }

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** Whole batches in a segment file that stays open as long as this is. */
 public final class FileSlice implements LogSlice {
 
+    /** Small enough to stay in a core's L2 cache between the kernel's copy and the CRC. */
+    private static final int CHECK_BYTES = 128 << 10;
+
     private final SegmentFile file;
     private final LogFile open;
     private final BatchRange range;
@@ -98,6 +101,11 @@ public final class FileSlice implements LogSlice {
     @Override
     public void verify() throws IOException {
         requireOpen();
+        readAndCheck(false);
+    }
+
+    /** {@code sendsFile}: no copy is kept if the read finds the bytes in the page cache. */
+    private void readAndCheck(boolean sendsFile) throws IOException {
         taken = memory.take(range.sizeBytes());
         if (taken == null) {
             check(ByteBuffer.allocate(BatchScanner.LONG_READ_BYTES).limit(0));
@@ -106,7 +114,10 @@ public final class FileSlice implements LogSlice {
         ByteBuffer bytes = memory.read(file, open, taken, range.position(), range.sizeBytes());
         boolean whole = bytes.remaining() == range.sizeBytes(); // else the log is being cut
         check(bytes);
-        if (whole) {
+        if (sendsFile && file.isCached(range.position())) {
+            memory.give(taken);
+            taken = null;
+        } else if (whole) {
             content = bytes;
             unpin(); // a slow reader of what is in memory keeps no deleted file on the disk
         }
@@ -116,15 +127,13 @@ public final class FileSlice implements LogSlice {
     public void verifyInFile() throws IOException {
         requireOpen();
         PieceMemory scratch =
-                file.isReadThroughCache(range.position()) ? memory.take(range.sizeBytes()) : null;
+                file.isReadThroughCache(range.position()) ? memory.take(CHECK_BYTES) : null;
         if (scratch == null) {
-            verify();
+            readAndCheck(true);
             return;
         }
         try {
-            ByteBuffer bytes = scratch.room(range.position(), range.sizeBytes());
-            open.read(bytes, range.position());
-            check(bytes.flip());
+            check(scratch.room(range.position(), CHECK_BYTES).limit(0));
         } finally {
             memory.give(scratch);
         }

@@ -2,6 +2,7 @@ package io.kq.log.io;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kq.log.segment.BatchRange;
 import io.kq.log.slice.FileSlice;
@@ -14,6 +15,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,13 +27,13 @@ class VerifyInFileTest {
 
     @TempDir private Path directory;
 
-    private final SliceMemory memory =
-            new SliceMemory(PieceMemory.BYTES_MAX, DirectReads.disabled());
+    private SliceMemory memory = new SliceMemory(PieceMemory.BYTES_MAX, DirectReads.disabled());
     private final byte[] batch = batch();
 
+    /** Large enough to be checked in several reads. */
     private static byte[] batch() {
         RecordBatchBuilder builder = new RecordBatchBuilder(256);
-        builder.append(1000, null, new byte[100]);
+        builder.append(1000, null, new byte[300_000]);
         ByteBuffer built = builder.build(CompressionCodec.NONE);
         byte[] bytes = new byte[built.remaining()];
         built.get(bytes);
@@ -64,6 +67,24 @@ class VerifyInFileTest {
                     .isEqualTo(0L);
             assertThat(uncached.inFile(0, batch.length)).isNull();
             assertThat(uncached.inPlace(0, batch.length)).isEqualTo(ByteBuffer.wrap(batch));
+        }
+    }
+
+    @Test
+    void bytesThatTheReadFindsCachedAreSentFromTheFile() throws IOException {
+        AtomicBoolean asked = new AtomicBoolean();
+        DirectReads.Cache hasEverything =
+                (file, position, sizeBytes) -> {
+                    asked.set(true);
+                    return true;
+                };
+        memory = new SliceMemory(PieceMemory.BYTES_MAX, new DirectReads(hasEverything));
+        try (FileSlice slice = slice("segment", false)) {
+            Files.write(directory.resolve("segment"), new byte[9 << 20], StandardOpenOption.APPEND);
+            slice.verifyInFile();
+
+            assumeTrue(asked.get(), "the file system has direct I/O");
+            assertThat(slice.inFile(0, batch.length)).isNotNull();
         }
     }
 
