@@ -32,6 +32,10 @@ final class ShardTransactions {
     private static final Logger LOG = LoggerFactory.getLogger(ShardTransactions.class);
 
     private static final Duration SWEEP = Duration.ofSeconds(30);
+
+    /** With a short expiration, an idle id outlives it by at most this fraction. */
+    private static final int SWEEPS_PER_EXPIRATION = 10;
+
     private static final int EXPIRED_PER_SWEEP_MAX = 10_000;
 
     private final CoordinatorPorts ports;
@@ -182,7 +186,8 @@ final class ShardTransactions {
                                             new TransactionRequest.Abort(Optional.of(transaction)));
                         });
         long now = ports.clock().nanoTime();
-        if (now - sweptNanos >= Math.min(SWEEP.toNanos(), environment.idExpiration().toNanos())) {
+        long intervalNanos = environment.idExpiration().toNanos() / SWEEPS_PER_EXPIRATION;
+        if (now - sweptNanos >= Math.min(SWEEP.toNanos(), intervalNanos)) {
             sweptNanos = now;
             limitLogged = false;
             expireIds();
