@@ -20,11 +20,14 @@ export default function group(app, name) {
   let history = new History(span);
   let chosen = null;
 
-  const calls = () => [own, `${own}/offsets?position=earliest`, `${own}/offsets?position=latest`, `history/${own}?span=${span}`];
+  const calls = () => [own, `${own}/offsets?position=earliest`, `${own}/offsets?position=latest`, `history/${own}?span=${span}`,
+    `${own}/offsets?position=records_end`];
 
   /** A row for each partition that somebody has or that has an offset, as `kq groups --describe` shows them. */
   function partitions(about) {
     const starts = new Map((app.body(calls()[1])?.answers ?? []).map((one) => [nameOf(one), one]));
+    // Transaction markers at the end of a partition take offsets, but are no lag.
+    const recordEnds = new Map((app.body(calls()[4])?.answers ?? []).filter((one) => !one.error).map((one) => [nameOf(one), Number(one.offset)]));
     const committed = new Map(about.offsets.map((one) => [nameOf(one), Number(one.offset)]));
     const owners = new Map(about.members.flatMap((member) => member.assigned.map((one) => [nameOf(one), member])));
     return (app.body(calls()[2])?.answers ?? []).map((answer) => {
@@ -32,7 +35,7 @@ export default function group(app, name) {
       const start = starts.get(id);
       const current = committed.get(id) ?? null;
       const end = answer.error ? null : Number(answer.offset);
-      const lag = current === null || end === null ? null : Math.max(0, end - Math.max(current, Number(start?.offset ?? 0)));
+      const lag = current === null || end === null ? null : Math.max(0, (recordEnds.get(id) ?? end) - Math.max(current, Number(start?.offset ?? 0)));
       return { id, topic: answer.topic, partition: answer.partition, current, end, lag, member: owners.get(id) };
     });
   }

@@ -16,8 +16,8 @@ final class Offsets {
     /**
      * One answer for each partition, in their order.
      *
-     * @param position {@code earliest}, {@code latest}, or milliseconds since the epoch: the first
-     *     record from then on
+     * @param position {@code earliest}, {@code latest}, {@code records_end} (before trailing
+     *     transaction markers), or milliseconds since the epoch: the first record from then on
      */
     static ListOffsetsResponse ask(
             OwnNode node, Collection<TopicPartition> partitions, String position) {
@@ -40,6 +40,7 @@ final class Offsets {
             switch (position) {
                 case "earliest" -> query.setEarliest(true);
                 case "latest" -> query.setLatest(true);
+                case "records_end" -> query.setLatest(true).setSkipTrailingMarkers(true);
                 default -> query.setTimestampMs(ApiCall.number("position", position));
             }
         }

@@ -26,6 +26,9 @@ import io.kq.v1.GetGroupResponse;
 import io.kq.v1.GetHealthResponse;
 import io.kq.v1.GetTopicRequest;
 import io.kq.v1.GroupSummary;
+import io.kq.v1.ListOffsetsRequest;
+import io.kq.v1.ListOffsetsResponse;
+import io.kq.v1.OffsetQuery;
 import io.kq.v1.Topic;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,6 +72,14 @@ class JsonApiTest {
         if (request instanceof GetTopicRequest get) {
             throw new RejectedException(ErrorCode.TOPIC_NOT_FOUND, "no <b>" + get.getName())
                     .with("suggestion", "orders");
+        }
+        if (request instanceof ListOffsetsRequest) {
+            return ListOffsetsResponse.getDefaultInstance();
+        }
+        if (request instanceof GetGroupRequest get && get.getGroup().equals("lagging")) {
+            GetGroupResponse.Builder group = GetGroupResponse.newBuilder();
+            group.addOffsetsBuilder().setTopic("orders");
+            return group.build();
         }
         if (request instanceof GetGroupRequest get) {
             return GetGroupResponse.newBuilder()
@@ -182,6 +193,18 @@ class JsonApiTest {
         assertThat(asked).isEmpty();
         assertThat(api.answer(call("GET", "health", "")).status()).isEqualTo(200);
         assertThat(api.answer(call("GET", "console", "")).json()).contains("\"readOnly\":true");
+    }
+
+    @Test
+    void theEndOfTheRecordsExcludesTrailingMarkers() {
+        ApiCall call =
+                ApiCall.watched("call=groups%2Flagging%2Foffsets%3Fposition%3Drecords_end", ASKER)
+                        .get(0);
+
+        assertThat(api(false).answer(call).status()).isEqualTo(200);
+        OffsetQuery query = ((ListOffsetsRequest) asked.get(1)).getQueries(0);
+        assertThat(query.getLatest()).isTrue();
+        assertThat(query.getSkipTrailingMarkers()).isTrue();
     }
 
     @Test
