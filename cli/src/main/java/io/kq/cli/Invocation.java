@@ -95,6 +95,7 @@ record Invocation(CommandTable.Entry entry, List<String> arguments) {
 
     private static CommandFailure unknown(String typed, String name) {
         return ToolNames.refusal(typed)
+                .or(() -> ToolNames.refusal(name))
                 .orElseGet(
                         () -> {
                             Set<String> known = new TreeSet<>();

@@ -104,6 +104,11 @@ final class ToolNames {
                     CommandFailure.usage("kq reads its log files with another command")
                             .next("kq inspect DATA_DIRECTORY --topic T --records"));
         }
+        if (plain.equals("transactions find-hanging")) {
+            return Optional.of(
+                    CommandFailure.usage("kq finds hanging transactions with another command")
+                            .next("kq doctor"));
+        }
         if (plain.equals("features")) {
             return Optional.of(
                     CommandFailure.usage("kq has only one versioned feature: the metadata version")

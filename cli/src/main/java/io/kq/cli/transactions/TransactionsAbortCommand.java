@@ -12,6 +12,7 @@ import io.kq.client.admin.ProducerDescription;
 import io.kq.client.admin.TransactionDescription;
 import io.kq.client.admin.TransactionListing;
 import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -108,7 +109,14 @@ public final class TransactionsAbortCommand implements Callable<Integer> {
                 == TransactionListing.State.ONGOING) {
             confirm(session, "the open transaction of '" + id + "'");
         }
-        session.await(session.admin().abortTransaction(id));
+        try {
+            session.await(session.admin().abortTransaction(id));
+        } catch (RejectedException e) {
+            if (e.code() == ErrorCode.INVALID_TXN_STATE) {
+                throw CommandFailure.from(e).next("kq transactions list --open");
+            }
+            throw e;
+        }
         if (session.format().isJson()) {
             JsonText json = new JsonText().beginObject().name("transactionalId").value(id);
             session.terminal().println(json.name("aborted").value(true).endObject().toString());

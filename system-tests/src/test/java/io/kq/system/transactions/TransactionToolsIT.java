@@ -293,4 +293,13 @@ class TransactionToolsIT {
                     .containsPattern("idle +0 +" + read + " +2 +" + (read == 0 ? 1 : 0) + "\\b");
         }
     }
+
+    @Test
+    void errorsNameTheCommandThatHelps() {
+        init("unused");
+
+        assertThat(run("transactions abort --transactional-id unused").err())
+                .contains("next: kq transactions list --open");
+        assertThat(run("kafka-transactions find-hanging").err()).contains("next: kq doctor");
+    }
 }
