@@ -157,7 +157,11 @@ final class AppendChecks {
             return batch;
         }
         return BatchBytes.of(
-                BatchFilter.placeholder(endOffset, header.lastOffset(), header.leaderEpoch()));
+                BatchFilter.placeholder(
+                        endOffset,
+                        header.lastOffset(),
+                        header.leaderEpoch(),
+                        header.replacesMarker()));
     }
 
     /** Refuses to move the start of a log that is not empty, or to move it backwards. */

@@ -5,8 +5,12 @@ import io.kq.log.producer.ProducerSnapshot;
 import io.kq.log.producer.ProducerTable;
 import io.kq.log.segment.LogContents;
 import io.kq.log.segment.StampedBatch;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.record.TransactionMarker;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
@@ -63,6 +67,34 @@ final class LogProducers {
         if (transactional != table.hasTransactions()) {
             transactional = table.hasTransactions();
         }
+    }
+
+    /**
+     * The first batches of a follower's run that it may append. Compaction removes a marker only
+     * where no transaction is open, so one that is open here has records that the leader has
+     * removed, and the producer's next marker would give them the wrong outcome. The caller holds
+     * the lock.
+     *
+     * @throws RejectedException INVALID_TXN_STATE
+     */
+    List<StampedBatch> checkReplicated(List<StampedBatch> run) {
+        if (!transactional) {
+            return run;
+        }
+        RecordBatchHeader first = run.get(0).header();
+        if (first.replacesMarker() && !table.openTransactions().isEmpty()) {
+            throw new RejectedException(
+                    ErrorCode.INVALID_TXN_STATE,
+                    "a transaction is open at offset "
+                            + first.baseOffset()
+                            + ", where compaction has removed a marker");
+        }
+        for (int i = 1; i < run.size(); i++) {
+            if (run.get(i).header().replacesMarker()) {
+                return run.subList(0, i);
+            }
+        }
+        return run;
     }
 
     /** Whether the next batch needs a new segment. The caller holds the lock. */

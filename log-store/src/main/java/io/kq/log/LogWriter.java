@@ -197,7 +197,8 @@ final class LogWriter {
             List<BatchBytes> rest = batches;
             while (!rest.isEmpty()) {
                 List<StampedBatch> run =
-                        RunChoice.of(rest, contents.tail(), config.segmentBytes(), rules);
+                        producers.checkReplicated(
+                                RunChoice.of(rest, contents.tail(), config.segmentBytes(), rules));
                 write(run, config, nowMillis);
                 rest = rest.subList(run.size(), rest.size());
             }

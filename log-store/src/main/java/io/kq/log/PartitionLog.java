@@ -99,7 +99,8 @@ public interface PartitionLog {
      * @param batches valid during the call only
      * @throws io.kq.protocol.RejectedException CORRUPT_BATCH, OFFSET_OUT_OF_RANGE if one does not
      *     follow the log end, FENCED_LEADER_EPOCH if its epoch is older than the last one's: those
-     *     before it were appended. DISK_FULL, STORAGE_FAULT: the log's end says which were
+     *     before it were appended. DISK_FULL, STORAGE_FAULT: the log's end says which were.
+     *     INVALID_TXN_STATE: the leader has removed a marker that this log may need
      */
     void appendAsFollower(List<BatchBytes> batches, long nowMillis);
 

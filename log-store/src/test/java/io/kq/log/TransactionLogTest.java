@@ -8,18 +8,24 @@ import static io.kq.log.TransactionBatches.end;
 import static io.kq.log.TransactionBatches.markers;
 import static io.kq.log.TransactionBatches.write;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.log.compaction.CompactionPolicy;
 import io.kq.log.compaction.CompactionReport;
 import io.kq.log.inspection.LogInspection;
 import io.kq.log.inspection.ProducerOnDisk;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@link TransactionSimulationTest} cannot see: that things are removed, and bounds. */
 class TransactionLogTest {
@@ -101,6 +107,59 @@ class TransactionLogTest {
 
         compact(Compactions.ALWAYS, NOW + HOUR);
         assertThat(markers(log)).containsExactly(5L);
+    }
+
+    /** Appends this log's batches from the replica's end on. */
+    private void replicateTo(PartitionLog replica) {
+        List<BatchBytes> missing =
+                KeyedBatches.all(log).stream()
+                        .map(BatchBytes::of)
+                        .filter(batch -> batch.header().nextOffset() > replica.logEndOffset())
+                        .toList();
+        replica.appendAsFollower(missing, NOW);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReplicaThatHasMissedARemovedMarkerStopsBeforeIt(boolean commit, @TempDir Path volume) {
+        try (TestStore restored = new TestStore(volume)) {
+            PartitionLog replica = restored.open();
+            write(log, 1, batch(7, 0, 0, "a=old"));
+            replicateTo(replica);
+            end(log, 7, 0, 1, commit);
+            write(log, 2, batch(7, 0, 1, "b=new"));
+            end(log, 7, 0, 2, !commit);
+            log.append(KeyedBatches.of("a=last"), 1, NOW);
+            end(log, 7, 1, 3, false);
+            compact(Compactions.ALWAYS, NOW);
+            compact(Compactions.ALWAYS, NOW + HOUR);
+            compact(Compactions.ALWAYS, NOW + 2 * HOUR);
+            assertThat(markers(log)).doesNotContain(1L);
+
+            assertThatThrownBy(() -> replicateTo(replica))
+                    .isInstanceOfSatisfying(
+                            RejectedException.class,
+                            error ->
+                                    assertThat(error.code())
+                                            .isEqualTo(ErrorCode.INVALID_TXN_STATE));
+            assertThat(replica.logEndOffset()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aMarkerStaysInsideAnotherTransactionSoThatANewReplicaCanCopyTheLog(@TempDir Path volume) {
+        write(log, 1, batch(8, 0, 0, "b=kept"));
+        writeThreeTransactions();
+        end(log, 8, 1, 1, true);
+        compact(Compactions.ALWAYS, NOW);
+        compact(Compactions.ALWAYS, NOW + HOUR);
+
+        assertThat(markers(log)).containsExactly(2L, 4L, 6L, 7L);
+        try (TestStore empty = new TestStore(volume)) {
+            PartitionLog replica = empty.open();
+            replicateTo(replica);
+            assertThat(committed(replica)).isEqualTo(committed(log));
+        }
     }
 
     @Test

@@ -67,7 +67,9 @@ public final class TransactionChoice {
             return new Stays();
         }
         if (header.isControl()) {
-            boolean needed = open.remove(header.producerId());
+            // Inside another transaction it stays too. No transaction is then open where a marker
+            // is missing, except in a replica that has to copy the log again.
+            boolean needed = open.remove(header.producerId()) || !open.isEmpty();
             return needed || keepsMarkers || !header.isTransactional() || reader.isEmpty()
                     ? new Stays()
                     : records.judgeMarker(header);

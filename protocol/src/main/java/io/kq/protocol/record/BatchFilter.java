@@ -81,6 +81,12 @@ public final class BatchFilter {
      * @param lastOffset inclusive; less than 2^31 after {@code baseOffset}
      */
     public static ByteBuffer placeholder(long baseOffset, long lastOffset, int leaderEpoch) {
+        return placeholder(baseOffset, lastOffset, leaderEpoch, /* replacesMarker= */ false);
+    }
+
+    /** The same, which may {@linkplain RecordBatchHeader#replacesMarker replace a marker}. */
+    public static ByteBuffer placeholder(
+            long baseOffset, long lastOffset, int leaderEpoch, boolean replacesMarker) {
         RecordBatchHeader header =
                 new RecordBatchHeader(
                         baseOffset,
@@ -93,7 +99,9 @@ public final class BatchFilter {
                         NO_TIMESTAMP,
                         NO_TIMESTAMP,
                         RecordBatchHeader.NO_PRODUCER_ID,
-                        RecordBatchHeader.NO_PRODUCER_EPOCH,
+                        replacesMarker
+                                ? RecordBatchHeader.REMOVED_MARKER_EPOCH
+                                : RecordBatchHeader.NO_PRODUCER_EPOCH,
                         RecordBatchHeader.NO_SEQUENCE,
                         0);
         return emptied(header);

@@ -42,6 +42,9 @@ public record RecordBatchHeader(
     public static final short NO_PRODUCER_EPOCH = -1;
     public static final int NO_SEQUENCE = -1;
 
+    /** The producer epoch of a placeholder that {@linkplain #replacesMarker replaces a marker}. */
+    static final short REMOVED_MARKER_EPOCH = 0;
+
     public static final int BASE_OFFSET_POSITION = 0;
     public static final int LENGTH_POSITION = 8;
     public static final int LEADER_EPOCH_POSITION = 12;
@@ -123,6 +126,11 @@ public record RecordBatchHeader(
     /** Whether it only stands for offsets of which no record is left. */
     public boolean isPlaceholder() {
         return recordCount == 0 && !isIdempotent() && !isControl();
+    }
+
+    /** Whether it is a placeholder, and one of its offsets was a transaction marker. */
+    public boolean replacesMarker() {
+        return isPlaceholder() && producerEpoch == REMOVED_MARKER_EPOCH;
     }
 
     /**

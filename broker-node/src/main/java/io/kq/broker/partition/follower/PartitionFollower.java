@@ -185,7 +185,7 @@ public final class PartitionFollower implements Follower {
                             spansLogStart),
                     effects);
             if (effects.removeIf(effect -> effect instanceof Take)) {
-                takeLocked(batches, leaderEpoch, effects);
+                takeLocked(batches, leaderEpoch, logStartOffset, effects);
             }
         } finally {
             lock.unlock();
@@ -234,7 +234,10 @@ public final class PartitionFollower implements Follower {
     }
 
     private void takeLocked(
-            List<BatchBytes> batches, int leaderEpoch, List<FollowerEffect> effects) {
+            List<BatchBytes> batches,
+            int leaderEpoch,
+            long leaderLogStart,
+            List<FollowerEffect> effects) {
         FollowerInput problem = null;
         long before = log.logEndOffset();
         try {
@@ -244,16 +247,13 @@ public final class PartitionFollower implements Follower {
                 throw ofLaterEpoch(batches.get(own), leaderEpoch);
             }
         } catch (RejectedException refused) {
-            boolean disk =
-                    refused.code() == ErrorCode.DISK_FULL
-                            || refused.code() == ErrorCode.STORAGE_FAULT;
+
             LOG.warn(
                     "Could not append data from the leader partition={} reason={} message={}",
                     partition,
                     refused.code(),
                     refused.getMessage());
-            problem =
-                    disk ? new FollowerInput.StorageHealth(true) : new FollowerInput.PushRefused();
+            problem = problemOf(refused.code(), leaderLogStart);
         }
         if (log.logEndOffset() > before) {
             stepLocked(
@@ -262,6 +262,15 @@ public final class PartitionFollower implements Follower {
         if (problem != null) {
             stepLocked(problem, effects);
         }
+    }
+
+    private static FollowerInput problemOf(ErrorCode code, long leaderLogStart) {
+        if (code == ErrorCode.DISK_FULL || code == ErrorCode.STORAGE_FAULT) {
+            return new FollowerInput.StorageHealth(true);
+        }
+        return code == ErrorCode.INVALID_TXN_STATE
+                ? new FollowerInput.MissedMarker(leaderLogStart)
+                : new FollowerInput.PushRefused();
     }
 
     /**

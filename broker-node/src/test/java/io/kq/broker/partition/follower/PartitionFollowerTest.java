@@ -276,6 +276,18 @@ class PartitionFollowerTest {
     }
 
     @Test
+    void copiesTheLogAgainIfItHasMissedAMarkerThatCompactionRemoved() {
+        hasFour(4);
+        log.failAppends(ErrorCode.INVALID_TXN_STATE);
+        follower.pushed(1, 3, 90, 0, batch(4, 3));
+        files.work();
+
+        assertThat(take())
+                .isEqualTo("unsubscribe 1, subscribe 1 generation 2 epoch 3 end 0 last -1");
+        assertThat(follower.state().highWatermark()).isZero();
+    }
+
+    @Test
     void whatAnOlderSubscriptionBringsIsNotTaken() {
         hasFour(4);
         follower.lost(1);

@@ -38,6 +38,7 @@ final class CleanedFile {
 
     private long goneLast;
     private int goneEpoch;
+    private boolean goneHasMarker;
 
     private CleanedFile(CompactedLog log, SegmentFile file, LogFile open) {
         this.log = log;
@@ -76,13 +77,15 @@ final class CleanedFile {
             closeGap();
             goneFrom = header.baseOffset();
             goneEpoch = header.leaderEpoch();
+            goneHasMarker = false;
         }
+        goneHasMarker |= header.isControl() || header.replacesMarker();
         goneLast = header.lastOffset();
     }
 
     private void closeGap() {
         if (goneFrom >= 0) {
-            write(BatchFilter.placeholder(goneFrom, goneLast, goneEpoch));
+            write(BatchFilter.placeholder(goneFrom, goneLast, goneEpoch, goneHasMarker));
             goneFrom = -1;
         }
     }

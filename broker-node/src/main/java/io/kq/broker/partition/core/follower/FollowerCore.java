@@ -16,6 +16,7 @@ import io.kq.broker.partition.core.follower.FollowerInput.Diverged;
 import io.kq.broker.partition.core.follower.FollowerInput.FlushChanged;
 import io.kq.broker.partition.core.follower.FollowerInput.LeaderChanged;
 import io.kq.broker.partition.core.follower.FollowerInput.LogChanged;
+import io.kq.broker.partition.core.follower.FollowerInput.MissedMarker;
 import io.kq.broker.partition.core.follower.FollowerInput.PushRefused;
 import io.kq.broker.partition.core.follower.FollowerInput.Pushed;
 import io.kq.broker.partition.core.follower.FollowerInput.StartAdvanced;
@@ -88,6 +89,11 @@ public final class FollowerCore {
         }
         if (input instanceof PushRefused) {
             return state.isSubscribed() ? givenUp(state, nowNanos) : nothing(state);
+        }
+        if (input instanceof MissedMarker missed) {
+            return state.isSubscribed()
+                    ? restarting(state, missed.leaderLogStart())
+                    : nothing(state);
         }
         if (input instanceof StorageHealth health) {
             return storageHealth(state, health.failed());
@@ -165,9 +171,7 @@ public final class FollowerCore {
                     List.of(unsubscribe(state), new RestartInBatch(input.leaderLogStart())));
         }
         if (input.leaderLogStart() > state.log().endOffset()) {
-            return new Step(
-                    state.with(Phase.CUTTING),
-                    List.of(unsubscribe(state), new Restart(input.leaderLogStart())));
+            return restarting(state, input.leaderLogStart());
         }
         List<FollowerEffect> effects = new ArrayList<>(2);
         FollowerState next = trimmed(told(state, input), input, effects);
@@ -182,6 +186,11 @@ public final class FollowerCore {
             effects.add(new Take());
         }
         return new Step(next, effects);
+    }
+
+    private static Step restarting(FollowerState state, long startOffset) {
+        return new Step(
+                state.with(Phase.CUTTING), List.of(unsubscribe(state), new Restart(startOffset)));
     }
 
     private static FollowerState told(FollowerState state, Pushed input) {

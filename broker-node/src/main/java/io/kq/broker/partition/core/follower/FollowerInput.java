@@ -67,6 +67,13 @@ public sealed interface FollowerInput {
     /** What was pushed cannot be a leader's log from here on: damaged, or out of order. */
     record PushRefused() implements FollowerInput {}
 
+    /**
+     * Compaction has removed a marker that this log may need, so it has to be copied again.
+     *
+     * @param leaderLogStart first offset that the leader still has
+     */
+    record MissedMarker(long leaderLogStart) implements FollowerInput {}
+
     /** The log is on the disk up to {@code endOffset}. */
     record BecameDurable(long endOffset) implements FollowerInput {}
 
