@@ -31,6 +31,11 @@ record ReplicaTransactions(
     }
 
     @Override
+    public boolean detectsStaleConfirmation(long producerId) {
+        return writer.producers().find(table -> table.detectsStaleConfirmation(producerId));
+    }
+
+    @Override
     public List<AppendOutcome> append(
             List<BatchBytes> batches, AppendOrigin origin, int leaderEpoch, long nowMillis) {
         if (origin instanceof AppendOrigin.Producer || origin instanceof AppendOrigin.Enlisted) {

@@ -16,6 +16,9 @@ public interface TransactionLog {
     /** Whether a transactional batch can be appended only as {@link AppendOrigin.Enlisted}. */
     boolean needsEnlisting(RecordBatchHeader header);
 
+    /** Whether the producer's confirmation {@linkplain AppendOrigin.Enlisted may be stale}. */
+    boolean detectsStaleConfirmation(long producerId);
+
     /**
      * As {@link PartitionLog#appendRun}, for batches that may open a transaction and for markers. A
      * marker whose effect the log already has is not written: its outcome is a duplicate that ends

@@ -42,7 +42,7 @@ final class TransactionBatches {
 
     /** Appends a batch that the coordinator has confirmed for the transaction with this number. */
     static AppendOutcome write(PartitionLog log, int number, BatchBytes batch) {
-        AppendOrigin origin = new AppendOrigin.Enlisted(number, Integer.MAX_VALUE);
+        AppendOrigin origin = new AppendOrigin.Enlisted(number, Integer.MAX_VALUE, false);
         return log.transactions().append(List.of(batch), origin, LEADER_EPOCH, NOW).get(0);
     }
 
@@ -51,7 +51,7 @@ final class TransactionBatches {
         BatchBytes marker =
                 new TransactionMarker(producerId, (short) epoch, commit, number).toBatch(NOW);
         return log.transactions()
-                .append(List.of(marker), AppendOrigin.COORDINATOR, LEADER_EPOCH, NOW)
+                .append(List.of(marker), new AppendOrigin.Coordinator(false), LEADER_EPOCH, NOW)
                 .get(0);
     }
 

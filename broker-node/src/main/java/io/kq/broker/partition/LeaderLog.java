@@ -133,6 +133,11 @@ public final class LeaderLog {
         return log.transactions().needsEnlisting(header);
     }
 
+    /** Whether the log can tell that a confirmed transaction of the producer has ended. */
+    public boolean detectsStaleConfirmation(long producerId) {
+        return log.transactions().detectsStaleConfirmation(producerId);
+    }
+
     /** What readers are told beside the data. Meaningless while {@link #readableEnd} is -1. */
     public Watermarks watermarks() {
         long end = readableEnd;

@@ -15,6 +15,7 @@ public final class ManualEnlister implements TransactionEnlister {
             String transactionalId,
             TopicIdPartition partition,
             boolean verifyOnly,
+            boolean acceptsStale,
             CompletableFuture<Integer> response) {}
 
     private final BlockingQueue<Call> calls = new LinkedBlockingQueue<>();
@@ -25,8 +26,15 @@ public final class ManualEnlister implements TransactionEnlister {
             long producerId,
             short epoch,
             TopicIdPartition partition,
-            boolean verifyOnly) {
-        Call call = new Call(transactionalId, partition, verifyOnly, new CompletableFuture<>());
+            boolean verifyOnly,
+            boolean acceptsStale) {
+        Call call =
+                new Call(
+                        transactionalId,
+                        partition,
+                        verifyOnly,
+                        acceptsStale,
+                        new CompletableFuture<>());
         calls.add(call);
         return call.response();
     }

@@ -18,6 +18,11 @@ record NoTransactions(PartitionLog log) implements TransactionLog {
     }
 
     @Override
+    public boolean detectsStaleConfirmation(long producerId) {
+        return false;
+    }
+
+    @Override
     public List<AppendOutcome> append(
             List<BatchBytes> batches, AppendOrigin origin, int leaderEpoch, long nowMillis) {
         throw new UnsupportedOperationException();

@@ -5,9 +5,6 @@ public sealed interface AppendOrigin {
     /** A producer, whose batch may continue a transaction but not open one. */
     AppendOrigin PRODUCER = new Producer();
 
-    /** The transaction coordinator, with a marker. */
-    AppendOrigin COORDINATOR = new Coordinator();
-
     /** An operator, with the abort marker for a hanging transaction (KIP-664). */
     AppendOrigin OPERATOR = new Operator();
 
@@ -20,11 +17,18 @@ public sealed interface AppendOrigin {
      * @param transactionNumber the coordinator epoch that the transaction's marker will have
      * @param firstSequenceMax if the log knows no batch of the producer, a batch with a higher
      *     sequence has overtaken another
+     * @param mayBeStale the confirmation may be that of a deposed coordinator, for a transaction
+     *     that ended long ago
      */
-    record Enlisted(int transactionNumber, int firstSequenceMax) implements AppendOrigin {}
+    record Enlisted(int transactionNumber, int firstSequenceMax, boolean mayBeStale)
+            implements AppendOrigin {}
 
-    /** See {@link #COORDINATOR}. */
-    record Coordinator() implements AppendOrigin {}
+    /**
+     * The transaction coordinator, with a marker.
+     *
+     * @param epochBumped the records of the marker's transaction have a lower epoch than the marker
+     */
+    record Coordinator(boolean epochBumped) implements AppendOrigin {}
 
     /** See {@link #OPERATOR}. */
     record Operator() implements AppendOrigin {}

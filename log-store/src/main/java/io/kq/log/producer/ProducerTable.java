@@ -88,10 +88,12 @@ public final class ProducerTable {
      */
     public Optional<TransactionMarker> judge(TransactionMarker marker, AppendOrigin origin) {
         TransactionRules rules = rulesFor(marker.producerId());
-        return origin instanceof AppendOrigin.Operator
-                ? rules.fromOperator(marker)
-                : rules.fromCoordinator(
-                        marker, ledger == null ? 0 : ledger.confirmedNumber(marker.producerId()));
+        return origin instanceof AppendOrigin.Coordinator coordinator
+                ? rules.fromCoordinator(
+                        marker,
+                        coordinator.epochBumped(),
+                        ledger == null ? 0 : ledger.confirmedNumber(marker.producerId()))
+                : rules.fromOperator(marker);
     }
 
     /**
@@ -103,6 +105,11 @@ public final class ProducerTable {
         ProducerState known = rules.known();
         return !rules.continues(header)
                 && (known == null || header.producerEpoch() >= known.epoch());
+    }
+
+    /** Whether {@link #judge} can tell that a confirmed transaction of the producer has ended. */
+    public boolean detectsStaleConfirmation(long producerId) {
+        return rulesFor(producerId).hasLaterMarkers();
     }
 
     private TransactionRules rulesFor(long producerId) {

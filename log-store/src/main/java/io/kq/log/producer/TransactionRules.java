@@ -22,6 +22,14 @@ record TransactionRules(@Nullable ProducerState known, boolean open) {
     }
 
     /**
+     * Whether the log has every later marker of the producer. One of its batches proves that, and a
+     * marker does not: it may be a late copy, in a log that starts after newer ones.
+     */
+    boolean hasLaterMarkers() {
+        return known != null && !known.lastBatches().isEmpty();
+    }
+
+    /**
      * Checks a batch that is new and in sequence.
      *
      * @throws RejectedException INVALID_TXN_STATE, OUT_OF_ORDER_SEQUENCE, NOT_ENOUGH_REPLICAS
@@ -58,6 +66,11 @@ record TransactionRules(@Nullable ProducerState known, boolean open) {
                             + header.producerId()
                             + " that has ended");
         }
+        if (enlisted.mayBeStale() && !hasLaterMarkers()) {
+            throw new RejectedException(
+                    ErrorCode.NOT_ENOUGH_REPLICAS,
+                    "this leader needs a new confirmation for producer " + header.producerId());
+        }
         boolean isFirst = known == null || known.lastBatches().isEmpty();
         if (isFirst && header.baseSequence() > enlisted.firstSequenceMax()) {
             throw ProducerTable.outOfOrder(header, "sequence " + enlisted.firstSequenceMax());
@@ -68,14 +81,16 @@ record TransactionRules(@Nullable ProducerState known, boolean open) {
      * A copy of an earlier marker could end the producer's next transaction. The log lacks the
      * first copy if it starts after it.
      *
+     * @param epochBumped a transaction in the marker's own epoch is a later one
      * @param openNumber the number of the open transaction, or a lower one
      */
-    Optional<TransactionMarker> fromCoordinator(TransactionMarker marker, int openNumber) {
+    Optional<TransactionMarker> fromCoordinator(
+            TransactionMarker marker, boolean epochBumped, int openNumber) {
+        int recordsEpoch = marker.producerEpoch() - (epochBumped ? 1 : 0);
         boolean precedesOpen =
                 open
                         && known != null
-                        && (marker.producerEpoch() < known.epoch()
-                                || marker.coordinatorEpoch() < openNumber);
+                        && (recordsEpoch < known.epoch() || marker.coordinatorEpoch() < openNumber);
         return marker.coordinatorEpoch() > lastNumber() && !precedesOpen
                 ? Optional.of(marker)
                 : Optional.empty();

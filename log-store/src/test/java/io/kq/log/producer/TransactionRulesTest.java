@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 class TransactionRulesTest {
     private static final long PRODUCER = 9;
     private static final int TRANSACTIONAL = 0x10;
+    private static final AppendOrigin COORDINATOR = new AppendOrigin.Coordinator(false);
 
     private final ProducerTable table = new ProducerTable();
     private long end;
@@ -50,7 +51,7 @@ class TransactionRulesTest {
     private void write(long producer, int number, int epoch, int sequence) {
         append(
                 header(producer, TRANSACTIONAL, epoch, sequence),
-                new Enlisted(number, Integer.MAX_VALUE));
+                new Enlisted(number, Integer.MAX_VALUE, false));
     }
 
     /** Returns whether a marker was appended. */
@@ -62,7 +63,7 @@ class TransactionRulesTest {
     }
 
     private boolean abort(int number, int epoch) {
-        return mark(PRODUCER, number, epoch, AppendOrigin.COORDINATOR);
+        return mark(PRODUCER, number, epoch, COORDINATOR);
     }
 
     private static void assertRejected(ErrorCode code, ThrowingCallable call) {
@@ -122,6 +123,31 @@ class TransactionRulesTest {
     }
 
     @Test
+    void aMarkerThatBumpedTheEpochDoesNotEndATransactionInThatEpoch() {
+        AppendOrigin bumping = new AppendOrigin.Coordinator(true);
+        table.appended(header(PRODUCER, TRANSACTIONAL, 4, 0), nowMillis);
+
+        assertThat(mark(PRODUCER, 4, 4, bumping)).as("the previous marker").isFalse();
+        assertThat(mark(PRODUCER, 5, 5, bumping)).isTrue();
+    }
+
+    @Test
+    void aLogThatMayLackMarkersTrustsNoDeposedCoordinator() {
+        RecordBatchHeader batch = header(PRODUCER, TRANSACTIONAL, 0, 0);
+        Enlisted stale = new Enlisted(3, Integer.MAX_VALUE, true);
+        table.mayHaveForgotten();
+        assertRejected(ErrorCode.NOT_ENOUGH_REPLICAS, () -> table.judge(batch, stale));
+        abort(1, 0);
+        assertThat(table.detectsStaleConfirmation(PRODUCER)).as("after a late marker").isFalse();
+        assertRejected(ErrorCode.NOT_ENOUGH_REPLICAS, () -> table.judge(batch, stale));
+
+        write(PRODUCER, 2, 0, 0);
+        abort(2, 0);
+        assertThat(table.detectsStaleConfirmation(PRODUCER)).isTrue();
+        append(header(PRODUCER, TRANSACTIONAL, 0, 1), stale);
+    }
+
+    @Test
     void aTransactionWhoseMarkerWasLostDoesNotBecomePartOfTheNext() {
         write(PRODUCER, 1, 0, 0);
 
@@ -157,7 +183,7 @@ class TransactionRulesTest {
     @Test
     void aForgottenProducerStartsWithItsLowestSequence() {
         table.mayHaveForgotten();
-        Enlisted enlisted = new Enlisted(2, 17);
+        Enlisted enlisted = new Enlisted(2, 17, false);
         assertRejected(
                 ErrorCode.OUT_OF_ORDER_SEQUENCE,
                 () -> table.judge(header(PRODUCER, TRANSACTIONAL, 0, 18), enlisted));
@@ -215,9 +241,9 @@ class TransactionRulesTest {
     @Test
     void openTransactionsAndRecentMarkersAreNotForgotten() {
         write(1, 1, 0, 0);
-        mark(2, 1, 0, AppendOrigin.COORDINATOR);
+        mark(2, 1, 0, COORDINATOR);
         nowMillis = Duration.ofHours(1).toMillis();
-        mark(3, 1, 0, AppendOrigin.COORDINATOR);
+        mark(3, 1, 0, COORDINATOR);
 
         table.forgetAllBut(0);
         assertThat(table.snapshot(end).producers()).containsOnlyKeys(1L, 3L);

@@ -34,17 +34,18 @@ public final class TransactionCoordinator {
     }
 
     /**
-     * Completes with the resulting status once it is replicated. Markers are written afterwards.
+     * Completes with the resulting status once it is replicated. A commit also waits for its
+     * markers.
      */
     public CompletableFuture<TransactionStatus> submit(String id, TransactionRequest request) {
         return call(tenure -> tenure.transactions().handle(id, request));
     }
 
     /**
-     * The same for a participant that is about to take a write. A partition that is in the
-     * transaction needs no log entry, although this coordinator may be deposed and the transaction
-     * over: it rejects the write if it has the marker of that transaction number. A producer has no
-     * such check, so its own requests must use {@link #submit}.
+     * The same for a partition whose log has all the producer's recent markers. If it is in the
+     * transaction, it needs no log entry, although this coordinator may be deposed and the
+     * transaction over: it rejects the write if it has the marker of that transaction number. A
+     * producer has no such check, so its own requests must use {@link #submit}.
      */
     public CompletableFuture<TransactionStatus> enlist(String id, TransactionRequest.Add add) {
         Optional<TransactionStatus> open =

@@ -5,5 +5,8 @@ package io.kq.metadata.transaction;
  * the same marker for a transaction, so a participant may receive it any number of times.
  *
  * @param epoch the producer epoch; writes with a lower one are fenced from here on
+ * @param epochBumped the transaction's records have a lower epoch, and the producer's next
+ *     transaction may have this one
  */
-public record Marker(TransactionKey transaction, short epoch, boolean commit) {}
+public record Marker(
+        TransactionKey transaction, short epoch, boolean commit, boolean epochBumped) {}

@@ -40,7 +40,11 @@ public record TransactionStatus(
     /** The marker of a transaction that is completing. */
     public Marker marker() {
         Invariant.check(state.isCompleting(), "a transaction in state %s has no marker", state);
-        return new Marker(latest, markerEpoch, state == TransactionState.PREPARE_COMMIT);
+        return new Marker(
+                latest,
+                markerEpoch,
+                state == TransactionState.PREPARE_COMMIT,
+                predecessor.isPresent());
     }
 
     /** The status once every participant has the marker. */

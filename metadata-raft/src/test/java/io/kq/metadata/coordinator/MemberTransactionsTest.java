@@ -46,7 +46,7 @@ class MemberTransactionsTest {
         var unused =
                 shard.coordinator
                         .transactions()
-                        .writeMarker("g", new Marker(TRANSACTION, (short) 1, commit));
+                        .writeMarker("g", new Marker(TRANSACTION, (short) 1, commit, true));
         shard.loop.runDue();
     }
 

@@ -45,6 +45,8 @@ class TransactionCoordinatorTest implements TransactionPorts {
 
     private static final TopicIdPartition A0 = new TopicIdPartition(SimulatedShard.A, 0);
     private static final Participants PARTITION = Participants.of(List.of(A0), 5);
+    private static final Participants OTHER_PARTITION =
+            Participants.of(List.of(new TopicIdPartition(SimulatedShard.A, 1)), 5);
     private static final int TIMEOUT_MILLIS = 10_000;
 
     private final SimulatedShard shard = new SimulatedShard();
@@ -254,7 +256,8 @@ class TransactionCoordinatorTest implements TransactionPorts {
         shard.pass(Duration.ofSeconds(2));
 
         assertFails(waiting, ErrorCode.NOT_COORDINATOR);
-        assertThat(written).containsExactly(new Marker(new TransactionKey(0, 1), (short) 1, true));
+        assertThat(written)
+                .containsExactly(new Marker(new TransactionKey(0, 1), (short) 1, true, true));
         assertThat(stored("t")).contains(COMPLETE_COMMIT);
     }
 
@@ -312,6 +315,61 @@ class TransactionCoordinatorTest implements TransactionPorts {
         assertFails(
                 submit("t0", new Add(open.producer(), PARTITION, false)), ErrorCode.LIMIT_EXCEEDED);
         end("t0", open, false);
+    }
+
+    @Test
+    void nearTheMemoryLimitIdsThatWereUsedOnceMakeWayForNewOnes() {
+        ProducerEpoch evicted = end("once", open("once", PARTITION), true);
+        end("reused", open("reused", PARTITION), true);
+        end("reused", open("reused", PARTITION), true);
+        hasLeader = false;
+        decideCommit("busy");
+        shard.pass(Duration.ofSeconds(2));
+        shard.offsetBytesMax = 4 * shard.image.transactions().heldBytes();
+        shard.pass(Duration.ofMinutes(1));
+        assertFails(init("new"), ErrorCode.LIMIT_EXCEEDED);
+
+        shard.clock.advance(Duration.ofMinutes(15));
+        shard.pass(Duration.ofSeconds(2));
+
+        assertThat(shard.image.transactions().byId()).containsOnlyKeys("reused", "busy");
+        assertThat(result(init("once")).producer().id()).isNotEqualTo(evicted.id());
+        assertFails(
+                submit("once", new Add(evicted, PARTITION, false)),
+                ErrorCode.INVALID_PRODUCER_ID_MAPPING);
+    }
+
+    /** Commits a transaction with two partitions, whose log entry takes 1 ms. */
+    private ProducerEpoch afterTwoPartitions() {
+        ProducerEpoch producer = result(init("t")).producer();
+        shard.stalls();
+        CompletableFuture<TransactionStatus> open =
+                submit("t", new Add(producer, PARTITION.plus(OTHER_PARTITION), false));
+        shard.clock.advance(Duration.ofMillis(1));
+        shard.answers();
+        return end("t", result(open), true);
+    }
+
+    @Test
+    void theFirstWritesOfATransactionShareOneLogEntry() {
+        ProducerEpoch producer = afterTwoPartitions();
+        int before = shard.entries;
+
+        CompletableFuture<TransactionStatus> first =
+                submit("t", new Add(producer, PARTITION, false));
+        result(submit("t", new Add(producer, OTHER_PARTITION, false)));
+
+        assertThat(result(first).state()).isEqualTo(ONGOING);
+        assertThat(shard.entries - before).isEqualTo(1);
+    }
+
+    @Test
+    void aWriteWaitsForOthersNoLongerThanALogEntryTakes() {
+        CompletableFuture<TransactionStatus> only =
+                submit("t", new Add(afterTwoPartitions(), PARTITION, false));
+        shard.clock.advance(Duration.ofMillis(1));
+
+        assertThat(result(only).state()).isEqualTo(ONGOING);
     }
 
     @Test

@@ -114,7 +114,7 @@ class TransactionProtocolTest {
         assertRejected(new End(zombie, false, true), ErrorCode.FENCED_PRODUCER_EPOCH);
         assertRejected(recover(zombie), ErrorCode.FENCED_PRODUCER_EPOCH);
         assertThat(writeMarkers())
-                .isEqualTo(new Marker(new TransactionKey(7, 1), (short) 1, false));
+                .isEqualTo(new Marker(new TransactionKey(7, 1), (short) 1, false, false));
 
         assertThat(respond(init())).isEqualTo(producer(7, 2));
         assertRejected(new Add(zombie, P0, false), ErrorCode.FENCED_PRODUCER_EPOCH);
@@ -138,7 +138,8 @@ class TransactionProtocolTest {
         assertThat(respond(commit)).isEqualTo(next).isEqualTo(producer(7, 1));
         assertRejected(new End(commit.producer(), false, true), ErrorCode.INVALID_TXN_STATE);
         assertThat(decide(new Add(next, P0, false))).isInstanceOf(Transition.AwaitMarkers.class);
-        assertThat(writeMarkers()).isEqualTo(new Marker(new TransactionKey(7, 1), (short) 1, true));
+        assertThat(writeMarkers())
+                .isEqualTo(new Marker(new TransactionKey(7, 1), (short) 1, true, true));
         assertThat(respond(commit)).isEqualTo(next);
 
         decide(new Add(next, P0, false));
@@ -149,7 +150,8 @@ class TransactionProtocolTest {
     void theExplicitPathKeepsItsEpochAndNumbersItsTransactions() {
         ProducerEpoch producer = open();
         assertThat(respond(new End(producer, true, false))).isEqualTo(producer);
-        assertThat(writeMarkers()).isEqualTo(new Marker(new TransactionKey(7, 1), (short) 0, true));
+        assertThat(writeMarkers())
+                .isEqualTo(new Marker(new TransactionKey(7, 1), (short) 0, true, false));
         assertThat(respond(new End(producer, true, false))).isEqualTo(producer);
         assertRejected(new End(producer, false, false), ErrorCode.INVALID_TXN_STATE);
 
@@ -157,7 +159,7 @@ class TransactionProtocolTest {
         decide(new End(producer, false, false));
         assertThat(known.orElseThrow().participants()).isEqualTo(GROUP);
         assertThat(writeMarkers())
-                .isEqualTo(new Marker(new TransactionKey(7, 2), (short) 0, false));
+                .isEqualTo(new Marker(new TransactionKey(7, 2), (short) 0, false, false));
     }
 
     @Test
@@ -212,7 +214,7 @@ class TransactionProtocolTest {
 
         assertThat(respond(commit)).isEqualTo(producer(7, 0));
         assertThat(writeMarkers())
-                .isEqualTo(new Marker(new TransactionKey(1, 41), Short.MAX_VALUE, true));
+                .isEqualTo(new Marker(new TransactionKey(1, 41), Short.MAX_VALUE, true, true));
         assertThat(respond(commit)).isEqualTo(producer(7, 0));
         decide(new Add(producer(7, 0), P0, false));
         assertThat(status().latest()).isEqualTo(new TransactionKey(7, 1));

@@ -183,7 +183,8 @@ public final class LogOperations implements AutoCloseable {
 
     /** For the transaction coordinator: writes markers here, or through {@code remote}. */
     public MarkerWriter markers(RemoteMarkers remote) {
-        return (partition, marker) -> markers.write(partition, marker, remote);
+        return (partition, marker, epochBumped) ->
+                markers.write(partition, marker, epochBumped, remote);
     }
 
     /** The newest metadata, by which requests are routed. */

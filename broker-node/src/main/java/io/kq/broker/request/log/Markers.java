@@ -36,13 +36,20 @@ public final class Markers {
 
     /** {@link MarkerWriter#write} */
     CompletableFuture<Void> write(
-            TopicIdPartition partition, TransactionMarker marker, RemoteMarkers remote) {
+            TopicIdPartition partition,
+            TransactionMarker marker,
+            boolean epochBumped,
+            RemoteMarkers remote) {
         try {
             PartitionRoute route = route(partition);
             return route instanceof PartitionLeader leader
-                    ? append(leader, marker, AppendOrigin.COORDINATOR)
+                    ? append(leader, marker, new AppendOrigin.Coordinator(epochBumped))
                     : remote.write(
-                            ((RemoteLeader) route).nodeId(), partition, marker, CALL_TIMEOUT);
+                            ((RemoteLeader) route).nodeId(),
+                            partition,
+                            marker,
+                            epochBumped,
+                            CALL_TIMEOUT);
         } catch (RejectedException rejection) {
             return CompletableFuture.failedFuture(rejection);
         }
@@ -50,8 +57,8 @@ public final class Markers {
 
     /** As {@link MarkerWriter#write}, for a coordinator on another node. */
     public CompletableFuture<Void> writeLocally(
-            TopicIdPartition partition, TransactionMarker marker) {
-        return locally(partition, marker, AppendOrigin.COORDINATOR);
+            TopicIdPartition partition, TransactionMarker marker, boolean epochBumped) {
+        return locally(partition, marker, new AppendOrigin.Coordinator(epochBumped));
     }
 
     /** Aborts a transaction in a partition that this node leads, for the node itself. */

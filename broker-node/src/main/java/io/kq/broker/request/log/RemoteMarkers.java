@@ -10,5 +10,9 @@ import java.util.concurrent.CompletableFuture;
 public interface RemoteMarkers {
     /** Fails with a {@link io.kq.protocol.RejectedException}, at the latest after the timeout. */
     CompletableFuture<Void> write(
-            int nodeId, TopicIdPartition partition, TransactionMarker marker, Duration timeout);
+            int nodeId,
+            TopicIdPartition partition,
+            TransactionMarker marker,
+            boolean epochBumped,
+            Duration timeout);
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 public interface TransactionEnlister {
     /** For a node without a coordinator. */
     TransactionEnlister NONE =
-            (transactionalId, producerId, epoch, partition, verifyOnly) ->
+            (transactionalId, producerId, epoch, partition, verifyOnly, acceptsStale) ->
                     CompletableFuture.failedFuture(
                             new RejectedException(
                                     ErrorCode.UNSUPPORTED,
@@ -21,6 +21,8 @@ public interface TransactionEnlister {
      * fails with a {@link RejectedException}. The batches are appended on the completing thread.
      *
      * @param verifyOnly the client adds partitions itself; false: add it if needed (KIP-890)
+     * @param acceptsStale a deposed coordinator may confirm, which saves a log entry. Otherwise the
+     *     transaction was open at some time during the call.
      * @return the number of the transaction, which its marker will have as coordinator epoch
      */
     CompletableFuture<Integer> enlist(
@@ -28,5 +30,6 @@ public interface TransactionEnlister {
             long producerId,
             short epoch,
             TopicIdPartition partition,
-            boolean verifyOnly);
+            boolean verifyOnly,
+            boolean acceptsStale);
 }

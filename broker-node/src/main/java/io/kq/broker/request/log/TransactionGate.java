@@ -163,16 +163,18 @@ final class TransactionGate {
                 claim.verifyOnly()
                         ? firstSequences.offer(partition, leader.leaderEpoch(), header)
                         : 0;
+        boolean acceptsStale = leader.reads().detectsStaleConfirmation(header.producerId());
         return enlister.enlist(
                         claim.transactionalId(),
                         header.producerId(),
                         header.producerEpoch(),
                         partition,
-                        claim.verifyOnly())
+                        claim.verifyOnly(),
+                        acceptsStale)
                 .thenApply(
                         number -> {
                             firstSequences.confirm(partition, leader.leaderEpoch(), header);
-                            return new AppendOrigin.Enlisted(number, sequenceMax);
+                            return new AppendOrigin.Enlisted(number, sequenceMax, acceptsStale);
                         });
     }
 

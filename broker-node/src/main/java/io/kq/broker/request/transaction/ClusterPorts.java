@@ -32,7 +32,7 @@ public record ClusterPorts(
 
     @Override
     public CompletableFuture<Void> writeMarker(Marker marker, TopicIdPartition partition) {
-        return partitions.write(partition, forPartition(marker));
+        return partitions.write(partition, forPartition(marker), marker.epochBumped());
     }
 
     @Override

@@ -98,7 +98,9 @@ public final class OrphanedTransactions {
         Optional<TransactionMarker> commit = commits.stream().filter(open::isCommittedBy).findAny();
         CompletableFuture<Void> ended =
                 commit.isPresent()
-                        ? log.markers().writeLocally(open.partition(), commit.get())
+                        ? log.markers()
+                                .writeLocally(
+                                        open.partition(), commit.get(), /* epochBumped= */ true)
                         : completedFuture(open).thenCompose(log.producers()::abort);
         var unused =
                 ended.thenRun(

@@ -21,6 +21,9 @@ public interface RemoteTransactions {
     CompletableFuture<TransactionStatus> submit(
             Target target, String id, TransactionRequest request);
 
+    CompletableFuture<TransactionStatus> enlist(
+            Target target, String id, TransactionRequest.Add add);
+
     CompletableFuture<Optional<Transaction>> describe(Target target, String id);
 
     CompletableFuture<List<Transaction>> list(Target target, int shard, String afterId);

@@ -96,7 +96,7 @@ public final class TransactionRouter implements TransactionEnlister {
                         (groups, target) -> doubt.watch(remote.submit(target, id, request))));
     }
 
-    /** Decides the request of a partition or group on another node. */
+    /** Decides the request of a partition on another node that accepts a stale confirmation. */
     public CompletableFuture<TransactionStatus> enlistForPeer(
             RequestContext context, String id, TransactionRequest.Add add) {
         requireFeature();
@@ -104,7 +104,7 @@ public final class TransactionRouter implements TransactionEnlister {
                 context,
                 coordinators.shardOf(id),
                 loop -> loop.transactions().enlist(id, add),
-                (groups, target) -> remote.submit(target, id, add));
+                (groups, target) -> remote.enlist(target, id, add));
     }
 
     /** Empty if the id does not exist. */
@@ -144,7 +144,12 @@ public final class TransactionRouter implements TransactionEnlister {
                 loop ->
                         loop.transactions()
                                 .commitOffsets(
-                                        offsets, () -> enlist(offsets.transactionalId(), add))
+                                        offsets,
+                                        () ->
+                                                enlist(
+                                                        offsets.transactionalId(),
+                                                        add,
+                                                        /* acceptsStale= */ false))
                                 .thenApply(CommitOutcome::error),
                 (groups, target) -> remote.commitOffsets(target, offsets, epoch, verifyOnly));
     }
@@ -174,7 +179,8 @@ public final class TransactionRouter implements TransactionEnlister {
             long producerId,
             short epoch,
             TopicIdPartition partition,
-            boolean verifyOnly) {
+            boolean verifyOnly,
+            boolean acceptsStale) {
         MetadataImage image = image();
         if (image.topic(partition.topicId()).isEmpty()) {
             return failedFuture(
@@ -188,17 +194,24 @@ public final class TransactionRouter implements TransactionEnlister {
                         Participants.of(List.of(partition), image.index()),
                         verifyOnly);
         return completedFuture(transactionalId)
-                .thenCompose(id -> enlist(TransactionLimits.id(id), add))
+                .thenCompose(id -> enlist(TransactionLimits.id(id), add, acceptsStale))
                 .thenApply(TransactionKey::number);
     }
 
-    private CompletableFuture<TransactionKey> enlist(String id, TransactionRequest.Add add) {
+    private CompletableFuture<TransactionKey> enlist(
+            String id, TransactionRequest.Add add, boolean acceptsStale) {
         return coordinators
                 .callAnywhere(
                         internal.withTimeout(INTERNAL_TIMEOUT),
                         coordinators.shardOf(id),
-                        loop -> loop.transactions().enlist(id, add),
-                        (groups, target) -> remote.submit(target, id, add))
+                        loop ->
+                                acceptsStale
+                                        ? loop.transactions().enlist(id, add)
+                                        : loop.transactions().submit(id, add),
+                        (groups, target) ->
+                                acceptsStale
+                                        ? remote.enlist(target, id, add)
+                                        : remote.submit(target, id, add))
                 .exceptionallyCompose(failure -> failedFuture(forWriter(failure)))
                 .thenApply(TransactionStatus::latest);
     }

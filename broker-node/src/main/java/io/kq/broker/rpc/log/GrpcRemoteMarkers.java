@@ -32,7 +32,11 @@ public final class GrpcRemoteMarkers implements RemoteMarkers {
 
     @Override
     public CompletableFuture<Void> write(
-            int nodeId, TopicIdPartition partition, TransactionMarker marker, Duration timeout) {
+            int nodeId,
+            TopicIdPartition partition,
+            TransactionMarker marker,
+            boolean epochBumped,
+            Duration timeout) {
         WriteMarkerRequest request =
                 WriteMarkerRequest.newBuilder()
                         .setTopicId(TopicIds.toBytes(partition.topicId()))
@@ -41,6 +45,7 @@ public final class GrpcRemoteMarkers implements RemoteMarkers {
                         .setProducerEpoch(marker.producerEpoch())
                         .setCommit(marker.commit())
                         .setCoordinatorEpoch(marker.coordinatorEpoch())
+                        .setEpochBumped(epochBumped)
                         .build();
         return ask(nodeId, MarkerServiceGrpc.getWriteMarkerMethod(), request, timeout)
                 .thenAccept(response -> {});

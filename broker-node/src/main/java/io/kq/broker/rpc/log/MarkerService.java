@@ -40,7 +40,7 @@ public final class MarkerService extends MarkerServiceImplBase {
                         request.getCoordinatorEpoch());
         Answers.unary(
                 observer,
-                () -> markers.writeLocally(partition, marker),
+                () -> markers.writeLocally(partition, marker, request.getEpochBumped()),
                 done -> WriteMarkerResponse.getDefaultInstance());
     }
 

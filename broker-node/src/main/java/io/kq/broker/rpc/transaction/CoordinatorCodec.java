@@ -157,6 +157,7 @@ final class CoordinatorCodec {
                 .setTransaction(TransactionCodec.encode(marker.transaction()))
                 .setProducerEpoch(marker.epoch())
                 .setCommit(marker.commit())
+                .setEpochBumped(marker.epochBumped())
                 .build();
     }
 
@@ -164,6 +165,7 @@ final class CoordinatorCodec {
         return new Marker(
                 TransactionCodec.decode(proto.getTransaction()),
                 (short) proto.getProducerEpoch(),
-                proto.getCommit());
+                proto.getCommit(),
+                proto.getEpochBumped());
     }
 }

@@ -7,6 +7,7 @@ import io.kq.broker.request.group.RemoteCoordinator.Target;
 import io.kq.broker.request.transaction.RemoteTransactions;
 import io.kq.broker.rpc.NodeChannels;
 import io.kq.broker.rpc.forward.Forwarder;
+import io.kq.internal.v1.DecideTransactionRequest;
 import io.kq.internal.v1.ReadTransactionRequest;
 import io.kq.internal.v1.ScanTransactionsRequest;
 import io.kq.internal.v1.TransactionCoordinatorServiceGrpc;
@@ -36,10 +37,20 @@ public final class GrpcRemoteTransactions implements RemoteTransactions {
     @Override
     public CompletableFuture<TransactionStatus> submit(
             Target target, String id, TransactionRequest request) {
-        return send(
-                        target,
-                        TransactionCoordinatorServiceGrpc.getDecideTransactionMethod(),
-                        CoordinatorCodec.encode(id, request))
+        return decide(target, CoordinatorCodec.encode(id, request));
+    }
+
+    @Override
+    public CompletableFuture<TransactionStatus> enlist(
+            Target target, String id, TransactionRequest.Add add) {
+        DecideTransactionRequest.Builder request = CoordinatorCodec.encode(id, add).toBuilder();
+        request.getAddBuilder().setAcceptsStale(true);
+        return decide(target, request.build());
+    }
+
+    private CompletableFuture<TransactionStatus> decide(
+            Target target, DecideTransactionRequest request) {
+        return send(target, TransactionCoordinatorServiceGrpc.getDecideTransactionMethod(), request)
                 .thenApply(response -> TransactionCodec.decode(response.getStatus()));
     }
 

@@ -51,16 +51,17 @@ public final class TransactionCoordinatorService extends TransactionCoordinatorS
             DecideTransactionRequest request, StreamObserver<DecideTransactionResponse> observer) {
         Answers.unary(
                 observer,
-                () -> decide(request.getTransactionalId(), CoordinatorCodec.decode(request)),
+                () -> decide(request),
                 status ->
                         DecideTransactionResponse.newBuilder()
                                 .setStatus(TransactionCodec.encode(status))
                                 .build());
     }
 
-    /** Only Kafka clients add participants themselves, and their requests are never forwarded. */
-    private CompletableFuture<TransactionStatus> decide(String id, TransactionRequest request) {
-        return request instanceof TransactionRequest.Add add
+    private CompletableFuture<TransactionStatus> decide(DecideTransactionRequest proto) {
+        String id = proto.getTransactionalId();
+        TransactionRequest request = CoordinatorCodec.decode(proto);
+        return request instanceof TransactionRequest.Add add && proto.getAdd().getAcceptsStale()
                 ? router.enlistForPeer(context, id, add)
                 : router.submit(context, id, request);
     }

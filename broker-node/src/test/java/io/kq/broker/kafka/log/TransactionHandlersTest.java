@@ -109,11 +109,12 @@ class TransactionHandlersTest {
     private CompletableFuture<Void> end(int number, int epoch, boolean commit) {
         return node.operations
                 .markers(
-                        (nodeId, partition, marker, timeout) ->
+                        (nodeId, partition, marker, epochBumped, timeout) ->
                                 CompletableFuture.failedFuture(new AssertionError("led here")))
                 .write(
                         new TopicIdPartition(topic.topicId(), 0),
-                        new TransactionMarker(PRODUCER, (short) epoch, commit, number));
+                        new TransactionMarker(PRODUCER, (short) epoch, commit, number),
+                        false);
     }
 
     private PartitionData fetch(long offset, int isolation) {
@@ -450,5 +451,21 @@ class TransactionHandlersTest {
                     });
             assertThat(replies).allMatch(reply -> error(reply) != Errors.NONE);
         }
+    }
+
+    @Test
+    void onlyALogWithABatchOfTheProducerAcceptsAStaleConfirmation() {
+        CompletableFuture<Reply> first = send(0, 0);
+        Call call = node.coordinator.next();
+        assertThat(call.acceptsStale()).isFalse();
+        call.response().complete(1);
+        assertThat(error(first)).isEqualTo(Errors.NONE);
+        end(1, 0, true).join();
+
+        CompletableFuture<Reply> second = send(0, 1);
+        call = node.coordinator.next();
+        assertThat(call.acceptsStale()).isTrue();
+        call.response().complete(2);
+        assertThat(error(second)).isEqualTo(Errors.NONE);
     }
 }

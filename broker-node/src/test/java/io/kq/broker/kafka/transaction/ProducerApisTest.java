@@ -267,6 +267,7 @@ class ProducerApisTest {
                                 producer.producerId(),
                                 producer.epoch(),
                                 partition,
+                                false,
                                 false);
 
         assertThat(enlist.apply(new TopicIdPartition(InMemoryGroups.A, 1)).join()).isEqualTo(1);
@@ -279,7 +280,7 @@ class ProducerApisTest {
         ClusterPorts ports =
                 new ClusterPorts(
                         node.router,
-                        (partition, marker) -> completedFuture(null),
+                        (partition, marker, epochBumped) -> completedFuture(null),
                         node.producerIds);
         long index = node.shard.image().index();
 

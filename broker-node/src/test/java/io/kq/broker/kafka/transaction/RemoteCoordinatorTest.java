@@ -64,7 +64,9 @@ class RemoteCoordinatorTest {
                 router.submit(context, "t", new Init(60_000, Optional.empty())).join().producer();
         ProducerEpoch producer =
                 router.submit(context, "t", new Init(60_000, Optional.of(first))).join().producer();
-        assertThat(router.enlist("t", producer.id(), producer.epoch(), A0, false).join())
+        assertThat(router.enlist("t", producer.id(), producer.epoch(), A0, false, false).join())
+                .isEqualTo(1);
+        assertThat(router.enlist("t", producer.id(), producer.epoch(), A0, true, true).join())
                 .isEqualTo(1);
         assertThat(
                         router.commitOffsets(context, offsets(producer, 7), producer.epoch(), false)
@@ -95,7 +97,15 @@ class RemoteCoordinatorTest {
 
         TransactionStatus ended = router.submit(context, "t", new End(producer, true, true)).join();
         router.writeMarker(context, "g", ended.marker()).join();
-        assertThat(router.enlist("t", producer.id(), ended.producer().epoch(), A0, false).join())
+        assertThat(
+                        router.enlist(
+                                        "t",
+                                        producer.id(),
+                                        ended.producer().epoch(),
+                                        A0,
+                                        false,
+                                        false)
+                                .join())
                 .isEqualTo(2);
         router.submit(context, "t", new Abort(Optional.empty())).join();
         eventually(

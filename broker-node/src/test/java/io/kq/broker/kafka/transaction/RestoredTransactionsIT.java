@@ -119,7 +119,7 @@ class RestoredTransactionsIT {
             log.transactions()
                     .append(
                             List.of(marker.toBatch(now)),
-                            AppendOrigin.COORDINATOR,
+                            new AppendOrigin.Coordinator(true),
                             log.lastLeaderEpoch(),
                             now);
         }

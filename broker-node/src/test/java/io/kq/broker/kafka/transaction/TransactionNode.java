@@ -49,7 +49,7 @@ final class TransactionNode implements AutoCloseable {
                 TransactionRequests.of(
                         router, groups.offsets(), TIMEOUT_MILLIS_MAX, Clock.system());
         MarkerWriter partitions =
-                (partition, marker) -> {
+                (partition, marker, epochBumped) -> {
                     lastMarkers.put(partition, marker);
                     return completedFuture(null);
                 };

@@ -133,7 +133,8 @@ class TransactionsIT {
                 .markers(new GrpcRemoteMarkers(one))
                 .write(
                         new TopicIdPartition(topicId, 0),
-                        new TransactionMarker(PRODUCER, (short) number, commit, number));
+                        new TransactionMarker(PRODUCER, (short) number, commit, number),
+                        true);
     }
 
     private FetchSubscription.Builder subscription(RecordFormat format, IsolationLevel isolation) {

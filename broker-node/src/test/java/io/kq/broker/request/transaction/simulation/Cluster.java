@@ -123,13 +123,15 @@ final class Cluster implements TransactionPorts {
                 producer.epoch(),
                 sequence,
                 value,
-                () -> enlist(producer, participants).thenApply(TransactionKey::number));
+                acceptsStale ->
+                        enlist(producer, participants, acceptsStale)
+                                .thenApply(TransactionKey::number));
     }
 
     CompletableFuture<CommitOutcome> commitOffsets(
             TransactionalProducer producer, TransactionalOffsets offsets) {
         Supplier<CompletableFuture<TransactionKey>> enlist =
-                () -> enlist(producer, Participants.ofGroup(GROUP));
+                () -> enlist(producer, Participants.ofGroup(GROUP), false);
         TransactionCoordinator coordinator = shardOf(GROUP).coordinator().transactions();
         return world.bug == Bug.GROUP_ENLISTS_BEFORE_IT_REGISTERS
                 ? enlist.get()
@@ -141,13 +143,16 @@ final class Cluster implements TransactionPorts {
     }
 
     private CompletableFuture<TransactionKey> enlist(
-            TransactionalProducer producer, Participants participants) {
+            TransactionalProducer producer, Participants participants, boolean acceptsStale) {
         TransactionRequest.Add add =
                 new TransactionRequest.Add(producer.epoch(), participants, !producer.bumpsEpoch());
         String id = producer.transactionalId();
         return world.call(
                         inFlightOf(id),
-                        () -> shardOf(id).coordinator().transactions().enlist(id, add))
+                        () ->
+                                acceptsStale
+                                        ? shardOf(id).coordinator().transactions().enlist(id, add)
+                                        : submit(id, add))
                 .thenApply(TransactionStatus::latest);
     }
 
@@ -211,7 +216,8 @@ final class Cluster implements TransactionPorts {
     @Override
     public CompletableFuture<Void> writeMarker(Marker marker, TopicIdPartition partition) {
         TransactionMarker batch = ClusterPorts.forPartition(marker);
-        return world.call(() -> partitionOf(partition.topicId()).writeMarker(batch));
+        return world.call(
+                () -> partitionOf(partition.topicId()).writeMarker(batch, marker.epochBumped()));
     }
 
     @Override

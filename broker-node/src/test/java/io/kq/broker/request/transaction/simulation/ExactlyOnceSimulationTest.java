@@ -16,12 +16,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
 /**
- * Invariants T1 to T7 under seeded faults. {@code -Dkq.transaction.seeds=N} runs more seeds, and
- * {@code -Dkq.seed=N} repeats one.
+ * Invariants T1 to T7 under seeded faults. {@code -Dkq.transaction.seeds=N} runs more seeds, from
+ * {@code -Dkq.transaction.first=N} on, and {@code -Dkq.seed=N} repeats one.
  */
 class ExactlyOnceSimulationTest {
 
     private static final int SEEDS = Integer.getInteger("kq.transaction.seeds", 200);
+    private static final long FIRST_SEED = Long.getLong("kq.transaction.first", 1);
 
     /** The search for a planted bug stops at the first seed that shows it. */
     private static final int SEARCH_SEEDS_MAX = 2_000;
@@ -47,8 +48,11 @@ class ExactlyOnceSimulationTest {
             return;
         }
         Map<String, Integer> events = new TreeMap<>();
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             run(seed).events().forEach((event, count) -> events.merge(event, count, Integer::sum));
+            if (seed % 1_000 == 0) {
+                System.out.println("seeds " + FIRST_SEED + " to " + seed + " passed");
+            }
         }
         System.out.println(SEEDS + " seeds: " + events);
         assertThat(events.get("a commit")).isGreaterThan(10 * SEEDS);
@@ -57,6 +61,7 @@ class ExactlyOnceSimulationTest {
                         "an abort",
                         "a timeout",
                         "a truncation",
+                        "a leader that lacks a marker",
                         "a new producer id",
                         "an unstable offset",
                         "a marker for a deleted topic",

@@ -1,6 +1,7 @@
 package io.kq.broker.request.transaction.simulation;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.kq.log.producer.AbortedTransaction;
 import io.kq.log.producer.AppendOrigin;
@@ -12,14 +13,17 @@ import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.record.TransactionMarker;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * A partition whose leader decides with the real {@link ProducerTable}. Replication takes time, and
- * a new leader may lack anything above the high watermark.
+ * a new leader may lack anything above the high watermark. Its log may also start after a
+ * producer's last committed marker.
  */
 final class Partition {
 
@@ -28,16 +32,38 @@ final class Partition {
     private final World world;
     private final List<Entry> log = new ArrayList<>();
     private final List<Ack> acks = new ArrayList<>();
+
+    /** Of the whole log, for consumers and checks. */
     private ProducerTable table = new ProducerTable();
+
+    /** What the leader knows. */
+    private ProducerTable leader = new ProducerTable();
+
+    /** By producer id, the first offset that the leader knows of. */
+    private final Map<Long, Integer> knownFrom = new HashMap<>();
+
+    private int leaderEpoch;
     private int highWatermark;
     private boolean deleted;
 
     /** A batch of one record, or a marker. */
-    private sealed interface Entry {}
+    private sealed interface Entry {
+        long producerId();
+    }
 
-    private record Batch(RecordBatchHeader header, History.Value value) implements Entry {}
+    private record Batch(RecordBatchHeader header, History.Value value) implements Entry {
+        @Override
+        public long producerId() {
+            return header.producerId();
+        }
+    }
 
-    private record Control(TransactionMarker marker) implements Entry {}
+    private record Control(TransactionMarker marker) implements Entry {
+        @Override
+        public long producerId() {
+            return marker.producerId();
+        }
+    }
 
     private record Ack(int endOffset, CompletableFuture<Void> done) {}
 
@@ -49,37 +75,44 @@ final class Partition {
     /**
      * Appends a transactional batch with acks=all.
      *
-     * @param enlist asks the coordinator for the transaction's number
+     * @param enlist asks the coordinator for the transaction's number, which may be stale or not
      */
     CompletableFuture<Void> produce(
             ProducerEpoch producer,
             int sequence,
             History.Value value,
-            Supplier<CompletableFuture<Integer>> enlist) {
+            Function<Boolean, CompletableFuture<Integer>> enlist) {
         requireExists();
-        if (!table.needsEnlisting(header(producer, sequence))) {
+        if (!leader.needsEnlisting(header(producer, sequence))) {
             return append(producer, sequence, value, AppendOrigin.PRODUCER);
         }
-        return enlist.get()
-                .thenApply(
-                        number ->
-                                world.bug == Bug.PARTITION_IGNORES_AN_EARLIER_MARKER
-                                        ? Integer.MAX_VALUE
-                                        : number)
+        int askedIn = leaderEpoch;
+        boolean acceptsStale = leader.detectsStaleConfirmation(producer.id());
+        return enlist.apply(
+                        acceptsStale || world.bug == Bug.NEW_REPLICA_TRUSTS_A_DEPOSED_COORDINATOR)
                 .thenCompose(
                         number ->
-                                append(
-                                        producer,
-                                        sequence,
-                                        value,
-                                        new AppendOrigin.Enlisted(number, Integer.MAX_VALUE)));
+                                askedIn == leaderEpoch
+                                        ? append(
+                                                producer,
+                                                sequence,
+                                                value,
+                                                enlisted(number, acceptsStale))
+                                        : failedFuture(World.unreachable()));
+    }
+
+    private AppendOrigin enlisted(int number, boolean mayBeStale) {
+        return new AppendOrigin.Enlisted(
+                world.bug == Bug.PARTITION_IGNORES_AN_EARLIER_MARKER ? Integer.MAX_VALUE : number,
+                Integer.MAX_VALUE,
+                mayBeStale);
     }
 
     private CompletableFuture<Void> append(
             ProducerEpoch producer, int sequence, History.Value value, AppendOrigin origin) {
         requireExists();
         RecordBatchHeader header = header(producer, sequence);
-        if (table.judge(header, origin).isEmpty()) {
+        if (leader.judge(header, origin).isEmpty()) {
             add(new Batch(header, value));
         }
         return replicated();
@@ -103,9 +136,12 @@ final class Partition {
                 1);
     }
 
-    CompletableFuture<Void> writeMarker(TransactionMarker marker) {
+    CompletableFuture<Void> writeMarker(TransactionMarker marker, boolean epochBumped) {
         requireExists();
-        boolean isNew = table.judge(marker, AppendOrigin.COORDINATOR).isPresent();
+        AppendOrigin origin =
+                new AppendOrigin.Coordinator(
+                        epochBumped && world.bug != Bug.MARKER_HIDES_ITS_EPOCH_BUMP);
+        boolean isNew = leader.judge(marker, origin).isPresent();
         if (!isNew && table.openTransactions().containsKey(marker.producerId())) {
             world.history.saw("a late marker during the next transaction");
         }
@@ -119,12 +155,19 @@ final class Partition {
     }
 
     private void add(Entry entry) {
-        if (entry instanceof Batch batch) {
-            table.appended(batch.header(), world.clock.epochMillis());
-        } else if (entry instanceof Control control) {
-            table.appended(control.marker(), log.size(), world.clock.epochMillis());
+        apply(entry, table);
+        if (log.size() >= knownFrom.getOrDefault(entry.producerId(), 0)) {
+            apply(entry, leader);
         }
         log.add(entry);
+    }
+
+    private void apply(Entry entry, ProducerTable to) {
+        if (entry instanceof Batch batch) {
+            to.appended(batch.header(), world.clock.epochMillis());
+        } else if (entry instanceof Control control) {
+            to.appended(control.marker(), log.size(), world.clock.epochMillis());
+        }
     }
 
     private CompletableFuture<Void> replicated() {
@@ -141,6 +184,17 @@ final class Partition {
         due.forEach(ack -> ack.done().complete(null));
     }
 
+    /** The new leader was copied after retention had deleted each producer's ended transactions. */
+    void changeToNewReplica() {
+        for (int offset = 0; offset < highWatermark; offset++) {
+            if (log.get(offset) instanceof Control control) {
+                knownFrom.put(control.producerId(), offset + 1);
+                world.history.saw("a leader that lacks a marker");
+            }
+        }
+        changeLeader();
+    }
+
     void changeLeader() {
         List<Entry> kept =
                 List.copyOf(
@@ -152,7 +206,12 @@ final class Partition {
             world.history.saw("a truncation");
         }
         log.clear();
+        leaderEpoch++;
         table = new ProducerTable();
+        leader = new ProducerTable();
+        if (!knownFrom.isEmpty()) {
+            leader.mayHaveForgotten();
+        }
         kept.forEach(this::add);
         List<Ack> lost = List.copyOf(acks);
         acks.clear();
@@ -198,11 +257,13 @@ final class Partition {
     }
 
     private static boolean isAborted(RecordBatchHeader header, List<AbortedTransaction> aborts) {
-        return aborts.stream()
-                .anyMatch(
-                        abort ->
-                                abort.producerId() == header.producerId()
-                                        && abort.firstOffset() <= header.baseOffset()
-                                        && header.baseOffset() < abort.markerOffset());
+        for (AbortedTransaction abort : aborts) {
+            if (abort.producerId() == header.producerId()
+                    && abort.firstOffset() <= header.baseOffset()
+                    && header.baseOffset() < abort.markerOffset()) {
+                return true;
+            }
+        }
+        return false;
     }
 }

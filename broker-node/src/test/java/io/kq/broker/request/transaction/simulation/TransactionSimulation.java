@@ -32,6 +32,10 @@ final class TransactionSimulation {
     private final Cluster cluster;
     private final List<Application> applications = new ArrayList<>();
     private final boolean atomic;
+
+    /** On the explicit path, a late marker can end the next transaction on a new replica. */
+    private final boolean hasNewReplicas;
+
     private final int faultPercent;
     private boolean running = true;
 
@@ -41,11 +45,16 @@ final class TransactionSimulation {
         this.cluster = new Cluster(world, IDS);
         this.atomic = world.chance(85);
         this.faultPercent = world.random.nextInt(25);
+        boolean allBump = atomic && world.chance(30);
+        this.hasNewReplicas = allBump || !atomic;
         Mode explicit = atomic ? Mode.EXPLICIT : Mode.EXPLICIT_WITH_LATE_REQUESTS;
         for (String id : IDS) {
             applications.add(
                     new Application(
-                            world, cluster, id, world.chance(50) ? Mode.EPOCH_BUMP : explicit));
+                            world,
+                            cluster,
+                            id,
+                            allBump || world.chance(50) ? Mode.EPOCH_BUMP : explicit));
         }
     }
 
@@ -104,6 +113,8 @@ final class TransactionSimulation {
         int kind = world.random.nextInt(100);
         if (kind < 25) {
             one(cluster.shards).failOver();
+        } else if (kind < 55 && hasNewReplicas) {
+            one(cluster.partitions).changeToNewReplica();
         } else if (kind < 70) {
             one(cluster.partitions).changeLeader();
         } else if (kind < 82) {
