@@ -49,8 +49,8 @@ public interface KqTransactionalProducer extends KqProducer {
     void sendOffsetsToTransaction(Map<TopicPartition, GroupOffset> offsets, GroupMetadata consumer);
 
     /**
-     * Waits for the transaction's records, and commits it if none has failed. Consumers see them
-     * shortly after this returns.
+     * Waits for the transaction's records, and commits it if none has failed. Consumers can read
+     * them once this returns.
      *
      * @throws io.kq.protocol.RejectedException the transaction is not committed if the error is
      *     {@code definite()}; otherwise its outcome is unknown

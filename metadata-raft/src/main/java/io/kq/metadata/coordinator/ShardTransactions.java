@@ -8,7 +8,10 @@ import io.kq.metadata.shard.ShardImage;
 import io.kq.metadata.shard.ShardRecord;
 import io.kq.metadata.shard.TransactionRecord.TransactionChanged;
 import io.kq.metadata.shard.TransactionRecord.TransactionRemoved;
+import io.kq.metadata.shard.TransactionTable;
+import io.kq.metadata.transaction.IdEviction;
 import io.kq.metadata.transaction.Transaction;
+import io.kq.metadata.transaction.TransactionErrors;
 import io.kq.metadata.transaction.TransactionRequest;
 import io.kq.metadata.transaction.TransactionState;
 import io.kq.metadata.transaction.TransactionStatus;
@@ -17,9 +20,12 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,13 +42,14 @@ final class ShardTransactions {
     /** With a short expiration, an idle id outlives it by at most this fraction. */
     private static final int SWEEPS_PER_EXPIRATION = 10;
 
-    private static final int EXPIRED_PER_SWEEP_MAX = 10_000;
+    private static final int REMOVED_PER_SWEEP_MAX = 10_000;
 
     private final CoordinatorPorts ports;
     private final TransactionEnvironment environment;
     private final OperationQueue queue;
     private final TransactionCompletions completions;
     private final TransactionDeadlines deadlines;
+    private final FirstWrites firstWrites;
     private long sweptNanos;
 
     /** Since the last sweep. */
@@ -59,6 +66,7 @@ final class ShardTransactions {
         this.queue = queue;
         this.completions = new TransactionCompletions(environment, ports.loop(), queue);
         this.deadlines = new TransactionDeadlines(ports.clock());
+        this.firstWrites = new FirstWrites(ports);
         this.sweptNanos = ports.clock().nanoTime();
         image.transactions().byId().values().forEach(this::follow);
     }
@@ -93,6 +101,12 @@ final class ShardTransactions {
 
     /** Completes with the status that the request led to. */
     CompletableFuture<TransactionStatus> handle(String id, TransactionRequest request) {
+        return request instanceof TransactionRequest.Add add
+                ? firstWrites.add(id, add, () -> decide(id, add))
+                : decide(id, request);
+    }
+
+    private CompletableFuture<TransactionStatus> decide(String id, TransactionRequest request) {
         return run(
                 new TransactionDecision(
                         ports.decisions(),
@@ -128,7 +142,7 @@ final class ShardTransactions {
             // The unused id is dropped, because the decision may have used it.
             return completions
                     .await(decision.id(), await.status())
-                    .thenCompose(written -> handle(decision.id(), decision.request()));
+                    .thenCompose(written -> decide(decision.id(), decision.request()));
         }
         return environment
                 .link()
@@ -149,8 +163,14 @@ final class ShardTransactions {
                         failure ->
                                 CompletableFuture.failedFuture(
                                         failure.getCause() instanceof RejectedException rejection
-                                                ? rejection.indefinite()
+                                                ? unacknowledged(id, rejection)
                                                 : failure));
+    }
+
+    private static RejectedException unacknowledged(String id, RejectedException cause) {
+        return cause.code() == ErrorCode.CONCURRENT_TRANSACTIONS
+                ? TransactionErrors.stillCommitting(id)
+                : cause.indefinite();
     }
 
     /** Kafka's responses have no message, so an operator would not learn of the limit. */
@@ -190,31 +210,51 @@ final class ShardTransactions {
         if (now - sweptNanos >= Math.min(SWEEP.toNanos(), intervalNanos)) {
             sweptNanos = now;
             limitLogged = false;
-            expireIds();
+            removeIds();
         }
     }
 
-    private void expireIds() {
+    private void removeIds() {
         long nowMillis = ports.clock().epochMillis();
-        ports.committed().get().transactions().byId().values().stream()
-                .filter(one -> one.status().isExpired(environment.idExpiration(), nowMillis))
-                .limit(EXPIRED_PER_SWEEP_MAX)
-                .forEach(one -> queue.enqueue(expiry(one.id()), new CompletableFuture<>()));
+        TransactionTable table = ports.committed().get().transactions();
+
+        Map<Boolean, List<Transaction>> byExpiry =
+                table.byId().values().stream()
+                        .collect(
+                                Collectors.partitioningBy(
+                                        one ->
+                                                one.status()
+                                                        .isExpired(
+                                                                environment.idExpiration(),
+                                                                nowMillis)));
+        List<Transaction> expired = byExpiry.getOrDefault(true, List.of());
+        long keptBytes =
+                table.heldBytes() - expired.stream().mapToLong(Transaction::heldBytes).sum();
+        List<Transaction> evicted =
+                IdEviction.choose(
+                        byExpiry.getOrDefault(false, List.of()),
+                        keptBytes,
+                        ports.decisions().transactionBytesMax(),
+                        nowMillis);
+        if (!evicted.isEmpty()) {
+            LOG.info(
+                    "Evicted idle transactional ids before their expiration, because the shard is"
+                            + " near its limit count={} first={}",
+                    evicted.size(),
+                    evicted.get(0).id());
+        }
+        Stream.concat(expired.stream(), evicted.stream())
+                .limit(REMOVED_PER_SWEEP_MAX)
+                .forEach(one -> queue.enqueue(removal(one), new CompletableFuture<>()));
     }
 
-    private ShardOperation<Boolean> expiry(String id) {
+    /** Has no effect if the id has been used meanwhile. */
+    private static ShardOperation<Boolean> removal(Transaction idle) {
         return (image, nowMillis) -> {
-            boolean expired =
-                    image.transactions()
-                            .get(id)
-                            .filter(
-                                    one ->
-                                            one.status()
-                                                    .isExpired(
-                                                            environment.idExpiration(), nowMillis))
-                            .isPresent();
+            boolean unchanged =
+                    image.transactions().get(idle.id()).filter(idle::equals).isPresent();
             return new ShardOperation.Decided<>(
-                    expired ? List.of(new TransactionRemoved(id)) : List.of(), expired);
+                    unchanged ? List.of(new TransactionRemoved(idle.id())) : List.of(), unchanged);
         };
     }
 

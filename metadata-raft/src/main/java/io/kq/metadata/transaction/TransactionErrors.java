@@ -74,6 +74,17 @@ public final class TransactionErrors {
                 "The previous transaction of '" + id + "' is still being completed.");
     }
 
+    /** A commit waited too long for its own markers. */
+    public static RejectedException stillCommitting(String id) {
+        return new RejectedException(
+                        ErrorCode.CONCURRENT_TRANSACTIONS,
+                        "The commit of '"
+                                + id
+                                + "' is decided, but a partition or group has not replicated its"
+                                + " marker. Repeat the commit.")
+                .indefinite();
+    }
+
     /** The shard's memory for transactions is used up. */
     public static RejectedException outOfMemory(long bytesMax) {
         return new RejectedException(

@@ -199,7 +199,7 @@ public final class TransactionWrites {
     }
 
     /**
-     * Completes when the outcome is replicated. Consumers see it when the markers are written.
+     * Completes when an abort is decided, or when all the markers of a commit are replicated.
      *
      * @return the id and epoch for the next transaction
      */
