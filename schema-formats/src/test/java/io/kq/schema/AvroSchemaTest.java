@@ -93,6 +93,12 @@ class AvroSchemaTest {
     }
 
     @Test
+    void commentsAreDropped() {
+        assertThat(avro("/* A licence. */ [ 'null', // optional\n 'int' ] // end").canonicalText())
+                .isEqualTo(json("['null','int']"));
+    }
+
+    @Test
     void storedSchemasMayHaveInvalidDefaults() {
         SchemaDefinition old =
                 Schemas.definition(

@@ -1,7 +1,5 @@
 package io.kq.cli.schemas;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.kq.cli.failure.CommandFailure;
 import io.kq.cli.shell.Terminal;
 import io.kq.protocol.schema.NewSchema;
@@ -11,15 +9,16 @@ import io.kq.protocol.schema.SchemaLimits;
 import io.kq.protocol.schema.SchemaReference;
 import io.kq.protocol.schema.SchemaType;
 import io.kq.protocol.schema.SubjectVersion;
+import io.kq.runtime.io.EditedText;
 import io.kq.runtime.io.FileProblem;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -69,7 +68,8 @@ final class SchemaOptions {
         SchemaType format =
                 type != null
                         ? Arguments.constant("--type", SchemaType.class, type)
-                        : EXTENSIONS.get(path.substring(path.lastIndexOf('.') + 1));
+                        : EXTENSIONS.get(
+                                path.substring(path.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT));
         if (format == null) {
             throw CommandFailure.usage(
                     "--type is required unless the file ends in .avsc, .proto or .json");
@@ -103,7 +103,7 @@ final class SchemaOptions {
                                 + SchemaLimits.LENGTH_MAX
                                 + " characters.");
             }
-            return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            return EditedText.decodeStrictly(bytes);
         } catch (CharacterCodingException e) {
             throw CommandFailure.local("UNREADABLE_FILE", path + " is not UTF-8 text", e);
         } catch (IOException e) {

@@ -7,14 +7,15 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.kq.cli.failure.CommandFailure;
 import io.kq.cli.failure.ExitCode;
+import io.kq.runtime.io.EditedText;
 import io.kq.runtime.io.FileProblem;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -58,7 +59,8 @@ final class SourceRegistry {
 
     private static String authorization(Path file) {
         try {
-            String secret = Files.readString(file, UTF_8).lines().findFirst().orElse("");
+            String secret =
+                    EditedText.decode(EditedText.readBytes(file)).lines().findFirst().orElse("");
             return secret.contains(":")
                     ? "Basic " + Base64.getEncoder().encodeToString(secret.getBytes(UTF_8))
                     : "Bearer " + secret.strip();
@@ -69,7 +71,10 @@ final class SourceRegistry {
     }
 
     private static SSLSocketFactory trusting(Path file) {
-        try (InputStream pem = Files.newInputStream(file)) {
+        try {
+            InputStream pem =
+                    new ByteArrayInputStream(
+                            EditedText.decode(EditedText.readBytes(file)).getBytes(UTF_8));
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
             for (Certificate authority :

@@ -5,6 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -37,8 +40,21 @@ public final class EditedText {
 
     /** The text without its byte order mark. Malformed bytes become U+FFFD. */
     public static String decode(byte[] content) {
+        return withoutMark(new String(content, charsetOf(content)));
+    }
+
+    /** The same for text in which a replaced character would go unnoticed. */
+    public static String decodeStrictly(byte[] content) throws CharacterCodingException {
+        return withoutMark(
+                charsetOf(content).newDecoder().decode(ByteBuffer.wrap(content)).toString());
+    }
+
+    private static Charset charsetOf(byte[] content) {
         int mark = content.length < 2 ? 0 : (content[0] & 0xff) << 8 | (content[1] & 0xff);
-        String text = new String(content, mark == 0xfeff || mark == 0xfffe ? UTF_16 : UTF_8);
+        return mark == 0xfeff || mark == 0xfffe ? UTF_16 : UTF_8;
+    }
+
+    private static String withoutMark(String text) {
         return text.startsWith("\ufeff") ? text.substring(1) : text;
     }
 }

@@ -49,7 +49,7 @@ public final class AvroSchema implements ParsedSchema {
     }
 
     private static AvroSchema parse(Sources sources, boolean strict) {
-        JsonNode unused = JsonTrees.read(sources.text(), AvroSchema::invalid);
+        JsonNode unused = JsonTrees.readCommented(sources.text(), AvroSchema::invalid);
         try {
             Schema.Parser references = lenientParser();
             sources.references().values().forEach(references::parse);

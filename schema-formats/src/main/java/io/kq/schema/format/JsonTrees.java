@@ -9,9 +9,11 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -48,6 +50,8 @@ public final class JsonTrees {
                     .nodeFactory(new BoundedNumbers())
                     .build();
 
+    private static final ObjectReader STRICT = MAPPER.reader();
+
     private JsonTrees() {}
 
     /**
@@ -56,8 +60,18 @@ public final class JsonTrees {
      * @param failure creates the exception for a description of the problem
      */
     public static JsonNode read(String text, Function<String, RuntimeException> failure) {
+        return read(STRICT, text, failure);
+    }
+
+    /** The same for a text that may have Java's comments, as Avro's parser allows. */
+    public static JsonNode readCommented(String text, Function<String, RuntimeException> failure) {
+        return read(STRICT.with(JsonReadFeature.ALLOW_JAVA_COMMENTS), text, failure);
+    }
+
+    private static JsonNode read(
+            ObjectReader reader, String text, Function<String, RuntimeException> failure) {
         try {
-            JsonNode tree = MAPPER.readTree(text);
+            JsonNode tree = reader.readTree(text);
             if (tree.isMissingNode()) {
                 throw failure.apply("not JSON: it is empty");
             }

@@ -1,5 +1,9 @@
 package io.kq.system.schemas;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,6 +26,7 @@ import io.kq.serde.SubjectNames;
 import io.kq.v1.GetSchemaResponse;
 import io.kq.v1.ProduceResult;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -89,6 +94,21 @@ class SchemaCommandsIT {
         assertThat(kq.run("schemas get --id 99999", "").exitCode()).isEqualTo(3);
         assertThat(kq.run("schemas register --subject life --file order.txt", "").exitCode())
                 .isEqualTo(2);
+    }
+
+    @Test
+    void readsSchemaFilesAsWindowsSavesThem(@TempDir Path directory) throws IOException {
+        String schema = "{'title':'Größe'}";
+        String saved = schema.replace('\'', '"') + "\r\n";
+        Path file = directory.resolve("SIZE.JSON");
+        String register = "schemas register --subject windows --file " + file;
+        for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
+            Files.writeString(file, "\ufeff" + saved, charset);
+            assertThat(kq.ok(register)).endsWith("is version 1 of subject windows.\n");
+        }
+        assertThat(kq.ok("schemas get --subject windows")).isEqualTo(schema + "\n");
+        Files.writeString(file, saved, ISO_8859_1);
+        assertThat(kq.run(register, "").err()).contains("not UTF-8");
     }
 
     @ParameterizedTest
