@@ -13,8 +13,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -22,10 +25,13 @@ import java.util.stream.IntStream;
 public final class LookupById {
 
     private static final int SMALL = 1_000;
-    private static final int LARGE = 100_000;
     private static final int VERSIONS_PER_SUBJECT = 10;
-    private static final int LOOKUPS = 20_000;
-    private static final int WARM_UP_ROUNDS = 5;
+
+    /** The registry makes one change at a time. These only keep it busy. */
+    private static final int REGISTRATIONS_IN_FLIGHT = 20;
+
+    /** Enough for the JIT compiler, which would otherwise favour the second measurement. */
+    private static final int WARM_UP_FACTOR = 2;
 
     private final RandomSource random = RandomSource.seeded(1);
     private final String url;
@@ -34,21 +40,25 @@ public final class LookupById {
         this.url = url;
     }
 
-    /** Arguments: bootstrap address, registry URL, rounds. The registry must be empty. */
+    /**
+     * Arguments: bootstrap address, registry URL, versions of the large registry, lookups. The
+     * registry must be empty.
+     */
     public static void main(String[] args) throws IOException {
         LookupById lookups = new LookupById(args[1]);
-        int rounds = Integer.parseInt(args[2]);
+        int versions = Integer.parseInt(args[2]);
+        int count = Integer.parseInt(args[3]);
         try (KqAdmin admin = KqAdmin.open(ClientConfig.of(args[0]))) {
             register(admin.schemas(), 0, SMALL);
-            double small = lookups.medianMicros(SMALL, rounds);
-            register(admin.schemas(), SMALL, LARGE);
-            double large = lookups.medianMicros(LARGE, rounds);
+            double small = lookups.medianMicros(SMALL, count);
+            register(admin.schemas(), SMALL, versions);
+            double large = lookups.medianMicros(versions, count);
             System.out.printf(
                     Locale.ROOT,
                     "lookup_p50_us at_%d %.0f at_%d %.0f ratio %.2f%n",
                     SMALL,
                     small,
-                    LARGE,
+                    versions,
                     large,
                     large / small);
         }
@@ -60,6 +70,7 @@ public final class LookupById {
                 IntStream.range(0, 12)
                         .mapToObj(i -> "{\"name\":\"field" + i + "\",\"type\":\"string\"}")
                         .collect(Collectors.joining(","));
+        Deque<CompletableFuture<?>> inFlight = new ArrayDeque<>();
         for (int i = from; i < to; i++) {
             String text =
                     "{\"type\":\"record\",\"name\":\"Event\",\"doc\":\""
@@ -67,21 +78,22 @@ public final class LookupById {
                             + "\",\"fields\":["
                             + fields
                             + "]}";
-            int id =
+            inFlight.add(
                     registry.register(
-                                    NewSchema.of(
-                                            "subject-" + i / VERSIONS_PER_SUBJECT,
-                                            SchemaDefinition.of(SchemaType.AVRO, text)))
-                            .join()
-                            .id();
-            Invariant.check(id == i + 1, "schema %d got the id %d", i, id);
+                            NewSchema.of(
+                                    "subject-" + i / VERSIONS_PER_SUBJECT,
+                                    SchemaDefinition.of(SchemaType.AVRO, text))));
+            if (inFlight.size() == REGISTRATIONS_IN_FLIGHT) {
+                inFlight.remove().join();
+            }
         }
+        inFlight.forEach(CompletableFuture::join);
     }
 
-    private double medianMicros(int ids, int rounds) throws IOException {
+    private double medianMicros(int ids, int count) throws IOException {
         Clock clock = Clock.system();
-        long[] nanos = new long[rounds * LOOKUPS];
-        for (int i = -WARM_UP_ROUNDS * LOOKUPS; i < nanos.length; i++) {
+        long[] nanos = new long[count];
+        for (int i = -WARM_UP_FACTOR * count; i < nanos.length; i++) {
             long began = clock.nanoTime();
             HttpURLConnection call =
                     (HttpURLConnection)

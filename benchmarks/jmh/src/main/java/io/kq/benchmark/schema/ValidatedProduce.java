@@ -14,6 +14,7 @@ import io.kq.protocol.schema.SchemaType;
 import io.kq.runtime.Clock;
 import io.kq.runtime.Invariant;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -26,23 +27,26 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class ValidatedProduce {
 
-    private static final long BYTES_PER_ROUND = 1L << 30;
     private static final int WARM_UP_ROUNDS = 2;
+    private static final int RECORDS_PER_CLOCK_READ = 1_000;
 
     private final ClientConfig client;
     private final KqAdmin admin;
+    private final Duration roundTime;
     private int topics;
 
-    private ValidatedProduce(ClientConfig client, KqAdmin admin) {
+    private ValidatedProduce(ClientConfig client, KqAdmin admin, Duration roundTime) {
+        this.roundTime = roundTime;
         this.client = client;
         this.admin = admin;
     }
 
-    /** Arguments: bootstrap address, rounds. */
+    /** Arguments: bootstrap address, rounds, milliseconds of a round. */
     public static void main(String[] args) {
         ClientConfig client = ClientConfig.of(args[0]);
         try (KqAdmin admin = KqAdmin.open(client)) {
-            ValidatedProduce load = new ValidatedProduce(client, admin);
+            ValidatedProduce load =
+                    new ValidatedProduce(client, admin, Duration.ofMillis(Long.parseLong(args[2])));
             List.of(1024, 100)
                     .forEach(recordBytes -> load.compare(recordBytes, Integer.parseInt(args[1])));
         }
@@ -95,15 +99,18 @@ public final class ValidatedProduce {
         ProducerRecord record =
                 ProducerRecord.of(
                         topic, ByteBuffer.allocate(recordBytes).put((byte) 0).putInt(id).array());
-        long count = BYTES_PER_ROUND / recordBytes;
+        long count = 0;
         Clock clock = Clock.system();
         long nanos;
         try (KqProducer producer = KqProducer.open(client, ProducerConfig.defaults())) {
             var unusedFirst = producer.send(record).join();
             Tally tally = new Tally();
             long began = clock.nanoTime();
-            for (long i = 0; i < count; i++) {
-                producer.send(record, tally);
+            while (clock.nanoTime() - began < roundTime.toNanos()) {
+                for (int i = 0; i < RECORDS_PER_CLOCK_READ; i++) {
+                    producer.send(record, tally);
+                }
+                count += RECORDS_PER_CLOCK_READ;
             }
             producer.flush();
             nanos = clock.nanoTime() - began;
