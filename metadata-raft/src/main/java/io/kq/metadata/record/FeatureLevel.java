@@ -10,7 +10,7 @@ public final class FeatureLevel {
     public static final String METADATA = "metadata.version";
 
     /** The level a new cluster is born with, and the highest that this version knows. */
-    public static final int METADATA_LATEST = FeatureLevel.METADATA_SCHEMAS;
+    public static final int METADATA_LATEST = 5;
 
     /** The first one: of a cluster that says nothing of it, and of nodes that do not. */
     public static final int METADATA_FIRST = 1;
