@@ -63,7 +63,8 @@ exercise() { # exercise FORMAT
   local writer reader topic
   for writer in python npm; do
     topic=$writer-$1
-    "$KQ" topics --create --topic "$topic" --partitions 1 --config value.schema.validation=payload >/dev/null
+    check "the topic $topic validates payloads" "$KQ" topics --create --topic "$topic" --partitions 1 \
+      --config value.schema.validation=payload --request-timeout 60s >/dev/null
     check "$writer registers, evolves and writes $1" client "$writer" write "$1" "$topic"
     check "kq produce encodes with the $1 schema of $writer" \
       "$KQ" produce --topic "$topic" --value-subject "$topic-value" <<<'{"id":3,"note":"from kq"}'
