@@ -45,6 +45,7 @@ final class NodeSchemas {
                 new LazyRegistry(
                         () ->
                                 new RegistryHost(
+                                        node.config().nodeId(),
                                         node.knowledge().source(),
                                         partitions,
                                         admin,

@@ -9,6 +9,7 @@ import io.kq.broker.partition.Turn;
 import io.kq.broker.partition.ack.AckListener;
 import io.kq.broker.partition.ack.Acks;
 import io.kq.broker.partition.ack.Offer;
+import io.kq.broker.schema.core.Restoration;
 import io.kq.log.PartitionLog.AppendOutcome;
 import io.kq.log.slice.LogSlice;
 import io.kq.protocol.ErrorCode;
@@ -40,10 +41,13 @@ public final class PartitionRegistryLog implements RegistryLog {
     private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(10);
 
     private final PartitionLeader leader;
+    private final int uncleanElectionEpoch;
     private final Clock clock;
 
-    public PartitionRegistryLog(PartitionLeader leader, Clock clock) {
+    /** {@code uncleanElectionEpoch}: that of the partition's last unclean election; 0: none. */
+    public PartitionRegistryLog(PartitionLeader leader, int uncleanElectionEpoch, Clock clock) {
         this.leader = leader;
+        this.uncleanElectionEpoch = uncleanElectionEpoch;
         this.clock = clock;
     }
 
@@ -92,6 +96,11 @@ public final class PartitionRegistryLog implements RegistryLog {
                     ErrorCode.STORAGE_FAULT,
                     "The schema registry's topic cannot be read: " + e.getMessage());
         }
+    }
+
+    @Override
+    public boolean mayHaveLostRecords(LogPosition end) {
+        return Restoration.followsLoss(end.lastEpoch(), leader.leaderEpoch(), uncleanElectionEpoch);
     }
 
     @Override

@@ -15,6 +15,9 @@ public interface RegistryLog {
      */
     LogPage read(LogPosition from);
 
+    /** Whether committed records may have been lost after the last one, which is at {@code end}. */
+    boolean mayHaveLostRecords(LogPosition end);
+
     /**
      * Appends the first of the records, as many as fit into one batch, and waits for the commit.
      * One caller at a time.

@@ -35,6 +35,11 @@ public final class RegistryWriter {
      */
     public synchronized <R> R write(RegistryLog log, Function<Snapshot, Decision<R>> decide) {
         RegistryReplica.Synced synced = replica.sync(log::read);
+        if (log.mayHaveLostRecords(synced.position())) {
+            // The lost ids are unknown, and records in other topics may still carry them.
+            commit(log, synced.position(), Restoration.skip(synced.snapshot().state().highestId()));
+            synced = replica.sync(log::read);
+        }
         Decision<R> decision = decide.apply(synced.snapshot());
         RegistryState before = synced.snapshot().state();
         long sizeBytes = before.apply(decision.records()).sizeBytes();

@@ -65,6 +65,11 @@ final class SimulatedPartition {
             }
 
             @Override
+            public boolean mayHaveLostRecords(LogPosition end) {
+                return false;
+            }
+
+            @Override
             public int append(LogPosition expectedEnd, List<RegistryRecord> records) {
                 strike();
                 if (elected != epoch) {

@@ -100,6 +100,9 @@ public final class BrokerDecisions {
                         clean,
                         registration.version(),
                         turn.nowMillis()));
+        if (known == null) {
+            records.addAll(SchemaTopic.grown(registration.brokerId(), image));
+        }
         return Decision.of(records, brokerEpoch);
     }
 

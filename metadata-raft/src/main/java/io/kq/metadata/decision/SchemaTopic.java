@@ -2,13 +2,19 @@ package io.kq.metadata.decision;
 
 import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.placement.PartitionChange;
 import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.MetadataRecord;
+import io.kq.metadata.record.MetadataRecord.PartitionChanged;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.MessageLimits;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.schema.RegistryRecord;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /** Creates and protects the schema registry's internal topic. Pure. */
@@ -16,11 +22,15 @@ final class SchemaTopic {
 
     private static final int REPLICAS_MAX = 3;
 
-    /** Small segments, so that permanently deleted schemas are compacted away. */
+    /**
+     * Small segments, so that permanently deleted schemas are compacted away. A cluster's default
+     * for unclean elections must not cost it its schemas.
+     */
     private static final Map<String, String> CONFIGS =
             Map.of(
                     TopicConfig.CLEANUP_POLICY.key(), "compact",
                     TopicConfig.FLUSH.key(), "fsync",
+                    TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE.key(), "false",
                     TopicConfig.SEGMENT_BYTES.key(), "16777216",
                     TopicConfig.MAX_MESSAGE_BYTES.key(),
                             Integer.toString(MessageLimits.ORDINARY_BATCH_BYTES_MAX));
@@ -57,6 +67,27 @@ final class SchemaTopic {
                 CONFIGS,
                 asked.validateOnly(),
                 asked.ifNotExists());
+    }
+
+    /**
+     * The records that give a new broker a replica, if the topic was created in a smaller cluster.
+     * They follow the broker's registration.
+     */
+    static List<MetadataRecord> grown(int newBrokerId, MetadataImage image) {
+        TopicImage topic =
+                image.topic(RegistryRecord.TOPIC).filter(TopicImage::internal).orElse(null);
+        if (topic == null) {
+            return List.of();
+        }
+        PartitionImage partition = topic.partitions().get(0);
+        List<Integer> target = new ArrayList<>(partition.targetReplicas());
+        if (target.size() >= REPLICAS_MAX || partition.replicas().contains(newBrokerId)) {
+            return List.of();
+        }
+        target.add(newBrokerId);
+        PartitionImage next =
+                new PartitionChange(partition).reassign(target, topic.minIsr(partition)).build();
+        return List.of(new PartitionChanged(topic.id(), 0, next.toState()));
     }
 
     /** Rejects a change that would lose or damage the registry. */

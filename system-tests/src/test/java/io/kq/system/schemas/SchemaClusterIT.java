@@ -1,6 +1,8 @@
 package io.kq.system.schemas;
 
 import static io.kq.runtime.Eventually.eventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.client.ClientConfig;
@@ -11,12 +13,15 @@ import io.kq.protocol.schema.NewSchema;
 import io.kq.protocol.schema.RegistryRecord;
 import io.kq.protocol.schema.SchemaDefinition;
 import io.kq.protocol.schema.SchemaType;
+import io.kq.runtime.FreePorts;
 import io.kq.runtime.Threads;
 import io.kq.system.harness.Cluster;
 import io.kq.system.harness.NodeProcess;
 import io.kq.system.harness.Ran;
 import io.kq.system.harness.Shell;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,6 +40,7 @@ class SchemaClusterIT {
 
     private static final int NODES = 3;
     private static final int REGISTRATIONS_PER_PHASE = 30;
+    private static final String REST_LISTENER = "schema.registry.listener";
 
     @TempDir private Path directory;
 
@@ -85,17 +91,12 @@ class SchemaClusterIT {
                                 || clients.stream().anyMatch(CompletableFuture::isDone));
     }
 
+    private static int inSync(KqAdmin admin) {
+        return admin.describeTopic(RegistryRecord.TOPIC).join().partitions().get(0).isr().size();
+    }
+
     private static NodeProcess healthyLeader(Cluster cluster, KqAdmin admin) {
-        eventually(
-                "all replicas are in sync",
-                () ->
-                        admin.describeTopic(RegistryRecord.TOPIC)
-                                        .join()
-                                        .partitions()
-                                        .get(0)
-                                        .isr()
-                                        .size()
-                                == NODES);
+        eventually("all replicas are in sync", () -> inSync(admin) == NODES);
         return cluster.node(
                 admin.describeTopic(RegistryRecord.TOPIC).join().partitions().get(0).leader());
     }
@@ -174,6 +175,83 @@ class SchemaClusterIT {
                                         .err())
                         .contains("INCOMPATIBLE_SCHEMA");
             }
+        }
+    }
+
+    @Test
+    void aFrozenNodeDoesNotAnswerFromItsOldState() throws IOException {
+        try (Cluster cluster = Cluster.prepare(directory, NODES)) {
+            cluster.nodes()
+                    .forEach(node -> node.set(REST_LISTENER, "127.0.0.1:" + FreePorts.next()));
+            cluster.startDeadNodes();
+            // One node misses the creation of the topic, and one the election of its successor.
+            assertReadsWhatItMissed(cluster, cluster.node(NODES - 1), "int");
+            try (KqAdmin admin = open(cluster.node(0).address())) {
+                assertReadsWhatItMissed(cluster, healthyLeader(cluster, admin), "long");
+            }
+        }
+    }
+
+    /** The request is in the node's socket when it resumes, ahead of any news. */
+    private static void assertReadsWhatItMissed(Cluster cluster, NodeProcess frozen, String type)
+            throws IOException {
+        Kq other = new Kq(cluster.node((frozen.id() + 1) % NODES).address());
+        String path = "/subjects/" + type + "/versions/1";
+        try (Socket before = restRequest(frozen, path)) {
+            assertThat(response(before)).contains("40401");
+        }
+        frozen.pause();
+        eventually(
+                "the others have registered the schema",
+                () ->
+                        other.run(
+                                                "schemas register --type avro --file - --subject "
+                                                        + type,
+                                                "'" + type + "'")
+                                        .exitCode()
+                                == 0);
+        try (Socket after = restRequest(frozen, path)) {
+            frozen.resume();
+            assertThat(response(after)).startsWith("HTTP/1.1 200");
+        }
+    }
+
+    private static Socket restRequest(NodeProcess node, String path) throws IOException {
+        String listener = requireNonNull(node.setting(REST_LISTENER));
+        Socket socket =
+                new Socket(
+                        InetAddress.getLoopbackAddress(),
+                        Integer.parseInt(listener.substring(listener.indexOf(':') + 1)));
+        String request =
+                "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
+        socket.getOutputStream().write(request.getBytes(UTF_8));
+        return socket;
+    }
+
+    private static String response(Socket socket) throws IOException {
+        return new String(socket.getInputStream().readAllBytes(), UTF_8);
+    }
+
+    @Test
+    void theTopicGrowsWithTheClusterAndALostLogDoesNotFreeItsIds() throws IOException {
+        try (Cluster cluster = Cluster.prepare(directory, 2)) {
+            cluster.node(0).start();
+            Kq kq = new Kq(cluster.node(0).awaitReady().address());
+            kq.ok("schemas register --subject lost --type avro --file -", "'int'");
+            cluster.startDeadNodes();
+            try (KqAdmin admin = open(cluster.node(0).address())) {
+                eventually("the new broker is in sync", () -> inSync(admin) == 2);
+            }
+
+            kq.ok(
+                    "reassign --execute --partition 0 --replicas 1 --wait --topic "
+                            + RegistryRecord.TOPIC);
+            cluster.node(1).close();
+            Files.move(cluster.node(1).dataDirectory(), directory.resolve("lost-disk"));
+            cluster.startDeadNodes();
+
+            assertThat(kq.ok("schemas register --subject new --type avro --file -", "'long'"))
+                    .startsWith("Schema 1000001 ");
         }
     }
 

@@ -13,6 +13,7 @@ import java.nio.file.Path;
  * @param dataDirectory the first one
  */
 public record RegistryHost(
+        int nodeId,
         MetadataSource metadata,
         PartitionRegistry partitions,
         AdminOperations admin,

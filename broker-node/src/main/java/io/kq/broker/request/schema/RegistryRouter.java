@@ -16,6 +16,8 @@ import io.kq.broker.schema.RegistryWriter;
 import io.kq.broker.schema.core.Decision;
 import io.kq.broker.schema.core.Snapshot;
 import io.kq.metadata.decision.MetadataOperation.CreateTopic;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.ErrorCode;
@@ -48,6 +50,7 @@ final class RegistryRouter implements AutoCloseable {
 
     private static final Duration LEADER_CHECK_INTERVAL = Duration.ofMillis(200);
     private static final Duration READ_ATTEMPT_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(1);
 
     private static final int WAITING_MAX = 1_000;
 
@@ -145,9 +148,9 @@ final class RegistryRouter implements AutoCloseable {
     private CompletableFuture<LogPage> readOnce(
             RequestContext context, LogPosition from, Duration timeout) {
         if (!topicExists() && !context.isForwarded()) {
-            return CompletableFuture.completedFuture(
-                    new LogPage(
-                            List.of(), LogPosition.START, !from.equals(LogPosition.START), true));
+            boolean restarted = !from.equals(LogPosition.START);
+            return confirm(RemoteRegistry.NO_TOPIC)
+                    .thenApply(none -> new LogPage(List.of(), LogPosition.START, restarted, true));
         }
         PartitionRoute route = route(context);
         if (route instanceof RemoteLeader remote) {
@@ -158,7 +161,13 @@ final class RegistryRouter implements AutoCloseable {
                                     new RemoteRegistry.Attempt(remote.nodeId(), timeout, context),
                                     from));
         }
-        RegistryLog log = new PartitionRegistryLog((PartitionLeader) route, host.clock());
+        PartitionLeader leader = (PartitionLeader) route;
+        return confirm(leader.leaderEpoch())
+                .thenCompose(current -> readLocally(logOf(leader), from, timeout));
+    }
+
+    private CompletableFuture<LogPage> readLocally(
+            RegistryLog log, LogPosition from, Duration timeout) {
         if (restore.isPending()) {
             // The caller may hold the replica's lock, which the writer needs, so it does not wait.
             var unused = run(writes, TIMEOUT, () -> restore.apply(writer, log));
@@ -212,7 +221,9 @@ final class RegistryRouter implements AutoCloseable {
         MetadataChanges changes = host.admin().changes();
         CreateTopic creation =
                 new CreateTopic(RegistryRecord.TOPIC, 0, 0, List.of(), Map.of(), false, true);
-        return run(writes, timeout, () -> write.decide().apply(Snapshot.empty()))
+        return confirm(RemoteRegistry.NO_TOPIC)
+                .thenCompose(
+                        none -> run(writes, timeout, () -> write.decide().apply(Snapshot.empty())))
                 .thenCompose(
                         accepted ->
                                 host.admin()
@@ -237,19 +248,48 @@ final class RegistryRouter implements AutoCloseable {
                                     new RemoteRegistry.Attempt(remote.nodeId(), timeout, context)));
         }
         PartitionLeader leader = (PartitionLeader) route;
-        RegistryLog log = new PartitionRegistryLog(leader, host.clock());
-        return run(
-                writes,
-                timeout,
+        RegistryLog log = logOf(leader);
+        Supplier<R> change =
                 () -> {
-                    if (leader.reads().logEndOffset() == 0) {
-                        // A node that does not know the topic yet would answer that the registry is
-                        // empty.
-                        boolean unused = await(host.admin().propagation().await(self, List.of()));
-                    }
                     boolean unused = restore.apply(writer, log);
                     return writer.write(log, write.decide());
-                });
+                };
+        return confirm(leader.leaderEpoch()).thenCompose(current -> run(writes, timeout, change));
+    }
+
+    private RegistryLog logOf(PartitionLeader leader) {
+        int uncleanElectionEpoch = partition().map(PartitionImage::uncleanElectionEpoch).orElse(0);
+        return new PartitionRegistryLog(leader, uncleanElectionEpoch, host.clock());
+    }
+
+    /** Completes if no change had been acknowledged in a later epoch when this was called. */
+    private CompletableFuture<Void> confirm(int epoch) {
+        MetadataImage image = host.metadata().image();
+        // An upgrade needs every node, so below the level no node has the topic.
+        if (image.cluster().metadataVersion() < FeatureLevel.METADATA_SCHEMAS) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return EpochQuorum.confirm(
+                epoch,
+                image.voters().voters().stream().map(voter -> epochAt(voter.nodeId())).toList());
+    }
+
+    private CompletableFuture<Integer> epochAt(int nodeId) {
+        return nodeId == host.nodeId()
+                ? CompletableFuture.completedFuture(
+                        partition()
+                                .map(PartitionImage::leaderEpoch)
+                                .orElse(RemoteRegistry.NO_TOPIC))
+                : host.remote()
+                        .leaderEpoch(
+                                new RemoteRegistry.Attempt(nodeId, CONFIRMATION_TIMEOUT, self));
+    }
+
+    private Optional<PartitionImage> partition() {
+        return host.metadata()
+                .image()
+                .topic(RegistryRecord.TOPIC)
+                .map(topic -> topic.partitions().get(0));
     }
 
     /** A frozen leader never responds, but is replaced long before the call's deadline. */
@@ -258,13 +298,7 @@ final class RegistryRouter implements AutoCloseable {
         if (response.isDone()) {
             return response;
         }
-        boolean leads =
-                host.metadata()
-                        .image()
-                        .topic(RegistryRecord.TOPIC)
-                        .filter(topic -> topic.partitions().get(0).leader() == leader.nodeId())
-                        .isPresent();
-        if (leads) {
+        if (partition().filter(known -> known.leader() == leader.nodeId()).isPresent()) {
             host.partitions()
                     .timers()
                     .schedule(

@@ -12,11 +12,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** One attempt at a call to the registry's leader on another node. Never blocks. */
+/** One attempt at a call to another node, usually the registry's leader. Never blocks. */
 public interface RemoteRegistry {
+
+    /** The leader epoch that a node reports until it knows the registry's topic. */
+    int NO_TOPIC = -1;
 
     /** Where the call goes, and for whom. */
     record Attempt(int nodeId, Duration timeout, RequestContext origin) {}
+
+    /** The leader epoch of the topic in the metadata of any node. */
+    CompletableFuture<Integer> leaderEpoch(Attempt attempt);
 
     CompletableFuture<LogPage> read(Attempt attempt, LogPosition from);
 

@@ -9,14 +9,17 @@ import io.kq.protocol.schema.ConfigView;
 import io.kq.protocol.schema.LogPage;
 import io.kq.protocol.schema.LogPosition;
 import io.kq.protocol.schema.NewSchema;
+import io.kq.protocol.schema.RegistryRecord;
 import io.kq.protocol.schema.SchemaVersion;
 import io.kq.protocol.schema.SubjectConfigChange;
 import io.kq.protocol.schema.SubjectVersion;
 import io.kq.protocol.schema.codec.RegistryRecordCodec;
 import io.kq.protocol.schema.codec.SchemaCodec;
 import io.kq.v1.DeleteSchemaVersionsResponse;
+import io.kq.v1.ListTopicsRequest;
 import io.kq.v1.RegisterSchemaRequest;
 import io.kq.v1.SchemaServiceGrpc;
+import io.kq.v1.TopicServiceGrpc;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -27,6 +30,19 @@ public final class GrpcRemoteRegistry implements RemoteRegistry {
 
     public GrpcRemoteRegistry(Forwarder forwarder) {
         this.forwarder = forwarder;
+    }
+
+    @Override
+    public CompletableFuture<Integer> leaderEpoch(Attempt attempt) {
+        return send(
+                        attempt,
+                        TopicServiceGrpc.getListTopicsMethod(),
+                        ListTopicsRequest.newBuilder().addNames(RegistryRecord.TOPIC).build())
+                .thenApply(
+                        response ->
+                                response.getTopicsCount() == 0
+                                        ? NO_TOPIC
+                                        : response.getTopics(0).getPartitions(0).getLeaderEpoch());
     }
 
     @Override

@@ -8,10 +8,13 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Adds what a backup has and the registry's topic has lost. Pure. */
+/**
+ * Recovers after the registry's topic has lost records: adds those of a backup, and skips ids.
+ * Pure.
+ */
 public final class Restoration {
 
-    /** More than a registry assigns between a backup and the loss of its cluster. */
+    /** More than a registry assigns after its last backup, or while a replica is out of sync. */
     static final int IDS_SKIPPED = 1_000_000;
 
     /** No schema has this fingerprint, so not even an import can take the id. */
@@ -34,13 +37,7 @@ public final class Restoration {
                         .mapToInt(record -> record instanceof IdRecord id ? id.id() : 0)
                         .max()
                         .orElse(0);
-        IdRecord floor =
-                new IdRecord(
-                        (int) Math.min(Integer.MAX_VALUE, (long) highest + IDS_SKIPPED),
-                        NO_SCHEMA,
-                        Optional.empty());
-        Stream<RegistryRecord> first =
-                floor.id() == highest || state.has(floor) ? Stream.of() : Stream.of(floor);
+        Stream<RegistryRecord> first = skip(highest).stream().filter(floor -> !state.has(floor));
         return Stream.concat(
                         first,
                         lost.stream()
@@ -48,5 +45,25 @@ public final class Restoration {
                                         Comparator.comparing(
                                                 record -> !(record instanceof IdRecord))))
                 .toList();
+    }
+
+    /**
+     * Whether committed records may have been lost after a log's last record. A single replica that
+     * loses its disk is elected again without an unclean election, so an empty log is trusted only
+     * in its first epoch.
+     *
+     * @param lastEpoch of that record; -1: the log is empty
+     * @param uncleanElectionEpoch of the last unclean election; 0: none
+     */
+    public static boolean followsLoss(int lastEpoch, int leaderEpoch, int uncleanElectionEpoch) {
+        return lastEpoch < 0 ? leaderEpoch > 0 : lastEpoch < uncleanElectionEpoch;
+    }
+
+    /** The record that keeps the ids after {@code highest} from being assigned, if any are left. */
+    public static List<RegistryRecord> skip(int highest) {
+        int floor = (int) Math.min(Integer.MAX_VALUE, (long) highest + IDS_SKIPPED);
+        return floor == highest
+                ? List.of()
+                : List.of(new IdRecord(floor, NO_SCHEMA, Optional.empty()));
     }
 }

@@ -221,4 +221,15 @@ class RegistryDecisionsTest {
         assertThat(Registrations.lookup(snapshot, avro("a", "'int'"), false).id()).isEqualTo(1);
         assertThat(register(avro("a", "'long'")).id()).isEqualTo(Restoration.IDS_SKIPPED + 2);
     }
+
+    @Test
+    void idsAreSkippedOnceAfterAnUncleanElectionOrOnAnEmptiedLog() {
+        assertThat(Restoration.followsLoss(-1, 0, 0)).as("a new topic").isFalse();
+        assertThat(Restoration.followsLoss(-1, 2, 0)).as("an empty disk").isTrue();
+        assertThat(Restoration.followsLoss(0, 7, 0)).as("clean elections").isFalse();
+        assertThat(Restoration.followsLoss(3, 5, 5)).as("an unclean election").isTrue();
+        assertThat(Restoration.followsLoss(3, 7, 5)).as("clean ones after it").isTrue();
+        assertThat(Restoration.followsLoss(5, 7, 5)).as("skipped already").isFalse();
+        assertThat(Restoration.skip(Integer.MAX_VALUE)).isEmpty();
+    }
 }
