@@ -132,6 +132,19 @@ class AvroSchemaTest {
     }
 
     @Test
+    void aWholeNumberMayHaveADecimalPoint() {
+        assertThat(roundTrip(avro("['null','long']"), "9007199254740993.0"))
+                .isEqualTo("9007199254740993");
+        assertThat(roundTrip(avro("['long','double']"), "12.0")).isEqualTo(json("{'double':12.0}"));
+        for (String inexact : List.of("12.5", "3e9")) {
+            assertRejected(
+                    ErrorCode.INVALID_RECORD,
+                    "expected int",
+                    () -> avro("'int'").encode(inexact, ""));
+        }
+    }
+
+    @Test
     void errorsNameTheField() {
         ParsedSchema order = avro(ORDER);
         Map.of(

@@ -46,6 +46,7 @@ final class Schemas {
                                                 .toList()),
                         target -> Optional.ofNullable(registered.get(target.subject())));
         parsed.checkStrictly();
+        parsed.checkDefaults();
         return parsed;
     }
 

@@ -11,6 +11,7 @@ import io.kq.protocol.schema.SubjectConfigChange;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** The endpoints {@code /config} and {@code /mode}, globally and for a subject. */
@@ -35,59 +36,33 @@ final class ConfigRoutes {
     }
 
     List<RestRoute> all() {
-        return Stream.of("", "/{subject}")
-                .flatMap(
-                        subject ->
-                                Stream.of(
-                                        new RestRoute(
-                                                "GET",
-                                                "/config" + subject,
-                                                request ->
-                                                        registry.query(
-                                                                request.context(),
-                                                                view ->
-                                                                        rules(
-                                                                                request,
-                                                                                view.config(
-                                                                                        request
-                                                                                                .subject(
-                                                                                                        1))))),
-                                        new RestRoute("PUT", "/config" + subject, this::setRules),
-                                        new RestRoute(
-                                                "DELETE",
-                                                "/config" + subject,
-                                                request ->
-                                                        clear(request, true)
-                                                                .thenApply(
-                                                                        before ->
-                                                                                rules(
-                                                                                        request,
-                                                                                        before))),
-                                        new RestRoute(
-                                                "GET",
-                                                "/mode" + subject,
-                                                request ->
-                                                        registry.query(
-                                                                request.context(),
-                                                                view ->
-                                                                        mode(
-                                                                                request,
-                                                                                view.config(
-                                                                                        request
-                                                                                                .subject(
-                                                                                                        1))))),
-                                        new RestRoute("PUT", "/mode" + subject, this::setMode),
-                                        new RestRoute(
-                                                "DELETE",
-                                                "/mode" + subject,
-                                                request ->
-                                                        clear(request, false)
-                                                                .thenApply(
-                                                                        before ->
-                                                                                mode(
-                                                                                        request,
-                                                                                        before)))))
-                .toList();
+        return Stream.of("", "/{subject}").flatMap(this::routes).toList();
+    }
+
+    private Stream<RestRoute> routes(String subject) {
+        String config = "/config" + subject;
+        String mode = "/mode" + subject;
+        return Stream.of(
+                new RestRoute("GET", config, request -> get(request, ConfigRoutes::rules)),
+                new RestRoute("PUT", config, this::setRules),
+                new RestRoute(
+                        "DELETE",
+                        config,
+                        request ->
+                                clear(request, true).thenApply(before -> rules(request, before))),
+                new RestRoute("GET", mode, request -> get(request, ConfigRoutes::mode)),
+                new RestRoute("PUT", mode, this::setMode),
+                new RestRoute(
+                        "DELETE",
+                        mode,
+                        request ->
+                                clear(request, false).thenApply(before -> mode(request, before))));
+    }
+
+    private CompletableFuture<String> get(
+            RestRequest request, BiFunction<RestRequest, ConfigView, String> answer) {
+        return registry.query(
+                request.context(), view -> answer.apply(request, view.config(request.subject(1))));
     }
 
     private static boolean inherits(RestRequest request) {

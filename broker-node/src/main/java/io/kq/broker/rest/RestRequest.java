@@ -12,9 +12,9 @@ import io.kq.broker.request.RequestContext;
 import io.kq.broker.schema.core.Snapshot;
 import io.kq.protocol.schema.SubjectConfig;
 import io.kq.protocol.schema.SubjectVersion;
-import java.io.ByteArrayInputStream;
+import io.kq.runtime.io.EditedText;
 import java.io.IOException;
-import java.io.InputStreamReader;
+import java.io.StringReader;
 import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -145,9 +145,7 @@ final class RestRequest {
     /** The body, which must be one JSON object. */
     JsonObject body() {
         try (JsonReader reader =
-                new JsonReader(
-                        new InputStreamReader(
-                                new ByteArrayInputStream(body), UTF_8.newDecoder()))) {
+                new JsonReader(new StringReader(EditedText.decodeStrictly(body)))) {
             reader.setStrictness(Strictness.STRICT);
             if (JsonParser.parseReader(reader) instanceof JsonObject object
                     && reader.peek() == JsonToken.END_DOCUMENT) {

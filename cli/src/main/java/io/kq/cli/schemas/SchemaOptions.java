@@ -103,7 +103,8 @@ final class SchemaOptions {
                                 + SchemaLimits.LENGTH_MAX
                                 + " characters.");
             }
-            return EditedText.decodeStrictly(bytes);
+            // A comment ends only at a line feed, so with CR alone it would hide the rest.
+            return EditedText.decodeStrictly(bytes).replaceAll("\r\n?", "\n");
         } catch (CharacterCodingException e) {
             throw CommandFailure.local("UNREADABLE_FILE", path + " is not UTF-8 text", e);
         } catch (IOException e) {

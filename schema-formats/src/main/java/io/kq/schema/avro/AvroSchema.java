@@ -40,23 +40,26 @@ public final class AvroSchema implements ParsedSchema {
     }
 
     /**
-     * Parses a schema. It may have names and defaults that {@link #checkStrictly} rejects.
+     * Parses a schema. It may have names and defaults that the checks of a new schema reject.
      *
      * @throws RejectedException INVALID_SCHEMA
      */
     public static AvroSchema parse(Sources sources) {
-        return parse(sources, false);
+        return parse(sources, false, false);
     }
 
-    private static AvroSchema parse(Sources sources, boolean strict) {
+    private static AvroSchema parse(
+            Sources sources, boolean validateNames, boolean validateDefaults) {
         JsonNode unused = JsonTrees.readCommented(sources.text(), AvroSchema::invalid);
         try {
             Schema.Parser references = lenientParser();
             sources.references().values().forEach(references::parse);
             List<Schema> imported = List.copyOf(references.getTypes().values());
             Schema.Parser parser =
-                    strict
-                            ? new Schema.Parser(NameValidator.UTF_VALIDATOR).addTypes(imported)
+                    validateNames
+                            ? new Schema.Parser(NameValidator.UTF_VALIDATOR)
+                                    .setValidateDefaults(validateDefaults)
+                                    .addTypes(imported)
                             : references;
             return new AvroSchema(sources, parser.parse(sources.text()), imported);
         } catch (RuntimeException e) {
@@ -81,7 +84,12 @@ public final class AvroSchema implements ParsedSchema {
     @Override
     public void checkStrictly() {
         AvroCycles.check(schema);
-        AvroSchema unused = parse(sources, true);
+        AvroSchema unused = parse(sources, true, false);
+    }
+
+    @Override
+    public void checkDefaults() {
+        AvroSchema unused = parse(sources, true, true);
     }
 
     @Override

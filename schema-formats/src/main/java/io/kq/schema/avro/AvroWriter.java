@@ -62,7 +62,8 @@ final class AvroWriter {
                         schema.getType() == Schema.Type.INT
                                 ? value.canConvertToInt()
                                 : value.canConvertToLong();
-                expect(value.isIntegralNumber() && fits, schema, value);
+                // Data frames write a whole number as 12.0 once its column has a gap.
+                expect(value.canConvertToExactIntegral() && fits, schema, value);
                 varint(value.longValue());
             }
             case FLOAT ->
@@ -153,6 +154,9 @@ final class AvroWriter {
         }
         PayloadProblem ofLast = null;
         for (int i = 0; i < branches.size(); i++) {
+            if (prefersFloatingBranch(union, branches.get(i), value)) {
+                continue;
+            }
             PayloadProblem problem = attempt(i, union, value, depth);
             if (problem == null) {
                 return;
@@ -169,6 +173,12 @@ final class AvroWriter {
             throw ofNamed;
         }
         throw plain && ofLast != null ? ofLast : mismatch(union, value);
+    }
+
+    private static boolean prefersFloatingBranch(Schema union, Schema branch, JsonNode value) {
+        return value.isFloatingPointNumber()
+                && (branch.getType() == Schema.Type.INT || branch.getType() == Schema.Type.LONG)
+                && (union.getIndexNamed("double") != null || union.getIndexNamed("float") != null);
     }
 
     /** Writes the value as that branch and returns null, or else writes nothing. */

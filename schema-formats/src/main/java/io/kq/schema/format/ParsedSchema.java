@@ -32,6 +32,13 @@ public interface ParsedSchema {
     default void checkStrictly() {}
 
     /**
+     * Checks that default values fit their types, which many schemas in use violate.
+     *
+     * @throws RejectedException INVALID_SCHEMA
+     */
+    default void checkDefaults() {}
+
+    /**
      * Why this schema cannot read all data written with {@code writer}, which has the same type.
      *
      * @return empty if it can

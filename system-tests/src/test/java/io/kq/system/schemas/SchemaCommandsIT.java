@@ -97,6 +97,14 @@ class SchemaCommandsIT {
     }
 
     @Test
+    void aCommentEndsAtACarriageReturn() {
+        kq.ok(
+                "schemas register --subject cr --type protobuf --file -",
+                "syntax = 'proto3';\r// Note\rmessage Order {}\r");
+        assertThat(kq.ok("schemas get --subject cr")).contains("message Order");
+    }
+
+    @Test
     void readsSchemaFilesAsWindowsSavesThem(@TempDir Path directory) throws IOException {
         String schema = "{'title':'Größe'}";
         String saved = schema.replace('\'', '"') + "\r\n";

@@ -29,7 +29,8 @@ record Candidate(
         String subject,
         SchemaDefinition given,
         SchemaDefinition definition,
-        ParsedSchema parsed) {
+        ParsedSchema parsed,
+        boolean normalized) {
 
     /** Each version that is compared after normalization has to be parsed. */
     private static final int EQUIVALENTS_MAX = 100;
@@ -61,7 +62,8 @@ record Candidate(
                 request.subject(),
                 given,
                 SchemaParser.canonical(given, parsed, normalize),
-                parsed);
+                parsed,
+                normalize);
     }
 
     private static SchemaReference numbered(RegistryState state, SchemaReference reference) {
@@ -108,7 +110,7 @@ record Candidate(
      * client may look up a Protobuf descriptor that was registered as text.
      */
     Optional<VersionRecord> equivalent(boolean includeDeleted) {
-        SchemaDefinition normalized = SchemaParser.canonical(given, parsed, true);
+        SchemaDefinition normal = SchemaParser.canonical(given, parsed, true);
         return snapshot.state()
                 .newestFirst(subject)
                 .filter(version -> includeDeleted || version.isLive())
@@ -119,7 +121,7 @@ record Candidate(
                             SchemaDefinition other =
                                     SchemaParser.canonical(
                                             stored(version), snapshot.parsed(version.id()), true);
-                            return completed(normalized, other).equals(other);
+                            return completed(normal, other).equals(other);
                         })
                 .findFirst();
     }

@@ -96,6 +96,10 @@ public final class Registrations {
 
     private static void requireValid(Candidate candidate) {
         candidate.parsed().checkStrictly();
+        // As in Confluent's registry, whose serializers register whatever an application has.
+        if (candidate.normalized()) {
+            candidate.parsed().checkDefaults();
+        }
         for (SchemaReference reference : candidate.given().references()) {
             if (candidate
                     .snapshot()

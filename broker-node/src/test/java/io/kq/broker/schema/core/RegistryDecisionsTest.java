@@ -210,6 +210,17 @@ class RegistryDecisionsTest {
     }
 
     @Test
+    void avroDefaultsAreCheckedOnlyWithNormalization() {
+        NewSchema sloppy =
+                avro(
+                        "a",
+                        "{'type':'record','name':'A','fields':[{'name':'n','type':'string','default':null}]}");
+        assertThatThrownBy(() -> register(new NewSchema("a", sloppy.definition(), true, 0, 0)))
+                .hasMessageContaining("Invalid default");
+        assertThat(register(sloppy).definition()).isEqualTo(sloppy.definition());
+    }
+
+    @Test
     void aRestoreAddsOnlyWhatWasLostAndSkipsIds() {
         register(avro("a", "'int'"));
         List<RegistryRecord> backup = List.copyOf(compacted.values());
