@@ -79,7 +79,7 @@ public final class PartitionRegistryLog implements RegistryLog {
                         RecordReader.openNext(batches, MessageLimits.MESSAGE_BYTES_MAX);
                 lastEpoch = reader.header().leaderEpoch();
                 while (reader.advance()) {
-                    if (reader.offset() >= start.offset()) {
+                    if (reader.offset() >= start.offset() && !reader.isControl()) {
                         records.add(RegistryRecordCodec.parse(requireNonNull(reader.value())));
                     }
                 }

@@ -6,7 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.kq.broker.kafka.testing.KafkaCluster;
+import io.kq.broker.kafka.testing.RawKafkaClient;
+import io.kq.broker.kafka.testing.TransactionMessages;
 import io.kq.broker.rest.RestClient;
+import io.kq.kafka.shaded.common.message.AddPartitionsToTxnResponseData;
+import io.kq.kafka.shaded.common.message.AddPartitionsToTxnResponseData.AddPartitionsToTxnTopicResult;
+import io.kq.kafka.shaded.common.message.EndTxnResponseData;
+import io.kq.kafka.shaded.common.message.InitProducerIdResponseData;
+import io.kq.kafka.shaded.common.protocol.Errors;
+import io.kq.protocol.schema.RegistryRecord;
 import io.kq.runtime.FreePorts;
 import io.kq.schema.WireFormat;
 import io.kq.v1.Acks;
@@ -32,6 +40,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
@@ -188,6 +197,33 @@ class ValidatedTransactionsIT {
                 .containsOnly("FENCED_PRODUCER_EPOCH");
         TransactionalProducer unused = end(producer, TransactionOutcome.TRANSACTION_OUTCOME_COMMIT);
         assertOnlyCommittedInOrder(topic);
+    }
+
+    @Test
+    void noMarkerGetsIntoTheRegistrysTopic() {
+        int id = register("markers");
+        try (RawKafkaClient client = cluster.connect()) {
+            InitProducerIdResponseData init =
+                    client.call(
+                            TransactionMessages.init("markers"),
+                            5,
+                            InitProducerIdResponseData.class);
+            TransactionMessages producer =
+                    new TransactionMessages("markers", init.producerId(), init.producerEpoch());
+            AddPartitionsToTxnResponseData added =
+                    client.call(
+                            producer.addPartitions(RegistryRecord.TOPIC),
+                            3,
+                            AddPartitionsToTxnResponseData.class);
+            EndTxnResponseData unused =
+                    client.call(producer.end(true), 3, EndTxnResponseData.class);
+
+            assertThat(register("markers")).isEqualTo(id + 1);
+            assertThat(added.resultsByTopicV3AndBelow())
+                    .flatMap(AddPartitionsToTxnTopicResult::resultsByPartition)
+                    .extracting(partition -> Errors.forCode(partition.partitionErrorCode()))
+                    .containsExactly(Errors.INVALID_TOPIC_EXCEPTION);
+        }
     }
 
     /** Sends a batch for each value in one request, and returns their errors. */
