@@ -11,6 +11,7 @@ import io.kq.protocol.schema.SchemaType;
 import io.kq.protocol.schema.SubjectVersion;
 import io.kq.runtime.io.EditedText;
 import io.kq.runtime.io.FileProblem;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
@@ -94,8 +95,11 @@ final class SchemaOptions {
     }
 
     private static String text(String path, Terminal terminal) {
+        // Buffered, because readNBytes of a FileInputStream seeks, which fails on a pipe.
         try (InputStream in =
-                path.equals("-") ? terminal.in() : Files.newInputStream(Path.of(path))) {
+                path.equals("-")
+                        ? new BufferedInputStream(terminal.in())
+                        : Files.newInputStream(Path.of(path))) {
             byte[] bytes = in.readNBytes(FILE_BYTES_MAX + 1);
             if (bytes.length > FILE_BYTES_MAX) {
                 throw RegistryError.SCHEMA_TOO_LARGE.because(
