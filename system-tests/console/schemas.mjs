@@ -21,6 +21,7 @@ const added = async () => (await page.locator(".diff ins").allTextContents()).jo
 await claim("the schemas page lists a subject with its latest version", async () => {
   await page.goto(`${process.env.ADMIN}/#/schemas`);
   await page.getByRole("link", { name: SUBJECT }).waitFor();
+  await page.screenshot({ path: `${process.env.SHOTS}/schemas.png` });
   return same(await page.locator("tbody tr", { hasText: SUBJECT }).locator("td").allTextContents(), [SUBJECT, "AVRO", "2", "2"]);
 });
 
@@ -46,6 +47,7 @@ await claim("the first version has no differences", async () => {
 await claim("a record is decoded with the schema that it was written with", async () => {
   await page.goto(`${process.env.ADMIN}/#/topics/parcels/messages`);
   await page.locator("tr.record").waitFor();
+  await page.screenshot({ path: `${process.env.SHOTS}/schema-decoded.png` });
   return same(JSON.parse(await page.locator("tr.record td").last().textContent()), { id: 7, note: HOSTILE });
 });
 
