@@ -16,6 +16,7 @@ import io.kq.broker.stream.CreditedSession;
 import io.kq.broker.stream.GuardedSource;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
@@ -91,6 +92,15 @@ public final class LogOperations implements AutoCloseable {
                                     + PartitionReads.SUBSCRIPTIONS_MAX)
                     .with("limit", Integer.toString(PartitionReads.SUBSCRIPTIONS_MAX));
         }
+    }
+
+    /**
+     * Keeps clients from changing the records of an internal topic.
+     *
+     * @throws RejectedException INVALID_TOPIC_NAME
+     */
+    public static void requireExternal(TopicImage topic) {
+        SchemaGate.protect(topic);
     }
 
     /** The error that ends a subscription of {@link #openStream}, as the caller may see it. */

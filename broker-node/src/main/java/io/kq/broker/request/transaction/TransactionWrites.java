@@ -11,6 +11,7 @@ import io.kq.broker.request.group.GroupOffsets;
 import io.kq.broker.request.group.GroupPartitions;
 import io.kq.broker.request.group.NamedPartition;
 import io.kq.broker.request.group.PartitionOffset;
+import io.kq.broker.request.log.LogOperations;
 import io.kq.metadata.coordinator.CommitOutcome;
 import io.kq.metadata.coordinator.TransactionalOffsets;
 import io.kq.metadata.group.GroupError;
@@ -97,7 +98,11 @@ public final class TransactionWrites {
             try {
                 denial.ifPresentOrElse(
                         denied -> rejected.put(partition, denied),
-                        () -> partitions.add(topics.resolve(partition)));
+                        () -> {
+                            image.topic(partition.topic())
+                                    .ifPresent(LogOperations::requireExternal);
+                            partitions.add(topics.resolve(partition));
+                        });
             } catch (RejectedException unknown) {
                 rejected.put(partition, unknown);
             }
