@@ -20,6 +20,7 @@ import org.pcollections.TreePSet;
  * @param syncing members whose sync waits for the leader's
  * @param unsynced members of the current generation that have not sent a sync
  * @param phase the timers of the current rebalance phase
+ * @param backoff what earlier rebalance timeouts add to the next join phase
  */
 public record ClassicSessions(
         PSortedMap<String, Long> expiries,
@@ -27,7 +28,8 @@ public record ClassicSessions(
         PSortedMap<String, Consumer<JoinResponse>> joining,
         PSortedMap<String, Consumer<SyncResponse>> syncing,
         PSortedSet<String> unsynced,
-        Phase phase) {
+        Phase phase,
+        JoinBackoff backoff) {
 
     /** The time of a timer that is not running. */
     static final long NEVER = Long.MAX_VALUE;
@@ -40,17 +42,19 @@ public record ClassicSessions(
                     TreePMap.empty(),
                     TreePMap.empty(),
                     TreePSet.empty(),
-                    Phase.IDLE);
+                    Phase.IDLE,
+                    JoinBackoff.NONE);
 
     /**
      * The timers of a rebalance phase.
      *
+     * @param startMillis when the phase began
      * @param deadlineMillis when members that have not joined, or not synced, are removed
      * @param initialDelayEndMillis when a group that was empty stops waiting for more members
      */
-    public record Phase(long deadlineMillis, long initialDelayEndMillis) {
+    public record Phase(long startMillis, long deadlineMillis, long initialDelayEndMillis) {
 
-        static final Phase IDLE = new Phase(NEVER, NEVER);
+        static final Phase IDLE = new Phase(NEVER, NEVER, NEVER);
 
         /** A phase that lasts for the longest rebalance timeout of the group's members. */
         static Phase starting(ClassicGroup group, long nowMillis) {
@@ -58,7 +62,7 @@ public record ClassicSessions(
             for (ClassicMember member : group.members().values()) {
                 timeoutMillis = Math.max(timeoutMillis, member.timeouts().rebalanceMillis());
             }
-            return new Phase(nowMillis + timeoutMillis, NEVER);
+            return new Phase(nowMillis, nowMillis + timeoutMillis, NEVER);
         }
 
         boolean isInitial() {
@@ -66,7 +70,14 @@ public record ClassicSessions(
         }
 
         Phase delayedUntil(long millis) {
-            return new Phase(deadlineMillis, Math.min(millis, deadlineMillis));
+            return new Phase(startMillis, deadlineMillis, Math.min(millis, deadlineMillis));
+        }
+
+        Phase lastingAtLeast(long millis) {
+            return new Phase(
+                    startMillis,
+                    Math.max(deadlineMillis, startMillis + millis),
+                    initialDelayEndMillis);
         }
     }
 
@@ -86,7 +97,8 @@ public record ClassicSessions(
                 NONE.joining,
                 NONE.syncing,
                 completing ? TreePSet.from(expiries.keySet()) : NONE.unsynced,
-                rebalancing ? Phase.starting(group, nowMillis) : Phase.IDLE);
+                rebalancing ? Phase.starting(group, nowMillis) : Phase.IDLE,
+                JoinBackoff.NONE);
     }
 
     /** Whether there is nothing to keep: no member and no pending id. */
@@ -110,16 +122,22 @@ public record ClassicSessions(
         }
         long expiry = nowMillis + member.timeouts().sessionMillis();
         return new ClassicSessions(
-                expiries.plus(id, expiry), pending, joining, syncing, unsynced, phase);
+                expiries.plus(id, expiry), pending, joining, syncing, unsynced, phase, backoff);
     }
 
     ClassicSessions withPending(String memberId, long expiryMillis) {
         return new ClassicSessions(
-                expiries, pending.plus(memberId, expiryMillis), joining, syncing, unsynced, phase);
+                expiries,
+                pending.plus(memberId, expiryMillis),
+                joining,
+                syncing,
+                unsynced,
+                phase,
+                backoff);
     }
 
     ClassicSessions withoutPending(String memberId) {
         return new ClassicSessions(
-                expiries, pending.minus(memberId), joining, syncing, unsynced, phase);
+                expiries, pending.minus(memberId), joining, syncing, unsynced, phase, backoff);
     }
 }

@@ -48,6 +48,7 @@ final class ClassicStep {
     private PSortedMap<String, Consumer<SyncResponse>> syncing;
     private PSortedSet<String> unsynced;
     private Phase phase;
+    private JoinBackoff backoff;
 
     ClassicStep(Input input) {
         this.nowMillis = input.nowMillis();
@@ -58,6 +59,7 @@ final class ClassicStep {
         this.syncing = input.sessions().syncing();
         this.unsynced = input.sessions().unsynced();
         this.phase = input.sessions().phase();
+        this.backoff = input.sessions().backoff();
     }
 
     ClassicGroup group() {
@@ -197,7 +199,7 @@ final class ClassicStep {
         }
         unsynced = TreePSet.empty();
         group = group.with(group.status().in(State.PREPARING_REBALANCE, reason));
-        phase = Phase.starting(group, nowMillis);
+        phase = Phase.starting(group, nowMillis).lastingAtLeast(backoff.waitAt(nowMillis));
     }
 
     /** Handles one kind of timer; if others are due too, the next step handles them. */
@@ -212,11 +214,16 @@ final class ClassicStep {
             return;
         }
         // A static member keeps its place until its session ends.
-        Stream<String> late =
+        List<ClassicMember> late =
                 group.members().values().stream()
                         .filter(member -> !member.isStatic() && !isJoining(member.id()))
-                        .map(ClassicMember::id);
-        if (removeSome(late, "did not rejoin within the rebalance timeout")) {
+                        .toList();
+        for (ClassicMember member : late) {
+            backoff = backoff.after(member, dueMillis - phase.startMillis(), nowMillis);
+        }
+        if (removeSome(
+                late.stream().map(ClassicMember::id),
+                "did not rejoin within the rebalance timeout")) {
             return;
         }
         if (joining.isEmpty()) {
@@ -245,6 +252,7 @@ final class ClassicStep {
                 // Pending ids are not members, and must not keep the group from being empty.
                 group = group.with(group.status().nextGeneration(State.EMPTY, "", ""));
                 phase = Phase.IDLE;
+                backoff = JoinBackoff.NONE;
             } else if (hasEveryoneJoined()) {
                 startGeneration();
             }
@@ -254,7 +262,7 @@ final class ClassicStep {
         checkInvariants();
         return new Outcome(
                 group,
-                new ClassicSessions(expiries, pending, joining, syncing, unsynced, phase),
+                new ClassicSessions(expiries, pending, joining, syncing, unsynced, phase, backoff),
                 responses);
     }
 

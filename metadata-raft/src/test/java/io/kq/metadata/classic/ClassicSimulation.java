@@ -50,7 +50,8 @@ final class ClassicSimulation {
     }
 
     private SimulatedClient newClient(String instanceId) {
-        return new SimulatedClient(world, coordinators, history, settings, instanceId);
+        return new SimulatedClient(
+                world, coordinators, history, settings, instanceId, SimulatedClient.USUAL);
     }
 
     private void randomEvent() {

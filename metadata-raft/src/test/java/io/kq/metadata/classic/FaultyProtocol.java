@@ -18,7 +18,8 @@ record FaultyProtocol(Bug bug) implements ClassicProtocol {
         FOLLOWERS_DO_NOT_WAIT_FOR_THE_LEADER,
         GENERATION_RESTARTS_WHEN_EMPTY,
         FENCED_REQUESTS_ARE_DROPPED,
-        PENDING_IDS_BLOCK_EXPIRY
+        PENDING_IDS_BLOCK_EXPIRY,
+        NO_JOIN_BACKOFF
     }
 
     @Override
@@ -76,6 +77,20 @@ record FaultyProtocol(Bug bug) implements ClassicProtocol {
     @Override
     public Outcome expire(Input input, long dueMillis) {
         Outcome outcome = STRICT.expire(input, dueMillis);
+        if (bug == Bug.NO_JOIN_BACKOFF) {
+            ClassicSessions soft = outcome.sessions();
+            return new Outcome(
+                    outcome.group(),
+                    new ClassicSessions(
+                            soft.expiries(),
+                            soft.pending(),
+                            soft.joining(),
+                            soft.syncing(),
+                            soft.unsynced(),
+                            soft.phase(),
+                            JoinBackoff.NONE),
+                    outcome.responses());
+        }
         boolean blocked =
                 bug == Bug.PENDING_IDS_BLOCK_EXPIRY
                         && outcome.group().isEmpty()

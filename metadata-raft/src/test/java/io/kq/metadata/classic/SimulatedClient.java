@@ -23,16 +23,24 @@ import java.util.function.Function;
 /** A process that takes part in the group as Kafka's clients do, over a faulty network. */
 final class SimulatedClient {
 
+    /**
+     * How a client is configured.
+     *
+     * @param commitPercent how often it commits in place of a heartbeat
+     */
+    record Profile(Timeouts timeouts, int heartbeatMillis, int commitPercent) {}
+
     static final Timeouts TIMEOUTS = new Timeouts(3_000, 5_000);
+    static final Profile USUAL = new Profile(TIMEOUTS, 400, 40);
 
     private static final int REQUEST_TIMEOUT_MILLIS = 1_000;
-    private static final int HEARTBEAT_MILLIS = 400;
 
     private final SimulatedWorld world;
     private final SimulatedCoordinators coordinators;
     private final ClassicHistory history;
     private final Settings settings;
     private final String instanceId;
+    private final Profile profile;
     private final int version;
     private ClassicCoordinator coordinator;
     private List<Protocol> protocols;
@@ -54,12 +62,14 @@ final class SimulatedClient {
             SimulatedCoordinators coordinators,
             ClassicHistory history,
             Settings settings,
-            String instanceId) {
+            String instanceId,
+            Profile profile) {
         this.world = world;
         this.coordinators = coordinators;
         this.history = history;
         this.settings = settings;
         this.instanceId = instanceId;
+        this.profile = profile;
         this.version = instanceId.isEmpty() && world.chance(30) ? 3 : world.chance(50) ? 5 : 9;
         this.coordinator = coordinators.current();
         this.protocols = randomProtocols();
@@ -117,14 +127,19 @@ final class SimulatedClient {
     void join() {
         assigned = false;
         String knownId = memberId;
-        int timeoutMillis = TIMEOUTS.rebalanceMillis() + REQUEST_TIMEOUT_MILLIS;
+        // Kafka's clients wait long for a join, however short their rebalance timeout is.
+        Timeouts timeouts = profile.timeouts();
+        int timeoutMillis =
+                Math.max(timeouts.rebalanceMillis(), timeouts.sessionMillis())
+                        + REQUEST_TIMEOUT_MILLIS;
         send(target -> join(target, knownId, version), this::onJoined, this::join, timeoutMillis);
     }
 
     private CompletableFuture<JoinResponse> join(
             ClassicCoordinator target, String knownId, int apiVersion) {
         ClassicMember self =
-                new ClassicMember(knownId, instanceId, "client", "host", TIMEOUTS, protocols);
+                new ClassicMember(
+                        knownId, instanceId, "client", "host", profile.timeouts(), protocols);
         String newId = history.newMemberId(instanceId);
         return observed(
                 target.join(
@@ -177,7 +192,7 @@ final class SimulatedClient {
             return;
         }
         assigned = true;
-        world.after(HEARTBEAT_MILLIS + pauseMillis, this::poll);
+        world.after(profile.heartbeatMillis() + pauseMillis, this::poll);
         pauseMillis = 0;
     }
 
@@ -188,7 +203,7 @@ final class SimulatedClient {
             wantsRebalance = false;
             protocols = randomProtocols();
             join();
-        } else if (world.chance(40)) {
+        } else if (world.chance(profile.commitPercent())) {
             commit(outcome -> continueAfter(outcome.error()), this::poll);
         } else {
             send(

@@ -248,6 +248,42 @@ class ClassicRebalanceTest {
     }
 
     @Test
+    void aShortRebalanceTimeoutDoublesWhileRemovedMembersMayComeBack() {
+        Timeouts timeouts = new Timeouts(10_000, 1_000);
+        ClassicClient d = new ClassicClient(shard, "d");
+        List.of(a, b, c, d).forEach(client -> client.timeouts = timeouts);
+        stabilize(a);
+
+        assertJoinWaits(b, Duration.ofSeconds(1));
+        assertJoinWaits(c, Duration.ofSeconds(2));
+        c.heartbeatFor(SESSION);
+        assertJoinWaits(d, Duration.ofSeconds(1));
+    }
+
+    @Test
+    void aRebalanceTimeoutAboveTheSessionTimeoutNeverGrows() {
+        stabilize(a);
+        b.join();
+        a.heartbeatFor(REBALANCE.plus(TICKS));
+        var unused = b.sync(b);
+
+        c.join();
+        b.heartbeatFor(REBALANCE.plus(TICKS));
+
+        assertThat(c.response().members()).hasSize(1);
+    }
+
+    /** The other member does not rejoin, and is removed after {@code wait}. */
+    private void assertJoinWaits(ClassicClient client, Duration wait) {
+        client.join();
+        shard.pass(wait.minus(TICKS));
+        assertThat(client.joined).isNotDone();
+        shard.pass(TICKS.multipliedBy(2));
+        assertThat(client.response().members()).hasSize(1);
+        assertThat(done(client.sync(client)).error()).isEqualTo(GroupError.NONE);
+    }
+
+    @Test
     void aLeaderThatHeartbeatsButDoesNotSyncIsRemovedAtTheRebalanceTimeout() {
         a.join();
         b.join();
