@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs unmodified Kafka clients and runs them against three nodes, and against one with TLS and ACLs. What a client
 # writes, with each of its codecs and logins, must read back identically over gRPC. What gRPC writes must reach the client's
-# consumer group, which must resume at its offsets.
+# consumer group, which must resume at its offsets. The clients named *_transactions run confluent_transactions.py instead.
 #
 #   system-tests/clients/run.sh [CLIENT...]      (default: all; the names are in `all` below)
 #   system-tests/clients/run.sh --quick          the clients in `quick`, each with its last codec and login
@@ -23,7 +23,8 @@ tools=$root/system-tests/target/clients
 # shellcheck source=install.sh
 . "$here/install.sh"
 
-all=(kcat kafka_python confluent_old confluent confluent_848 kafkajs sarama java_2 java_3 java_4 java_4_848 spring)
+all=(kcat kafka_python confluent_old confluent confluent_848 kafkajs sarama java_2 java_3 java_4 java_4_848 spring
+  confluent_old_transactions confluent_transactions)
 quick=(kcat kafka_python kafkajs java_2)
 is_quick=
 records=1000
@@ -133,6 +134,21 @@ exercise() { # exercise NAME CODECS LOGINS CLIENT...
   [[ -z $3 ]] || exercise_secured "$1" "${@:3}"
 }
 
+transaction_case() { # transaction_case TOPIC CASE PYTHON
+  "$KQ" topics --create --topic "$1" --partitions 3 &&
+    timeout "$seconds_max" "$3" "$here/confluent_transactions.py" "$KQ_BOOTSTRAP_SERVER" "$2" "$1" >"$work/$1.committed" &&
+    timeout "$seconds_max" "$KQ" consume --topic "$1" --from-beginning --until-end --isolation-level read_committed \
+      >"$work/$1.grpc" &&
+    diff <(LC_ALL=C sort "$work/$1.committed") <(LC_ALL=C sort "$work/$1.grpc")
+}
+exercise_transactions() { # exercise_transactions NAME PYTHON
+  local case
+  use_plaintext_cluster
+  for case in commit abort fencing offsets; do
+    check "$1 and gRPC read only what is committed: $case" quietly transaction_case "$1-$case" "$case" "$2"
+  done
+}
+
 every_codec="none gzip snappy zstd lz4"
 without_token="certificate PLAIN SCRAM-SHA-256 SCRAM-SHA-512"
 every_login="$without_token OAUTHBEARER"
@@ -143,9 +159,9 @@ exercise_java() { # exercise_java NAME CODECS LOGINS GROUP ARTIFACT VERSION CLAS
 exercise_kafka_clients() { # exercise_kafka_clients NAME CODECS LOGINS VERSION
   exercise_java "${@:1:3}" org.apache.kafka kafka-clients "$4" JavaClient
 }
+has_confluent() { installed from_conda_forge "$tools/confluent" python=3.12 python-confluent-kafka=2.14.0; }
 exercise_confluent() { # exercise_confluent NAME CODECS LOGINS
-  installed from_conda_forge "$tools/confluent" python=3.12 python-confluent-kafka=2.14.0 &&
-    exercise "$@" "$tools/confluent/bin/python" "$here/confluent_client.py"
+  has_confluent && exercise "$@" "$tools/confluent/bin/python" "$here/confluent_client.py"
 }
 
 claim_kcat() { installed from_debian kcat && exercise kcat "$every_codec" "$without_token" "$here/kcat_client.sh"; }
@@ -159,6 +175,10 @@ claim_confluent_old() {
 }
 claim_confluent() { exercise_confluent confluent "$every_codec" "$every_login"; }
 claim_confluent_848() { GROUP_PROTOCOL=consumer exercise_confluent confluent-848 lz4 SCRAM-SHA-512; }
+claim_confluent_old_transactions() {
+  installed from_debian python3-confluent-kafka && exercise_transactions confluent-old /usr/bin/python3
+}
+claim_confluent_transactions() { has_confluent && exercise_transactions confluent "$tools/confluent/bin/python"; }
 claim_kafkajs() { installed from_npm && exercise kafkajs "none gzip" "$every_login" node "$tools/node/kafkajs_client.mjs"; }
 claim_sarama() { installed build_sarama && exercise sarama "none gzip snappy lz4" "certificate PLAIN" "$tools/sarama"; }
 claim_java_2() { exercise_kafka_clients java-2 "$every_codec" "$without_token" 2.7.2; }
