@@ -23,7 +23,7 @@ stop_clusters() {
   ((${#pids[@]} == 0)) || { kill "${pids[@]}"; wait "${pids[@]}"; } 2>/dev/null
 }
 has_no_logged_error() {
-  ! grep -rs --include=kq.log -A 5 -w ERROR "$work"/{plaintext,secured} >&2
+  ! grep -r --include=kq.log -A 5 -w ERROR "$work" >&2
 }
 
 use_plaintext_cluster() {
