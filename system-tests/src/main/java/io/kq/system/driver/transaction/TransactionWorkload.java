@@ -110,6 +110,18 @@ public final class TransactionWorkload implements AutoCloseable {
     public void await(Set<Milestone> milestones) {
         Map<Milestone, Long> waiting = new TreeMap<>();
         milestones.forEach(milestone -> waiting.put(milestone, run.count(milestone)));
+        awaitMoreThan(waiting);
+    }
+
+    /** Waits until every milestone has been reached at some time in the run. */
+    public void awaitEveryMilestone() {
+        Map<Milestone, Long> waiting = new TreeMap<>();
+        EnumSet.allOf(Milestone.class).forEach(milestone -> waiting.put(milestone, 0L));
+        awaitMoreThan(waiting);
+    }
+
+    /** Removes from {@code waiting} each milestone that has exceeded its count. */
+    private void awaitMoreThan(Map<Milestone, Long> waiting) {
         boolean reached =
                 Progress.await(
                         TIMEOUT,

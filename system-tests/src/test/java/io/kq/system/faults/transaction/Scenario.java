@@ -1,12 +1,10 @@
 package io.kq.system.faults.transaction;
 
-import io.kq.system.driver.transaction.Milestone;
 import io.kq.system.driver.transaction.TransactionWorkload;
 import io.kq.system.harness.Cluster;
 import io.kq.system.history.Event.Mark;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 
@@ -65,7 +63,7 @@ final class Scenario {
         workload.createTopics();
         placement.spreadLeaders();
         workload.start();
-        workload.await(EnumSet.allOf(Milestone.class));
+        workload.awaitProgress();
         for (Row row : chosen) {
             System.out.println("row     " + row + ": " + row.description());
             workload.mark(Mark.FAULT, row.toString());
@@ -77,6 +75,7 @@ final class Scenario {
             workload.scan();
             System.out.println("        " + evidence);
         }
+        workload.awaitEveryMilestone();
         workload.finish();
         // Each replica has its own last stable offset, aborted index and compacted segments.
         for (int broker : workload.topics().replicasLedBy(0)) {
