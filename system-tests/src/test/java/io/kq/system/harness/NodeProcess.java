@@ -160,6 +160,11 @@ public final class NodeProcess implements AutoCloseable {
         return read(errorFile());
     }
 
+    /** Its log file, which continues across starts. */
+    public String log() {
+        return read(directory.resolve("logs/kq.log"));
+    }
+
     /** SIGKILL: no chance to write anything more. */
     public void kill() {
         running().destroyForcibly();
@@ -207,7 +212,7 @@ public final class NodeProcess implements AutoCloseable {
         int exitCode = awaitEnd();
         if (exitCode == FAULT) {
             // The test's directory, and the stack trace with it, is deleted when the test ends.
-            String log = read(directory.resolve("logs/kq.log"));
+            String log = log();
             throw new AssertionError(
                     "node %d halted: %s"
                             .formatted(id, log.substring(Math.max(0, log.length() - LOG_TAIL))));

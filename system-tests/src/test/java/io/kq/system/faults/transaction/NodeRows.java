@@ -4,6 +4,7 @@ import static io.kq.runtime.Eventually.eventually;
 import static io.kq.system.driver.transaction.TransactionWorkload.TIMEOUT;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.kq.client.admin.TopicDescription;
 import io.kq.protocol.TopicPartition;
 import io.kq.system.driver.transaction.Milestone;
 import io.kq.system.driver.transaction.RecordedProducer;
@@ -91,12 +92,25 @@ record NodeRows(TransactionWorkload workload, Cluster cluster) {
             cluster.proxy(victim.id()).heal();
             Probes.require(commit.join(), "the commit");
             probes.committing().begin();
+            long truncations = truncationCount(victim, led);
             restart(victim);
             new Placement(workload).spreadLeaders();
+            eventually(
+                    "the old leader has truncated " + led,
+                    () -> truncationCount(victim, led) > truncations);
             probes.end();
-            return "node %d died with a record that no follower had, %s a commit, and leads again"
+            return "node %d died %s a commit, truncated a record that no follower had, and leads"
                     .formatted(victim.id(), committed ? "after" : "during");
         }
+    }
+
+    private long truncationCount(NodeProcess node, TopicPartition partition) {
+        TopicDescription topic =
+                workload.admin().describeTopics(List.of(partition.topic())).join().values().stream()
+                        .findAny()
+                        .orElseThrow();
+        String message = "Truncated log partition=" + topic.topicId() + "-" + partition.partition();
+        return node.log().lines().filter(line -> line.contains(message)).count();
     }
 
     private boolean hasOnDisk(NodeProcess node, TopicPartition partition, Sent record)
