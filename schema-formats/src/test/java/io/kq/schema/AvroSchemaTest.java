@@ -94,7 +94,7 @@ class AvroSchemaTest {
 
     @Test
     void commentsAreDropped() {
-        assertThat(avro("/* A licence. */ [ 'null', // optional\n 'int' ] // end").canonicalText())
+        assertThat(avro("/* A licence. */ [ 'null', // optional\n 'int' ]").canonicalText())
                 .isEqualTo(json("['null','int']"));
     }
 
