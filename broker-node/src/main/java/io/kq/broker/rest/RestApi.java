@@ -139,10 +139,10 @@ public final class RestApi implements Consumer<HttpCall>, AutoCloseable {
     }
 
     private void fail(HttpCall call, String type, Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null
-                        ? failure.getCause()
-                        : failure;
+        Throwable cause = failure;
+        while (cause instanceof CompletionException && cause.getCause() != null) {
+            cause = cause.getCause();
+        }
         int code =
                 cause instanceof HttpError error
                         ? error.status()

@@ -193,6 +193,10 @@ class RestApiIT {
         assertThat(rest.with("Origin", "http://example.com").delete("/subjects/bad").error())
                 .isEqualTo(403);
         assertThat(rest.send("PUT", "/subjects", "").error()).isEqualTo(405);
+        assertThat(rest.send("POST", "/subjects/bad", "[]").error()).isEqualTo(422);
+        assertThat(rest.send("POST", "/compatibility/subjects/bad/versions", "{").error())
+                .isEqualTo(400);
+        assertThat(rest.get("/subjects?limit=many").error()).isEqualTo(400);
         Map.of(
                         "{",
                         400,
