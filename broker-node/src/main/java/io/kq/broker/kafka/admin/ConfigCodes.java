@@ -5,6 +5,7 @@ import io.kq.broker.request.admin.ConfigEntry.Source;
 import io.kq.broker.request.admin.ConfigResource;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.config.SchemaRules;
 import io.kq.protocol.config.TopicConfig;
 
 /** Kafka's wire codes for the resource types, sources and value types of configs. */
@@ -82,12 +83,17 @@ final class ConfigCodes {
     }
 
     /**
-     * Whether a list of all of a topic's configs includes the entry. Kafka 4 rejects these two, so
-     * tools that copy topics to it see them only on topics that set them.
+     * Whether a list of all of a topic's configs includes the entry. Kafka 4 rejects some, so tools
+     * that copy topics to it see them only on topics that set them.
      */
     static boolean isListedForTopic(ConfigEntry entry) {
         return entry.source() == Source.TOPIC
-                || !(entry.name().equals(TopicConfig.FLUSH.key())
-                        || entry.name().equals(TopicConfig.MESSAGE_DOWNCONVERSION_ENABLE.key()));
+                || TopicConfig.of(entry.name()).filter(ConfigCodes::isUnknownToKafka).isEmpty();
+    }
+
+    private static boolean isUnknownToKafka(TopicConfig config) {
+        return config == TopicConfig.FLUSH
+                || config == TopicConfig.MESSAGE_DOWNCONVERSION_ENABLE
+                || SchemaRules.CONFIGS.contains(config);
     }
 }

@@ -294,6 +294,8 @@ class AdminClientIT {
 
         assertThat(configs(topic).get("message.downconversion.enable")).isNull();
         assertThat(configs(topic).get("flush")).isNull();
+        assertThat(configs(topic).get("value.schema.validation")).isNull();
+        assertThat(configs(topic).get("key.subject.name.strategy")).isNull();
         alter(topic, OpType.SET, "flush", "fsync").get();
         assertThat(configs(topic).get("flush").value()).isEqualTo("fsync");
     }
