@@ -7,6 +7,7 @@ import static io.kq.schema.Schemas.problems;
 import static io.kq.schema.Schemas.roundTrip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.networknt.schema.UnknownKeywordFactory;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.schema.SchemaType;
@@ -26,6 +27,16 @@ class JsonSchemaTest {
 
     private static ParsedSchema schema(String text, String... references) {
         return Schemas.parse(SchemaType.JSON, text, references);
+    }
+
+    @Test
+    void unknownKeywordsAreIgnoredAndNotRetained() {
+        assertThat(schema("{'type':'integer','x-owner':'shop'}").encode("1", ""))
+                .containsExactly('1');
+        assertThat(UnknownKeywordFactory.getInstance())
+                .extracting("keywords")
+                .asString()
+                .doesNotContain("x-owner");
     }
 
     @ParameterizedTest

@@ -1,8 +1,10 @@
 package io.kq.schema.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.networknt.schema.AnnotationKeyword;
 import com.networknt.schema.ExecutionConfig;
 import com.networknt.schema.ExecutionContext;
+import com.networknt.schema.JsonMetaSchema;
 import com.networknt.schema.JsonNodePath;
 import com.networknt.schema.JsonSchemaException;
 import com.networknt.schema.JsonSchemaFactory;
@@ -51,17 +53,19 @@ final class Validator {
     }
 
     private static JsonSchemaFactory factory(Dialect dialect) {
+        // The library's default logs each unknown keyword, and keeps it for the life of the
+        // process.
+        JsonMetaSchema keywords =
+                JsonMetaSchema.builder(JsonSchemaFactory.checkVersion(dialect.flag()).getInstance())
+                        .unknownKeywordFactory((name, context) -> new AnnotationKeyword(name))
+                        .build();
+        AllowSchemaLoader bundledOnly =
+                new AllowSchemaLoader(iri -> iri.toString().startsWith("classpath:draft"));
         return JsonSchemaFactory.getInstance(
                 dialect.flag(),
                 builder ->
-                        builder.schemaLoaders(
-                                loaders ->
-                                        loaders.add(
-                                                new AllowSchemaLoader(
-                                                        iri ->
-                                                                iri.toString()
-                                                                        .startsWith(
-                                                                                "classpath:draft")))));
+                        builder.metaSchema(keywords)
+                                .schemaLoaders(loaders -> loaders.add(bundledOnly)));
     }
 
     private static SchemaValidatorsConfig config(boolean cacheRefs) {
