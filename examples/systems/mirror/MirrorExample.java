@@ -55,6 +55,9 @@ public final class MirrorExample {
 
     private void play() throws Exception {
         onKafka.topics().create(Orders.TOPIC, Orders.PARTITIONS, CONFIGS);
+        // Waits for the leaders. If Kafka rejects a producer's first batch for a new partition and
+        // accepts its second, the first stays out of sequence until it expires.
+        onKafka.topics().read(Orders.TOPIC);
         onKafka.produce(0, 1200);
         deleteFirstOrders(300);
         onKafka.consume(300, 1200);
