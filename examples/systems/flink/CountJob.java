@@ -6,7 +6,6 @@ import org.apache.flink.configuration.Configuration;
 import org.apache.flink.connector.base.DeliveryGuarantee;
 import org.apache.flink.connector.kafka.sink.KafkaRecordSerializationSchema;
 import org.apache.flink.connector.kafka.sink.KafkaSink;
-import org.apache.flink.connector.kafka.sink.TransactionNamingStrategy;
 import org.apache.flink.connector.kafka.source.KafkaSource;
 import org.apache.flink.connector.kafka.source.enumerator.initializer.OffsetsInitializer;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
@@ -19,11 +18,6 @@ public final class CountJob {
 
     static final String REPORTS = "example-flink-reports";
     static final String COUNTS = "example-flink-counts";
-
-    /** POOLING reuses transactional ids. Flink's default takes new ones for each checkpoint. */
-    static final TransactionNamingStrategy NAMING =
-            TransactionNamingStrategy.valueOf(
-                    System.getenv().getOrDefault("FLINK_NAMING", "INCREMENTING"));
 
     private CountJob() {}
 
@@ -46,7 +40,6 @@ public final class CountJob {
                                         .build())
                         .setDeliveryGuarantee(DeliveryGuarantee.EXACTLY_ONCE)
                         .setTransactionalIdPrefix("example-flink")
-                        .setTransactionNamingStrategy(NAMING)
                         // Flink's default of one hour exceeds transaction.max.timeout.ms.
                         .setProperty("transaction.timeout.ms", "900000")
                         .build();
