@@ -24,8 +24,10 @@ import io.kq.kafka.shaded.common.record.internal.RecordBatch;
 import io.kq.kafka.shaded.common.record.internal.SimpleRecord;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -52,24 +54,26 @@ public final class KafkaTraining {
     private final List<Integer> partitions;
     private final SimpleRecord record = new SimpleRecord(new byte[RECORD_BYTES]);
 
-    /** The records written to each partition: the next sequence number, and the end offset. */
-    private int written;
-
     private KafkaTraining(TrainingConnection connection, Uuid topicId, List<Integer> partitions) {
         this.connection = connection;
         this.topicId = topicId;
         this.partitions = partitions;
     }
 
-    /** Takes the node's address and id, an empty topic, and the number of Produce requests. */
+    /** Takes {@code HOST:PORT NODE_ID TOPIC}, and {@code produce REQUESTS} or {@code consume}. */
     public static void main(String[] arguments) throws IOException {
-        if (arguments.length != 4) {
-            throw new IllegalArgumentException("expected HOST:PORT NODE_ID TOPIC REQUESTS");
+        boolean produces = arguments.length == 5 && arguments[3].equals("produce");
+        if (!produces && !(arguments.length == 4 && arguments[3].equals("consume"))) {
+            throw new IllegalArgumentException(
+                    "expected HOST:PORT NODE_ID TOPIC (produce REQUESTS | consume)");
         }
         try (TrainingConnection connection = new TrainingConnection(HostPort.parse(arguments[0]))) {
             KafkaTraining training = of(connection, Integer.parseInt(arguments[1]), arguments[2]);
-            training.produce(Integer.parseInt(arguments[3]));
-            training.consume();
+            if (produces) {
+                training.produce(Integer.parseInt(arguments[4]));
+            } else {
+                training.consume();
+            }
         }
     }
 
@@ -100,6 +104,7 @@ public final class KafkaTraining {
                         new InitProducerIdRequestData().setTransactionalId(null),
                         new InitProducerIdResponseData());
         check(producer.errorCode());
+        int sequence = 0;
         for (int i = 0; i < requests + IN_FLIGHT_MAX; i++) {
             if (i >= IN_FLIGHT_MAX) {
                 for (var topic : connection.receive(new ProduceResponseData()).responses()) {
@@ -110,13 +115,14 @@ public final class KafkaTraining {
             }
             if (i < requests) {
                 int records = isLarge(i) ? LARGE_BATCH_RECORDS : 1 + i % SMALL_BATCH_RECORDS_MAX;
-                connection.send(produceRequest(producer, records));
-                written += records;
+                connection.send(produceRequest(producer, sequence, records));
+                sequence += records;
             }
         }
     }
 
-    private ProduceRequestData produceRequest(InitProducerIdResponseData producer, int count) {
+    private ProduceRequestData produceRequest(
+            InitProducerIdResponseData producer, int sequence, int count) {
         SimpleRecord[] records = new SimpleRecord[count];
         Arrays.fill(records, record);
         MemoryRecords batch =
@@ -124,7 +130,7 @@ public final class KafkaTraining {
                         Compression.NONE,
                         producer.producerId(),
                         producer.producerEpoch(),
-                        written,
+                        sequence,
                         records);
         TopicProduceData topic = new TopicProduceData().setTopicId(topicId);
         for (int partition : partitions) {
@@ -141,8 +147,9 @@ public final class KafkaTraining {
     private void consume() throws IOException {
         Map<Integer, Long> offsets = new TreeMap<>();
         partitions.forEach(partition -> offsets.put(partition, 0L));
+        Set<Integer> unfinished = new HashSet<>(partitions);
         int sessionId = 0;
-        for (int epoch = 0; offsets.values().stream().anyMatch(next -> next < written); epoch++) {
+        for (int epoch = 0; !unfinished.isEmpty(); epoch++) {
             FetchRequestData request =
                     fetchRequest(offsets, isLarge(epoch) ? LARGE_FETCH_BYTES : SMALL_FETCH_BYTES)
                             .setSessionId(sessionId)
@@ -155,6 +162,10 @@ public final class KafkaTraining {
                     check(partition.errorCode());
                     for (RecordBatch batch : ((MemoryRecords) partition.records()).batches()) {
                         offsets.put(partition.partitionIndex(), batch.nextOffset());
+                    }
+                    if (offsets.getOrDefault(partition.partitionIndex(), 0L)
+                            >= partition.highWatermark()) {
+                        unfinished.remove(partition.partitionIndex());
                     }
                 }
             }

@@ -25,7 +25,8 @@ class KafkaTrainingIT {
             TopicPartition last = new TopicPartition("t", 1);
             String address = cluster.bootstrapServers();
 
-            KafkaTraining.main(new String[] {address, "0", "t", "64"});
+            KafkaTraining.main(new String[] {address, "0", "t", "produce", "64"});
+            KafkaTraining.main(new String[] {address, "0", "t", "consume"});
 
             // Eight rounds of 1 to 8 records, in which a large batch replaces the last.
             assertThat(
@@ -34,7 +35,8 @@ class KafkaTrainingIT {
                                     .get()
                                     .offset())
                     .isEqualTo(8 * 36 - 8 + 240);
-            assertThatThrownBy(() -> KafkaTraining.main(new String[] {address, "1", "t", "1"}))
+            assertThatThrownBy(
+                            () -> KafkaTraining.main(new String[] {address, "1", "t", "consume"}))
                     .hasMessage("node 1 leads no partition of topic t");
         }
     }
