@@ -4,24 +4,28 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
+import java.util.regex.Pattern;
 
 /**
- * Leaves out what Ratis calls an error, with its stack, in most orderly stops: that a leader's
- * message found this voter closing. No level can, as the same logger tells of entries that could
- * not be written. Any thread.
+ * Drops the error that Ratis logs when a leader's message finds this voter closing or still
+ * starting. The leader sends it again. A log level cannot do this, because the same logger reports
+ * entries that could not be written. Any thread.
  */
 final class ClosingVoter extends Filter<ILoggingEvent> {
 
     static final String REFUSAL = "org.apache.ratis.protocol.exceptions.ServerNotReadyException";
 
+    private static final Pattern TRANSIENT =
+            Pattern.compile(".* is (NEW|CLOSING|CLOSED|not yet initialized\\.)");
+
     @Override
     public FilterReply decide(ILoggingEvent event) {
         IThrowableProxy cause = event.getThrowableProxy();
-        boolean closing =
+        boolean harmless =
                 cause != null
                         && event.getLoggerName().startsWith("org.apache.ratis.")
                         && cause.getClassName().equals(REFUSAL)
-                        && String.valueOf(cause.getMessage()).matches(".* is CLOS(ING|ED)");
-        return closing ? FilterReply.DENY : FilterReply.NEUTRAL;
+                        && TRANSIENT.matcher(String.valueOf(cause.getMessage())).matches();
+        return harmless ? FilterReply.DENY : FilterReply.NEUTRAL;
     }
 }

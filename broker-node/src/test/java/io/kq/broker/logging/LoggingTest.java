@@ -81,12 +81,32 @@ class LoggingTest {
                 .containsExactly("broken", "disk", "own");
     }
 
-    /** By its name, which a new version of Ratis must still have. */
+    @Test
+    void aMessageThatArrivesBeforeAVoterHasStartedIsNoError() throws Exception {
+        Logger unused = log(Format.TEXT, Files.USUAL);
+        Logger ratis = context.getLogger("org.apache.ratis.server.RaftServer$Division");
+
+        ratis.error("new", refusalWhile("NEW"));
+        ratis.error("starting", refusal("0@group-1: The server role is not yet initialized."));
+        ratis.error("broken", refusalWhile("EXCEPTION"));
+
+        assertThat(lines())
+                .filteredOn(line -> line.contains(" ERROR "))
+                .singleElement()
+                .asString()
+                .endsWith("broken");
+    }
+
     private static Throwable refusalWhile(String state) throws ReflectiveOperationException {
+        return refusal("0@group-1 is not in [STARTING, RUNNING]: current state is " + state);
+    }
+
+    /** By its name, which a new version of Ratis must still have. */
+    private static Throwable refusal(String message) throws ReflectiveOperationException {
         return Class.forName(ClosingVoter.REFUSAL)
                 .asSubclass(Throwable.class)
                 .getConstructor(String.class)
-                .newInstance("0@group-1 is not in [STARTING, RUNNING]: current state is " + state);
+                .newInstance(message);
     }
 
     @Test
