@@ -89,16 +89,26 @@ class TlsIT {
 
     @Test
     void whoDoesNotEncryptOrTrustsOthersIsToldThatNobodyAnswers() {
-        assertNobody(stranger.run("kq topics --list --request-timeout 3s"));
+        assertNobody(stranger, "kq topics --list --request-timeout 3s");
         assertThat(stranger.run("kq certs dev --dir others --nodes 0").exitCode()).isZero();
         String others = directory.resolve("others").resolve("ca.pem").toString();
-        // The default timeout: on a busy machine, a new JVM needs seconds for its first handshake.
-        assertNobody(stranger.with("KQ_TLS_CA", others).run("kq topics --list"));
+        assertNobody(stranger.with("KQ_TLS_CA", others), "kq topics --list");
     }
 
-    private static void assertNobody(Ran ran) {
-        assertThat(ran.exitCode()).as(ran.toString()).isEqualTo(5);
-        assertThat(ran.err()).contains("TLS").doesNotContain("\tat ");
+    /** On a busy machine the command can time out before a handshake has failed. */
+    private static void assertNobody(Shell shell, String command) {
+        eventually(
+                "the error names TLS",
+                () -> {
+                    Ran ran = shell.run(command);
+                    assertThat(ran.exitCode()).as(ran.toString()).isEqualTo(5);
+                    assertThat(ran.err()).doesNotContain("\tat ");
+                    if (ran.err().contains("TLS")) {
+                        return true;
+                    }
+                    assertThat(ran.err()).contains("accepts the connection but does not answer");
+                    return false;
+                });
     }
 
     @Test

@@ -267,6 +267,9 @@ class HostileClientsIT {
         String made = "kq topics --create --topic keys --config cleanup.policy=compact";
         assertThat(shell.run(made).exitCode()).isZero();
         ByteString bomb = zeros(60);
+        eventually(
+                "the new partition has a leader",
+                () -> !produce("keys", bomb).getError().getReason().equals("NO_LEADER"));
         List<CompletableFuture<ProduceResult>> thrown = new ArrayList<>();
         for (int i = 0; i < 16; i++) {
             thrown.add(CompletableFuture.supplyAsync(() -> produce("keys", bomb)));
