@@ -23,16 +23,17 @@ join() {
 
 shopt -s nullglob
 if [[ -n ${KQ_RELEASE_HOME-} ]]; then
-  old=("$KQ_RELEASE_HOME"/lib/kq-{runtime,protocol,client}-*[0-9].jar)
+  old=("$KQ_RELEASE_HOME"/lib/kq-{runtime,protocol,client}-[0-9]*.jar)
 else
   tree=$(build_release client)
   old=("$tree"/{runtime,protocol,client}/target/kq-*[0-9].jar)
 fi
 ((${#old[@]} == 3)) || refuse "the release's runtime, protocol and client jars were not found" "correct or unset KQ_RELEASE_HOME"
-new=("$root"/deploy/target/kq-[0-9]*/lib/kq-{runtime,protocol,client}-*.jar)
+new=("$root"/deploy/target/kq-[0-9]*/lib/kq-{runtime,protocol,client}-[0-9]*.jar)
 ((${#new[@]} == 3)) || refuse "deploy/target does not hold exactly one distribution" "mvn -DskipTests -pl deploy -am clean package"
 
 # Supertypes from libraries (protobuf, gRPC) are resolved against this checkout's versions on both sides.
+# kq's own jars are on the class paths for supertypes that are not part of the API.
 libraries=()
 for jar in "${new[0]%/*}"/*.jar; do
   [[ ${jar##*/} == kq-* ]] || libraries+=("$jar")
@@ -43,7 +44,7 @@ mapfile -t types < <(grep -v -e '^#' -e '^$' "$here/api-types.txt")
 # that interface, and their methods are compared.
 if report=$(java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar "$japicmp" \
   --old "$(join ';' "${old[@]}")" --new "$(join ';' "${new[@]}")" \
-  --old-classpath "$(join : "${libraries[@]}")" --new-classpath "$(join : "${libraries[@]}")" \
+  --old-classpath "$(join : "${old[@]}" "${libraries[@]}")" --new-classpath "$(join : "${new[@]}" "${libraries[@]}")" \
   --include "$(join ';' "${types[@]}")" --include-exclusively --exclude 'io.kq.v1.*OrBuilder#*();io.kq.v1.*OrBuilder#*(*);io.kq.v1.*OrBuilder#*(*,*)' -a protected --only-modified \
   --error-on-binary-incompatibility --error-on-source-incompatibility 2>&1); then
   echo "ok   the Java API is compatible with release $release_commit"
