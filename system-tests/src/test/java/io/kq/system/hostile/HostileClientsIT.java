@@ -267,16 +267,16 @@ class HostileClientsIT {
         String made = "kq topics --create --topic keys --config cleanup.policy=compact";
         assertThat(shell.run(made).exitCode()).isZero();
         ByteString bomb = zeros(60);
+        // NO_LEADER comes first, and OVERLOADED for two seconds after any large batch.
         eventually(
-                "the new partition has a leader",
-                () -> !produce("keys", bomb).getError().getReason().equals("NO_LEADER"));
+                "the batch is rejected for its missing keys",
+                () -> produce("keys", bomb).getError().getReason().equals("INVALID_ARGUMENT"));
         List<CompletableFuture<ProduceResult>> thrown = new ArrayList<>();
         for (int i = 0; i < 16; i++) {
             thrown.add(CompletableFuture.supplyAsync(() -> produce("keys", bomb)));
         }
         assertThat(thrown)
                 .extracting(result -> result.join().getError().getReason())
-                .containsAnyOf("INVALID_ARGUMENT")
                 .isSubsetOf("INVALID_ARGUMENT", "OVERLOADED");
         bystander.awaitGoesOn("others have keys looked for in 60 MiB");
     }
