@@ -39,8 +39,8 @@ final class SmallTransactions implements AutoCloseable {
     }
 
     /**
-     * Runs one transaction, and returns the nanoseconds of the commit call, which also sends the
-     * records. Empty if the transaction had to be aborted.
+     * Runs one transaction, and returns the nanoseconds that sending its records and committing
+     * took. Empty if the transaction had to be aborted.
      */
     OptionalLong next() {
         long first = nextNumber;
@@ -53,6 +53,8 @@ final class SmallTransactions implements AutoCloseable {
                         new ProducerRecord<>(topic, (int) (number % partitions), null, value));
             }
             long beganNanos = System.nanoTime();
+            // Otherwise the client's EndTxn can overtake its records; see docs/transactions.md.
+            producer.flush();
             producer.commitTransaction();
             long nanos = System.nanoTime() - beganNanos;
             for (long number = first; number < nextNumber; number++) {
