@@ -2,7 +2,6 @@ package io.kq.protocol.record;
 
 import io.kq.protocol.RejectedException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 
 /**
  * Finds the keys and values of a batch's uncompressed records in place, even if the batch arrived
@@ -18,6 +17,11 @@ public final class RecordFields {
     private int part;
     private int index = -1;
 
+    // Absolute reads with a position of our own spare each byte the buffer's bookkeeping.
+    private ByteBuffer buffer;
+    private int position;
+    private int limit;
+
     /** Of the current record, after the position. */
     private int recordLeft = Integer.MAX_VALUE;
 
@@ -27,6 +31,9 @@ public final class RecordFields {
     private RecordFields(ByteBuffer[] parts, int recordCount) {
         this.parts = parts;
         this.recordCount = recordCount;
+        this.buffer = parts[0];
+        this.position = buffer.position();
+        this.limit = buffer.limit();
     }
 
     /** Starts before the first record of an uncompressed batch. */
@@ -54,7 +61,7 @@ public final class RecordFields {
         recordLeft = Integer.MAX_VALUE;
         fieldLeft = 0;
         if (++index >= recordCount) {
-            if (Arrays.stream(parts).anyMatch(ByteBuffer::hasRemaining)) {
+            if (remaining() > 0) {
                 throw BatchCheck.corrupt("bytes after the last record");
             }
             return false;
@@ -88,14 +95,17 @@ public final class RecordFields {
     /** The rest of the current key or value; a copy only if it spans buffers. */
     public ByteBuffer readRest() {
         int length = fieldLeft;
-        if (length > 0 && current().remaining() >= length) {
-            return parts[part].slice(parts[part].position(), length);
+        while (length > 0 && position == limit) {
+            nextPart();
         }
-        if (length > Arrays.stream(parts).mapToLong(ByteBuffer::remaining).sum()) {
+        if (length <= limit - position) {
+            return buffer.slice(position, length);
+        }
+        if (length > remaining()) {
             throw truncated();
         }
-        ByteBuffer copy = ByteBuffer.allocate(length);
-        for (int i = part; copy.hasRemaining(); i++) {
+        ByteBuffer copy = ByteBuffer.allocate(length).put(buffer.slice(position, limit - position));
+        for (int i = part + 1; copy.hasRemaining(); i++) {
             copy.put(
                     parts[i].slice(
                             parts[i].position(), Math.min(copy.remaining(), parts[i].remaining())));
@@ -127,27 +137,37 @@ public final class RecordFields {
         if (--recordLeft < 0) {
             throw truncated();
         }
-        return current().get();
+        while (position == limit) {
+            nextPart();
+        }
+        return buffer.get(position++);
     }
 
     private void skip(int bytes) {
         recordLeft -= bytes;
-        for (int left = bytes; left > 0; ) {
-            ByteBuffer buffer = current();
-            int step = Math.min(left, buffer.remaining());
-            buffer.position(buffer.position() + step);
-            left -= step;
+        int left = bytes;
+        while (left > limit - position) {
+            left -= limit - position;
+            nextPart();
         }
+        position += left;
     }
 
-    private ByteBuffer current() {
-        while (!parts[part].hasRemaining()) {
-            if (part + 1 == parts.length) {
-                throw truncated();
-            }
-            part++;
+    private void nextPart() {
+        if (part + 1 == parts.length) {
+            throw truncated();
         }
-        return parts[part];
+        buffer = parts[++part];
+        position = buffer.position();
+        limit = buffer.limit();
+    }
+
+    private long remaining() {
+        long bytes = limit - position;
+        for (int i = part + 1; i < parts.length; i++) {
+            bytes += parts[i].remaining();
+        }
+        return bytes;
     }
 
     private RejectedException truncated() {
