@@ -22,12 +22,14 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Produce throughput without and with id validation, in alternating rounds. It uses gRPC, where
- * validation costs most, because without it the broker does not read the records at all.
+ * Produce throughput without and with id validation. It uses gRPC, where validation costs most,
+ * because without it the broker does not read the records at all. The disk's speed varies by more
+ * than validation costs, so the result is the median ratio of adjacent rounds, whose order
+ * alternates.
  */
 public final class ValidatedProduce {
 
-    private static final int WARM_UP_ROUNDS = 2;
+    private static final int WARM_UP_ROUNDS = 6;
     private static final int RECORDS_PER_CLOCK_READ = 1_000;
 
     private final ClientConfig client;
@@ -55,16 +57,25 @@ public final class ValidatedProduce {
     private void compare(int recordBytes, int rounds) {
         double[] plain = new double[rounds];
         double[] validated = new double[rounds];
+        double[] ratios = new double[rounds];
         for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
-            plain[Math.max(0, round)] = recordsPerSecond("none", recordBytes);
-            validated[Math.max(0, round)] = recordsPerSecond("id", recordBytes);
+            int at = Math.max(0, round);
+            if (round % 2 == 0) {
+                plain[at] = recordsPerSecond("none", recordBytes);
+                validated[at] = recordsPerSecond("id", recordBytes);
+            } else {
+                validated[at] = recordsPerSecond("id", recordBytes);
+                plain[at] = recordsPerSecond("none", recordBytes);
+            }
+            ratios[at] = validated[at] / plain[at];
         }
+        Arrays.sort(ratios);
         Arrays.sort(plain);
         Arrays.sort(validated);
         System.out.printf(
                 Locale.ROOT,
                 "produce_records_per_s bytes %d plain %.0f (%.0f-%.0f) id_validation %.0f"
-                        + " (%.0f-%.0f) ratio %.3f%n",
+                        + " (%.0f-%.0f) ratio %.3f quartiles %.3f-%.3f%n",
                 recordBytes,
                 plain[rounds / 2],
                 plain[0],
@@ -72,7 +83,9 @@ public final class ValidatedProduce {
                 validated[rounds / 2],
                 validated[0],
                 validated[rounds - 1],
-                validated[rounds / 2] / plain[rounds / 2]);
+                ratios[rounds / 2],
+                ratios[rounds / 4],
+                ratios[3 * rounds / 4]);
     }
 
     private double recordsPerSecond(String validation, int recordBytes) {
