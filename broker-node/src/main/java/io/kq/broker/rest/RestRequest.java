@@ -12,7 +12,7 @@ import io.kq.broker.request.RequestContext;
 import io.kq.broker.schema.core.Snapshot;
 import io.kq.protocol.schema.SubjectConfig;
 import io.kq.protocol.schema.SubjectVersion;
-import io.kq.runtime.io.EditedText;
+import io.kq.runtime.text.TextFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.URLDecoder;
@@ -145,7 +145,7 @@ final class RestRequest {
     /** The body, which must be one JSON object. */
     JsonObject body() {
         try (JsonReader reader =
-                new JsonReader(new StringReader(EditedText.decodeStrictly(body)))) {
+                new JsonReader(new StringReader(TextFile.of("the body", body).text()))) {
             reader.setStrictness(Strictness.STRICT);
             if (JsonParser.parseReader(reader) instanceof JsonObject object
                     && reader.peek() == JsonToken.END_DOCUMENT) {
