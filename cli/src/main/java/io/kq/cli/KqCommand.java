@@ -5,9 +5,11 @@ import io.kq.cli.failure.ExitCode;
 import io.kq.cli.shell.Clients;
 import io.kq.cli.shell.Explanation;
 import io.kq.cli.shell.FailureText;
+import io.kq.cli.shell.KafkaProperties;
 import io.kq.cli.shell.OutputFormat;
 import io.kq.cli.shell.Shell;
 import io.kq.cli.shell.Terminal;
+import io.kq.client.properties.PropertyException;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.io.FileProblem;
 import java.io.IOException;
@@ -135,12 +137,18 @@ public final class KqCommand {
             return ((Callable<?>) asked.commandSpec().userObject()).call() instanceof Integer code
                     ? code
                     : ExitCode.OK;
+        } catch (PropertyException e) {
+            throw withHelp(KafkaProperties.failure(e), asked);
         } catch (CommandFailure failure) {
-            if (failure.exitCode() == ExitCode.USAGE && failure.nextSteps().isEmpty()) {
-                failure.next(asked.commandSpec().qualifiedName() + " --help");
-            }
-            throw failure;
+            throw withHelp(failure, asked);
         }
+    }
+
+    private static CommandFailure withHelp(CommandFailure failure, ParseResult asked) {
+        if (failure.exitCode() == ExitCode.USAGE && failure.nextSteps().isEmpty()) {
+            failure.next(asked.commandSpec().qualifiedName() + " --help");
+        }
+        return failure;
     }
 
     private int withoutCommand(List<String> typed) {

@@ -1,7 +1,7 @@
 package io.kq.broker.access;
 
 import com.nimbusds.jose.jwk.JWKSet;
-import io.kq.runtime.io.EditedText;
+import io.kq.runtime.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ final class KeySetFile implements KeySetSource {
         FileTime current = Files.getLastModifiedTime(file);
         if (!current.equals(modified)) {
             try {
-                keys = JWKSet.parse(EditedText.decode(EditedText.readBytes(file)));
+                keys = JWKSet.parse(TextFile.read(file).text());
             } catch (ParseException | RuntimeException e) {
                 // Nimbus reports some malformed members with unchecked exceptions.
                 throw new IOException(file + " is not a JSON Web Key Set: " + e.getMessage(), e);

@@ -5,8 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.Settings;
 import io.kq.broker.config.StartRefusedException;
+import io.kq.runtime.io.FileProblem;
+import io.kq.runtime.text.TextFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Optional;
@@ -34,9 +35,14 @@ record ScrapeToken(Path file) {
     private void requireUsable() {
         String problem;
         try {
-            problem = read().isEmpty() ? "it is empty" : "";
+            String token = read();
+            if (token.lines().count() > 1) {
+                problem = "it has several lines";
+            } else {
+                problem = token.isEmpty() ? "it is empty" : "";
+            }
         } catch (IOException e) {
-            problem = "it cannot be read";
+            problem = "it cannot be read (" + FileProblem.of(e) + ")";
         }
         if (!problem.isEmpty()) {
             throw StartRefusedException.config(
@@ -47,7 +53,7 @@ record ScrapeToken(Path file) {
     }
 
     private String read() throws IOException {
-        return Files.readString(file).strip();
+        return TextFile.trim(TextFile.read(file).text());
     }
 
     /** Whether it is what this header of a request says. */

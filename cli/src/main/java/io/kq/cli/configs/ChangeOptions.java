@@ -5,6 +5,7 @@ import io.kq.cli.shell.KafkaProperties;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -37,6 +38,11 @@ final class ChangeOptions {
     @Option(names = "--dry-run", description = "Validate without changing anything.")
     boolean dryRun;
 
+    /** The file's content. It is read once, because it may be a pipe. */
+    private @Nullable Map<String, String> loaded;
+
+    private final List<String> warnings = new ArrayList<>();
+
     boolean isUsed() {
         return !added.isEmpty() || file != null || !deleted.isEmpty() || dryRun;
     }
@@ -44,10 +50,12 @@ final class ChangeOptions {
     /** By name; empty: back to the default. */
     Map<String, Optional<String>> all() {
         Map<String, Optional<String>> changes = new TreeMap<>();
-        Path path = file;
-        if (path != null) {
-            KafkaProperties.load(path).forEach((k, v) -> changes.put(k, Optional.of(v)));
-        }
+        fromFile()
+                .forEach(
+                        (k, v) ->
+                                changes.put(
+                                        isScram(k) ? k.toUpperCase(Locale.ROOT) : k,
+                                        Optional.of(v.strip())));
         for (String list : added) {
             KafkaProperties.parse("--add-config", pairs(list))
                     .forEach((k, v) -> changes.put(k, Optional.of(withoutBrackets(v))));
@@ -64,6 +72,26 @@ final class ChangeOptions {
             throw CommandFailure.usage("--alter requires --add-config or --delete-config");
         }
         return changes;
+    }
+
+    /** The lines of the file that later ones override. */
+    List<String> warnings() {
+        var unused = fromFile();
+        return warnings;
+    }
+
+    private Map<String, String> fromFile() {
+        if (loaded == null) {
+            loaded =
+                    file == null
+                            ? Map.of()
+                            : KafkaProperties.load(file, ChangeOptions::isScram, warnings::add);
+        }
+        return loaded;
+    }
+
+    private static boolean isScram(String key) {
+        return key.startsWith("scram-");
     }
 
     /** Splits at the commas that are not in brackets. */

@@ -100,7 +100,7 @@ public final class ConfigsCommand implements Callable<Integer> {
             return quotas(clients.get());
         }
         ConfigResource.Type type = entity.type();
-        try (Session session = Session.open(shell, global, OutputFormat.values())) {
+        try (Session session = open()) {
             if (action.describe) {
                 ConfigListing listing = new ConfigListing(session, action.all);
                 session.showMetadata(() -> listing.print(entity.resources(session, type)));
@@ -112,7 +112,7 @@ public final class ConfigsCommand implements Callable<Integer> {
     }
 
     private int quotas(QuotaChoice clients) {
-        try (Session session = Session.open(shell, global, OutputFormat.values())) {
+        try (Session session = open()) {
             if (action.describe) {
                 session.showMetadata(() -> new QuotaListing(session).print(clients));
             } else if (ScramAlteration.isMeant(changes)) {
@@ -122,6 +122,12 @@ public final class ConfigsCommand implements Callable<Integer> {
             }
         }
         return ExitCode.OK;
+    }
+
+    private Session open() {
+        Session session = Session.open(shell, global, OutputFormat.values());
+        changes.warnings().forEach(warning -> session.notice("WARNING: " + warning));
+        return session;
     }
 
     /** Names belong to types in the order in which they are typed. */

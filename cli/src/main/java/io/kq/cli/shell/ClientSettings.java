@@ -2,9 +2,9 @@ package io.kq.cli.shell;
 
 import io.kq.cli.failure.CommandFailure;
 import io.kq.client.ClientConfig;
+import io.kq.client.ClientProperties;
 import io.kq.client.metadata.NodeAddress;
-import io.kq.protocol.rpc.tls.TlsFiles;
-import io.kq.protocol.scram.PasswordFile;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,23 +23,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param origin of the bootstrap servers: an option's, a variable's or a file's name, or {@code
  *     default}
- * @param properties the other settings of the file and of {@code --command-property}, for the
- *     command
+ * @param properties the settings of the file and of {@code --command-property}, for the command
  */
-public record ClientSettings(ClientConfig client, String origin, Map<String, String> properties) {
+public record ClientSettings(ClientConfig client, String origin, ClientProperties properties) {
 
     private static final String DEFAULT_SERVER = "127.0.0.1:9092";
     private static final String SERVERS = "bootstrap.servers";
-    private static final String TOKEN = "auth.token.file";
-    private static final String USER = "auth.user";
-    private static final String PASSWORD = "auth.password.file";
+    private static final String TIMEOUT = "request.timeout.ms";
     private static final String VARIABLE = "KQ_BOOTSTRAP_SERVER";
     private static final int DEFAULT_PORT = 9092;
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
-
-    public ClientSettings {
-        properties = Map.copyOf(properties);
-    }
 
     /** Looks it all up. Reads files; opens no connection. */
     static ClientSettings resolve(
@@ -47,64 +40,85 @@ public record ClientSettings(ClientConfig client, String origin, Map<String, Str
         if (options.bootstrapServer != null && options.bootstrapServer.isBlank()) {
             throw CommandFailure.usage("--bootstrap-server is empty");
         }
-        Map<String, String> settings = new TreeMap<>();
+        ClientProperties own = ClientProperties.of(given);
         if (options.commandConfig != null) {
-            settings.putAll(KafkaProperties.load(Path.of(options.commandConfig)));
+            own = read(Path.of(options.commandConfig)).overriddenBy(own);
         }
-        settings.putAll(given);
-        Optional<TlsFiles> tls =
-                ClientTls.of(
-                        settings, environment, profileSettings(profile(environment), environment));
-        Optional<Path> token = token(settings, environment);
-        Optional<PasswordFile> password = password(settings, environment);
-        if (token.isPresent() && password.isPresent()) {
-            throw CommandFailure.usage("a token file and a password file are both set")
-                    .next(
-                            "unset KQ_TOKEN_FILE or KQ_PASSWORD_FILE, or remove "
-                                    + TOKEN
-                                    + " or "
-                                    + PASSWORD);
+        own.requireKnownKeys();
+        ClientProperties profile = profileSettings(environment);
+        profile.requireKnownKeys();
+        Origin servers = servers(options, own, environment, profile);
+        Map<String, Object> resolved =
+                Map.of(
+                        SERVERS,
+                        addresses(servers),
+                        TIMEOUT,
+                        requestTimeout(options, own),
+                        "client.id",
+                        own.get("client.id").orElse("kq-cli"));
+        ClientConfig config =
+                SecurityDefaults.apply(own, environment, profile)
+                        .overriddenBy(ClientProperties.of(resolved))
+                        .client();
+        return new ClientSettings(
+                traceParent(environment).map(config::withTraceParent).orElse(config),
+                servers.name(),
+                own);
+    }
+
+    private static ClientProperties read(Path file) {
+        try {
+            return ClientProperties.read(file);
+        } catch (IOException e) {
+            throw UserFiles.unreadable(file, e);
         }
-        Origin servers = servers(options, settings, environment);
-        String timeout =
-                options.requestTimeout != null
-                        ? options.requestTimeout
-                        : settings.getOrDefault("request.timeout.ms", "");
-        Duration requestTimeout =
-                timeout.isEmpty()
-                        ? DEFAULT_TIMEOUT
-                        : Quantity.duration("--request-timeout", timeout);
-        if (requestTimeout.isZero()) {
+    }
+
+    private static Duration requestTimeout(GlobalOptions options, ClientProperties own) {
+        Optional<String> set = own.get(TIMEOUT);
+        Duration timeout = DEFAULT_TIMEOUT;
+        if (options.requestTimeout != null) {
+            timeout = Quantity.duration("--request-timeout", options.requestTimeout);
+        } else if (set.isPresent()) {
+            timeout = Quantity.duration(own.values().at(TIMEOUT, TIMEOUT), set.get());
+        }
+        if (timeout.isZero()) {
             throw CommandFailure.usage("--request-timeout must be greater than 0");
         }
-        String clientId = settings.getOrDefault("client.id", "kq-cli");
-        settings.keySet()
-                .removeAll(
-                        List.of(SERVERS, "client.id", "request.timeout.ms", TOKEN, USER, PASSWORD));
-        ClientConfig config =
-                new ClientConfig(
-                        addresses(servers.value()),
-                        clientId,
-                        requestTimeout,
-                        tls,
-                        token,
-                        traceParent(environment),
-                        false,
-                        password);
-        return new ClientSettings(config, servers.name(), settings);
+        return timeout;
     }
 
     /** A value and who says so. */
-    private record Origin(String name, String value) {}
+    private record Origin(String name, String value, UnaryOperator<String> place) {
+
+        Origin(String name, @Nullable String value) {
+            this(name, text(value), message -> message);
+        }
+
+        Origin(String name, ClientProperties properties) {
+            this(
+                    name,
+                    properties.get(SERVERS).orElse(""),
+                    message -> properties.values().at(SERVERS, message));
+        }
+    }
 
     private static Origin servers(
-            GlobalOptions options, Map<String, String> settings, Map<String, String> environment) {
-        Path profile = profile(environment);
+            GlobalOptions options,
+            ClientProperties own,
+            Map<String, String> environment,
+            ClientProperties profile) {
+        if (options.bootstrapServer == null
+                && own.values().mentions(SERVERS)
+                && !own.values().has(SERVERS)) {
+            // Falling back would send the command to a cluster that the file was not written for.
+            throw own.values().invalid(SERVERS, SERVERS + " is empty", "set it, or remove it");
+        }
         return Stream.<Supplier<Origin>>of(
-                        () -> new Origin("--bootstrap-server", text(options.bootstrapServer)),
-                        () -> new Origin("properties", text(settings.get(SERVERS))),
-                        () -> new Origin(VARIABLE, text(environment.get(VARIABLE))),
-                        () -> new Origin(profile.toString(), profileServers(profile, environment)))
+                        () -> new Origin("--bootstrap-server", options.bootstrapServer),
+                        () -> new Origin("properties", own),
+                        () -> new Origin(VARIABLE, environment.get(VARIABLE)),
+                        () -> new Origin(profile(environment).toString(), profile))
                 .map(Supplier::get)
                 .filter(origin -> !origin.value().isEmpty())
                 .findFirst()
@@ -115,45 +129,6 @@ public record ClientSettings(ClientConfig client, String origin, Map<String, Str
     private static Optional<String> traceParent(Map<String, String> environment) {
         return Optional.of(text(environment.get("TRACEPARENT")))
                 .filter(ClientConfig::isTraceParent);
-    }
-
-    /** Only ever a file: what is typed or exported can be read by others. */
-    private static Optional<Path> token(
-            Map<String, String> settings, Map<String, String> environment) {
-        return lookUp(TOKEN, "KQ_TOKEN_FILE", settings, environment).map(Path::of);
-    }
-
-    private static Optional<PasswordFile> password(
-            Map<String, String> settings, Map<String, String> environment) {
-        Optional<String> file = lookUp(PASSWORD, "KQ_PASSWORD_FILE", settings, environment);
-        if (file.isEmpty()) {
-            return Optional.empty();
-        }
-        String user =
-                lookUp(USER, "KQ_USER", settings, environment)
-                        .orElseThrow(
-                                () ->
-                                        CommandFailure.usage("a password file is set, but no user")
-                                                .next("set KQ_USER or " + USER));
-        try {
-            return Optional.of(new PasswordFile(user, Path.of(file.get())));
-        } catch (IllegalArgumentException e) {
-            throw CommandFailure.usage(USER + ": " + e.getMessage());
-        }
-    }
-
-    private static Optional<String> lookUp(
-            String key,
-            String variable,
-            Map<String, String> settings,
-            Map<String, String> environment) {
-        return Stream.<Supplier<String>>of(
-                        () -> text(settings.get(key)),
-                        () -> text(environment.get(variable)),
-                        () -> text(profileSettings(profile(environment), environment).get(key)))
-                .map(Supplier::get)
-                .filter(value -> !value.isEmpty())
-                .findFirst();
     }
 
     private static String text(@Nullable String value) {
@@ -170,26 +145,22 @@ public record ClientSettings(ClientConfig client, String origin, Map<String, Str
         return Path.of(config, "kq", "client.properties");
     }
 
-    private static String profileServers(Path profile, Map<String, String> environment) {
-        return profileSettings(profile, environment).getOrDefault(SERVERS, "");
-    }
-
-    private static Map<String, String> profileSettings(
-            Path profile, Map<String, String> environment) {
+    private static ClientProperties profileSettings(Map<String, String> environment) {
+        Path profile = profile(environment);
         boolean named = !environment.getOrDefault("KQ_PROFILE", "").isEmpty();
-        return named || Files.exists(profile) ? KafkaProperties.load(profile) : Map.of();
+        return named || Files.exists(profile) ? read(profile) : ClientProperties.of(Map.of());
     }
 
     /** {@code a:1,b} becomes {@code a:1} and {@code b:9092}. */
-    private static List<String> addresses(String servers) {
+    private static List<String> addresses(Origin servers) {
         List<String> addresses = new ArrayList<>();
-        for (String part : servers.split(",", -1)) {
+        for (String part : servers.value().split(",", -1)) {
             addresses.add(address(NodeAddress.withoutListenerName(part.strip()), servers));
         }
         return addresses;
     }
 
-    private static String address(String part, String whole) {
+    private static String address(String part, Origin whole) {
         int colon = part.lastIndexOf(':');
         boolean bareIpv6 = part.indexOf(':') != colon && !part.contains("]");
         if (part.isEmpty() || bareIpv6) {
@@ -209,7 +180,8 @@ public record ClientSettings(ClientConfig client, String origin, Map<String, Str
         return part;
     }
 
-    private static CommandFailure badAddress(String servers) {
-        return CommandFailure.usage("'" + servers + "' is not HOST:PORT[,HOST:PORT]");
+    private static CommandFailure badAddress(Origin servers) {
+        return CommandFailure.usage(
+                servers.place().apply("'" + servers.value() + "' is not HOST:PORT[,HOST:PORT]"));
     }
 }

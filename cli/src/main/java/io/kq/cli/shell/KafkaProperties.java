@@ -1,54 +1,19 @@
 package io.kq.cli.shell;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.kq.cli.failure.CommandFailure;
-import io.kq.cli.failure.DidYouMean;
-import io.kq.cli.failure.ExitCode;
-import io.kq.runtime.io.FileProblem;
-import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
+import io.kq.client.properties.PropertyException;
+import io.kq.protocol.ErrorCode;
+import io.kq.runtime.text.PropertiesFile;
+import io.kq.runtime.text.Property;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Properties;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
-/**
- * {@code key=value} settings in Kafka's spelling, from options or files. Every key is known, or the
- * command is refused: a setting that is silently ignored is a setting that fails later.
- */
+/** {@code key=value} settings in Kafka's spelling, from options or files. */
 public final class KafkaProperties {
-
-    /** Kafka's clients need these, kq has no use for them and nothing is lost. */
-    private static final Set<String> WITHOUT_EFFECT =
-            Set.of(
-                    "key.serializer",
-                    "value.serializer",
-                    "key.deserializer",
-                    "value.deserializer",
-                    "client.dns.lookup",
-                    "metadata.max.age.ms",
-                    "reconnect.backoff.ms",
-                    "reconnect.backoff.max.ms",
-                    "retry.backoff.ms",
-                    "retry.backoff.max.ms",
-                    "connections.max.idle.ms",
-                    "send.buffer.bytes",
-                    "receive.buffer.bytes",
-                    "check.crcs",
-                    "retries",
-                    "enable.auto.commit",
-                    "auto.commit.interval.ms",
-                    "fetch.min.bytes",
-                    "fetch.max.wait.ms",
-                    "max.poll.records",
-                    "max.poll.interval.ms",
-                    "max.in.flight.requests.per.connection");
 
     private KafkaProperties() {}
 
@@ -65,51 +30,36 @@ public final class KafkaProperties {
         return properties;
     }
 
-    /** Reads a properties file. */
-    public static Map<String, String> load(Path file) {
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file, UTF_8)) {
-            properties.load(reader);
-        } catch (IOException e) {
-            throw CommandFailure.local("FILE_NOT_READABLE", "cannot read " + file, e)
-                    .withDetail(FileProblem.of(e))
-                    .withExitCode(ExitCode.USAGE)
-                    .next("check the path");
-        } catch (IllegalArgumentException e) {
-            throw CommandFailure.local("FILE_NOT_READABLE", "cannot read " + file, e)
-                    .withDetail(String.valueOf(e.getMessage()))
-                    .withExitCode(ExitCode.USAGE)
-                    .next("write key=value lines; a backslash starts an escape");
-        }
-        Map<String, String> map = new LinkedHashMap<>();
-        properties.stringPropertyNames().stream()
-                .sorted()
-                .forEach(key -> map.put(key, properties.getProperty(key).strip()));
-        return map;
-    }
-
     /**
-     * Refuses what this command does not know.
+     * Reads a properties file, and refuses a value that may not be what it looks like.
      *
-     * @return keys that are accepted and change nothing
+     * @param literal accepts the keys whose values may contain anything
+     * @param warnings takes one for each overridden line
      */
-    static List<String> check(Map<String, String> properties, Set<String> known) {
-        TreeSet<String> ignored = new TreeSet<>();
-        for (String key : properties.keySet()) {
-            if (known.contains(key) || isSecurity(key)) {
-                continue;
+    public static Map<String, String> load(
+            Path file, Predicate<String> literal, Consumer<String> warnings) {
+        PropertiesFile read = UserFiles.properties(file);
+        Map<String, String> values = new LinkedHashMap<>();
+        for (Property property : read.properties()) {
+            if (property.ambiguity().isPresent() && !literal.test(property.key())) {
+                throw CommandFailure.usage(
+                        property.at(property.key() + ": " + property.ambiguity().get()));
             }
-            if (WITHOUT_EFFECT.contains(key)) {
-                ignored.add(key);
-            } else {
-                throw CommandFailure.usage("unknown property '" + key + "'")
-                        .didYouMean(DidYouMean.among(known, key));
-            }
+            values.put(property.key(), property.value());
         }
-        return List.copyOf(ignored);
+        read.warnings().forEach(warnings);
+        return values;
     }
 
-    private static boolean isSecurity(String key) {
-        return ClientTls.isSetting(key) || key.startsWith("sasl.");
+    /** How a command fails because of a client property. */
+    public static CommandFailure failure(PropertyException cause) {
+        if (cause.kind() == PropertyException.Kind.UNKNOWN) {
+            return CommandFailure.usage(cause.problem()).didYouMean(cause.hint());
+        }
+        CommandFailure failure =
+                cause.kind() == PropertyException.Kind.UNSUPPORTED
+                        ? CommandFailure.of(ErrorCode.UNSUPPORTED, cause.problem() + ".")
+                        : CommandFailure.usage(cause.problem());
+        return cause.hint().isEmpty() ? failure : failure.next(cause.hint());
     }
 }

@@ -1,6 +1,7 @@
 package io.kq.cli.shell;
 
 import io.kq.cli.failure.CommandFailure;
+import io.kq.client.ClientProperties;
 import io.kq.client.ConsumerConfig;
 import io.kq.client.KqAdmin;
 import io.kq.client.KqConsumer;
@@ -8,9 +9,11 @@ import io.kq.client.KqGroupConsumer;
 import io.kq.client.KqProducer;
 import io.kq.client.ProducerConfig;
 import io.kq.client.group.GroupConfig;
+import io.kq.client.properties.ClientRole;
 import io.kq.protocol.RejectedException;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,6 +34,9 @@ public final class Session implements AutoCloseable {
     private final ClientSettings settings;
     private final OutputFormat format;
     private @Nullable KqAdmin admin;
+
+    /** The warnings about properties that have been printed. */
+    private final Set<String> warned = new HashSet<>();
 
     /** Whether the command prints a node's copy of the metadata. */
     private boolean showsMetadata;
@@ -193,16 +199,14 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    /**
-     * Refuses settings of {@code --command-config} and the like that the command does not know;
-     * says which of the others change nothing.
-     */
-    public Map<String, String> properties(Set<String> known) {
-        Map<String, String> properties = settings.properties();
-        for (String key : KafkaProperties.check(properties, known)) {
-            notice("WARNING: '" + key + "' has no effect in kq.");
-        }
-        return properties;
+    /** The command's client properties, after a warning for each that changes nothing. */
+    public ClientProperties properties(ClientRole role) {
+        warnOnce(settings.properties().warnings(role));
+        return settings.properties();
+    }
+
+    private void warnOnce(List<String> warnings) {
+        warnings.stream().filter(warned::add).forEach(warning -> notice("WARNING: " + warning));
     }
 
     /** A line for someone who looks for a fault, with {@code -v} only. */
@@ -215,6 +219,7 @@ public final class Session implements AutoCloseable {
     /** The session's admin client, opened on first use. */
     public KqAdmin admin() {
         if (admin == null) {
+            warnOnce(settings.properties().warnings(ClientRole.ADMIN));
             admin = shell.clients().admin(settings.client());
         }
         return admin;

@@ -1,18 +1,32 @@
 package io.kq.protocol.scram;
 
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * A user, and the file that contains its password.
  *
  * @param user without a colon, which would end it in a gRPC {@code authorization} header
  * @param file UTF-8; a line ending at its end is not part of the password
+ * @param inline the password, if it is given in place of a file; the path then only names its
+ *     source
  */
-public record PasswordFile(String user, Path file) {
+public record PasswordFile(String user, Path file, Optional<String> inline) {
 
     public PasswordFile {
         if (user.isEmpty() || user.contains(":")) {
             throw new IllegalArgumentException("a user name must not be empty or contain ':'");
         }
+    }
+
+    /** With the password in the file. */
+    public PasswordFile(String user, Path file) {
+        this(user, file, Optional.empty());
+    }
+
+    /** Never the password. */
+    @Override
+    public String toString() {
+        return user + " with the password in " + file;
     }
 }

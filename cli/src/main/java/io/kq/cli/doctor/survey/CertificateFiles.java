@@ -1,6 +1,7 @@
 package io.kq.cli.doctor.survey;
 
 import io.kq.cli.doctor.facts.CertificateFile;
+import io.kq.protocol.rpc.tls.ClientFiles;
 import io.kq.protocol.rpc.tls.PemFile;
 import io.kq.protocol.rpc.tls.TlsFiles;
 import io.kq.runtime.io.FileProblem;
@@ -21,16 +22,34 @@ final class CertificateFiles {
     static List<CertificateFile> of(TlsFiles files) {
         List<CertificateFile> found = new ArrayList<>();
         if (!files.trustsSystem()) {
-            found.add(read("tls.ca", files.authorities()));
+            found.add(
+                    read(
+                            "tls.ca",
+                            files.authorities(),
+                            () -> ClientFiles.authorities(files.authorities(), files.secrets())));
         }
-        files.own().ifPresent(own -> found.add(read("tls.cert", own.certificates())));
+        if (files.own().isPresent()) {
+            TlsFiles.Own own = files.own().get();
+            found.add(
+                    read(
+                            "tls.cert",
+                            own.certificates(),
+                            () -> ClientFiles.chain(own, files.secrets())));
+        }
         return found;
     }
 
     static CertificateFile read(String setting, Path file) {
+        return read(setting, file, () -> PemFile.read(file).certificates());
+    }
+
+    private interface Reader {
+        List<X509Certificate> read() throws IOException;
+    }
+
+    private static CertificateFile read(String setting, Path file, Reader reader) {
         try {
-            X509Certificate[] certificates =
-                    PemFile.read(file).certificates().toArray(X509Certificate[]::new);
+            X509Certificate[] certificates = reader.read().toArray(X509Certificate[]::new);
             return new CertificateFile(setting, file, firstEnd(certificates), "");
         } catch (IOException e) {
             return new CertificateFile(

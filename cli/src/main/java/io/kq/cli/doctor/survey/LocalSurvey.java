@@ -3,7 +3,7 @@ package io.kq.cli.doctor.survey;
 import io.kq.cli.doctor.facts.CertificateFile;
 import io.kq.cli.doctor.facts.LocalNode;
 import io.kq.cli.doctor.facts.LocalNode.Directory;
-import io.kq.cli.shell.KafkaProperties;
+import io.kq.cli.shell.UserFiles;
 import io.kq.protocol.rpc.tls.TlsCredentials;
 import io.kq.protocol.rpc.tls.TlsFiles;
 import io.kq.runtime.io.FileProblem;
@@ -12,6 +12,7 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,7 +32,12 @@ record LocalSurvey(Path settingsFile, Map<String, String> file, Map<String, Stri
      * @throws io.kq.cli.failure.CommandFailure it cannot be read
      */
     static LocalSurvey read(Path settingsFile, Map<String, String> environment) {
-        return new LocalSurvey(settingsFile, KafkaProperties.load(settingsFile), environment);
+        // Checking the file is the job of kq server check-config.
+        Map<String, String> settings = new HashMap<>();
+        UserFiles.properties(settingsFile)
+                .properties()
+                .forEach(one -> settings.put(one.key(), one.value()));
+        return new LocalSurvey(settingsFile, settings, environment);
     }
 
     private Optional<String> setting(String key) {

@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * What a client trusts and shows.
@@ -21,7 +23,10 @@ import java.util.Optional;
  * @param token a token or a password; empty: it sends neither
  * @param scheme of the {@code authorization} header that carries it
  */
-public record Credentials(Optional<TlsCredentials> tls, Optional<TokenFile> token, String scheme) {
+public record Credentials(
+        Optional<TlsCredentials> tls, Optional<Supplier<String>> token, String scheme) {
+
+    private static final Pattern JWT = Pattern.compile("eyJ[\\w-]+\\.[\\w-]+\\.[\\w-]+");
 
     /** Trusts anybody, and is nobody. */
     public static final Credentials NONE =
@@ -53,10 +58,32 @@ public record Credentials(Optional<TlsCredentials> tls, Optional<TokenFile> toke
                 }
             }
         }
+        // As over Kafka's protocol, the password of SASL PLAIN may be a token.
+        Optional<String> inlineToken =
+                password.flatMap(PasswordFile::inline).filter(JWT.asMatchPredicate());
+        if (inlineToken.isPresent()) {
+            return new Credentials(
+                    tls.map(Credentials::loaded),
+                    Optional.of(inlineToken::get),
+                    CallHeaders.BEARER);
+        }
         return new Credentials(
                 tls.map(Credentials::loaded),
-                token.map(TokenFile::open).or(() -> password.map(TokenFile::open)),
+                token.map(file -> reloading(TokenFile.open(file)))
+                        .or(() -> password.map(Credentials::basic)),
                 password.isPresent() ? CallHeaders.BASIC : CallHeaders.BEARER);
+    }
+
+    private static Supplier<String> basic(PasswordFile password) {
+        if (password.inline().isEmpty()) {
+            return reloading(TokenFile.open(password));
+        }
+        String value = TokenFile.basic(password.user(), password.inline().get());
+        return () -> value;
+    }
+
+    private static Supplier<String> reloading(TokenFile file) {
+        return file::value;
     }
 
     private static TlsCredentials loaded(TlsFiles files) {
@@ -71,7 +98,7 @@ public record Credentials(Optional<TlsCredentials> tls, Optional<TokenFile> toke
     /** Adds what a call to {@code node} says of its caller. On the client's loop. */
     public void sign(Metadata headers, NodeAddress node) {
         if (token.isPresent() && (tls.isPresent() || node.isLoopback())) {
-            headers.put(CallHeaders.AUTHORIZATION, scheme + token.get().value());
+            headers.put(CallHeaders.AUTHORIZATION, scheme + token.get().get());
         }
     }
 }

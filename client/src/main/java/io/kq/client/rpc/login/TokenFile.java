@@ -1,21 +1,19 @@
 package io.kq.client.rpc.login;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.scram.PasswordFile;
 import io.kq.runtime.Clock;
-import io.kq.runtime.io.EditedText;
 import io.kq.runtime.io.FileProblem;
+import io.kq.runtime.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.List;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,17 +87,21 @@ public final class TokenFile {
     }
 
     private static String basic(String user, Path path) throws IOException {
-        List<String> lines = EditedText.decode(EditedText.readBytes(path)).lines().toList();
-        if (lines.size() != 1 || lines.get(0).isEmpty()) {
-            throw new IOException(path + " must contain exactly one line, the password");
-        }
-        return Base64.getEncoder().encodeToString((user + ":" + lines.get(0)).getBytes(UTF_8));
+        return basic(user, TextFile.read(path).onlyLine("the password"));
+    }
+
+    /** What follows the scheme {@code Basic} (RFC 7617). */
+    static String basic(String user, String password) {
+        return Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8));
     }
 
     private static String read(Path path) throws IOException {
-        String text = Files.readString(path, US_ASCII).strip();
+        String text = TextFile.trim(TextFile.read(path).onlyLine("the token"));
         if (!TOKEN.matcher(text).matches()) {
-            throw new IOException(path + " must contain exactly one token");
+            throw new IOException(
+                    path
+                            + " must contain exactly one token, without quotes, JSON or the word"
+                            + " Bearer");
         }
         return text;
     }

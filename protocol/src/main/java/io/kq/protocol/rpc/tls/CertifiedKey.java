@@ -38,9 +38,17 @@ record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
      * @throws IOException a file is unusable, or the key belongs to no certificate
      */
     static CertifiedKey read(TlsFiles.Own files) throws IOException {
-        List<X509Certificate> chain =
-                new ArrayList<>(PemFile.read(files.certificates()).certificates());
-        EncodedKey encoded = PemFile.read(files.key()).key();
+        return match(
+                files,
+                PemFile.read(files.certificates()).certificates(),
+                PemFile.read(files.key()).key(""));
+    }
+
+    /** The same for the content of the files. */
+    static CertifiedKey match(
+            TlsFiles.Own files, List<X509Certificate> certificates, EncodedKey encoded)
+            throws IOException {
+        List<X509Certificate> chain = new ArrayList<>(certificates);
         for (int i = 0; i < chain.size(); i++) {
             if (PrivateKeys.isSupported(chain.get(i).getPublicKey())) {
                 Optional<PrivateKey> key = PrivateKeys.decode(encoded, chain.get(i).getPublicKey());
@@ -50,19 +58,18 @@ record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
                 }
             }
         }
-        if (!PrivateKeys.isSupported(chain.get(0).getPublicKey())) {
-            throw new IOException(
-                    files.certificates()
-                            + " certifies an unsupported type of key; the supported types are "
-                            + PrivateKeys.SUPPORTED);
-        }
+        PrivateKeys.requireSupported(chain.get(0).getPublicKey(), files.certificates());
         throw new IOException(
                 files.key() + " is not the key of " + files.certificates() + ", or is damaged");
     }
 
     /** A certificate without the extension allows every usage. */
     void require(Usage usage) throws CertificateException {
-        List<String> allowed = chain.get(0).getExtendedKeyUsage();
+        require(chain.get(0), usage);
+    }
+
+    static void require(X509Certificate certificate, Usage usage) throws CertificateException {
+        List<String> allowed = certificate.getExtendedKeyUsage();
         if (allowed != null && !allowed.contains(usage.oid) && !allowed.contains(ANY_USAGE)) {
             throw new CertificateException("its extended key usage lacks " + usage.label);
         }

@@ -1,9 +1,10 @@
 package io.kq.protocol.rpc.tls;
 
-import io.kq.runtime.io.EditedText;
+import io.kq.runtime.text.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -54,7 +55,7 @@ public final class PemFile {
     private PemFile(Path path, byte[] content) throws IOException {
         this.path = path;
         this.content = content;
-        this.blocks = split(path, EditedText.decode(content));
+        this.blocks = split(path, TextFile.of(path.toString(), content).lenientText());
     }
 
     /**
@@ -63,7 +64,12 @@ public final class PemFile {
      * @throws IOException it is unreadable, too large or truncated
      */
     public static PemFile read(Path path) throws IOException {
-        return new PemFile(path, EditedText.readBytes(path));
+        return new PemFile(path, TextFile.readBytes(path, TextFile.BYTES_MAX));
+    }
+
+    /** The same for content that has been read. */
+    static PemFile of(Path path, byte[] content) throws IOException {
+        return new PemFile(path, content);
     }
 
     private static List<Block> split(Path path, String text) throws IOException {
@@ -125,11 +131,14 @@ public final class PemFile {
     /**
      * The first private key.
      *
+     * @param password of an encrypted PKCS #8 key; empty: none
      * @throws IOException there is none, or it has to be converted; the message has the command
      */
-    EncodedKey key() throws IOException {
+    EncodedKey key(String password) throws IOException {
         for (Block block : blocks) {
-            if (block.label().equals("ENCRYPTED PRIVATE KEY")
+            if (block.label().equals("ENCRYPTED PRIVATE KEY") && !password.isEmpty()) {
+                return new EncodedKey(true, decrypted(block, password));
+            } else if (block.label().equals("ENCRYPTED PRIVATE KEY")
                     || (block.label().endsWith("PRIVATE KEY")
                             && block.body().contains("4,ENCRYPTED"))) {
                 throw new IOException(
@@ -153,6 +162,19 @@ public final class PemFile {
                             + pkcs12Advice());
         }
         throw missing("private key in PKCS #8, PKCS #1 or SEC 1 format");
+    }
+
+    private byte[] decrypted(Block block, String password) throws IOException {
+        byte[] encrypted = der(block);
+        try {
+            return PrivateKeys.decrypt(encrypted, password);
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IOException(
+                    "cannot decrypt "
+                            + describe(block)
+                            + ": ssl.key.password is wrong, or Java does not support the cipher",
+                    e);
+        }
     }
 
     private boolean isDer() {

@@ -38,13 +38,15 @@ record PemFiles(
 
     /** When the files were written. */
     static List<FileTime> written(TlsFiles files) throws IOException {
-        List<FileTime> written = new ArrayList<>();
+        List<Path> paths = new ArrayList<>();
         if (!files.trustsSystem()) {
-            written.add(Files.getLastModifiedTime(files.authorities()));
+            paths.add(files.authorities());
         }
-        if (files.own().isPresent()) {
-            written.add(Files.getLastModifiedTime(files.own().get().certificates()));
-            written.add(Files.getLastModifiedTime(files.own().get().key()));
+        files.own().ifPresent(own -> paths.addAll(List.of(own.certificates(), own.key())));
+        paths.removeAll(files.secrets().inline().keySet());
+        List<FileTime> written = new ArrayList<>();
+        for (Path path : paths) {
+            written.add(Files.getLastModifiedTime(path));
         }
         return List.copyOf(written);
     }
@@ -62,15 +64,15 @@ record PemFiles(
                             + " certificates of its clients and peers");
         }
         List<FileTime> written = written(files);
-        List<X509Certificate> authorities =
-                files.trustsSystem()
-                        ? systemAuthorities()
-                        : PemFile.read(files.authorities()).certificates();
+        List<X509Certificate> authorities = authorities(files, nodeId);
         X509TrustManager issuers = issuers(files.authorities(), authorities);
         if (files.own().isEmpty()) {
             return new PemFiles(authorities, issuers, List.of(), null, written);
         }
-        CertifiedKey own = CertifiedKey.read(files.own().get());
+        CertifiedKey own =
+                nodeId.isPresent()
+                        ? CertifiedKey.read(files.own().get())
+                        : ClientFiles.key(files.own().get(), files.secrets());
         if (nodeId.isPresent()) {
             try {
                 NodeCertificate.require(own.chain().get(0), nodeId.getAsInt());
@@ -88,6 +90,16 @@ record PemFiles(
             }
         }
         return new PemFiles(authorities, issuers, own.chain(), own.key(), written);
+    }
+
+    private static List<X509Certificate> authorities(TlsFiles files, OptionalInt nodeId)
+            throws IOException {
+        if (files.trustsSystem()) {
+            return systemAuthorities();
+        }
+        return nodeId.isPresent()
+                ? PemFile.read(files.authorities()).certificates()
+                : ClientFiles.authorities(files.authorities(), files.secrets());
     }
 
     /** Whether the authorities issued it, and it holds now. */

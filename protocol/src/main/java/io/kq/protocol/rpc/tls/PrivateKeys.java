@@ -4,6 +4,7 @@ import io.kq.protocol.rpc.tls.PemFile.EncodedKey;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -17,6 +18,10 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
+import javax.crypto.Cipher;
+import javax.crypto.EncryptedPrivateKeyInfo;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
 
 /**
  * Decodes the private key of a known public key.
@@ -28,11 +33,13 @@ import java.util.Set;
 final class PrivateKeys {
 
     /** For error messages. */
-    static final String SUPPORTED = "RSA, ECDSA (P-256, P-384, P-521), Ed25519 and Ed448";
+    private static final String SUPPORTED = "RSA, ECDSA (P-256, P-384, P-521), Ed25519 and Ed448";
 
     /** The curves of TLS 1.3 (RFC 8446, 4.2.3), by object identifier. */
     private static final Set<String> CURVES =
             Set.of("1.2.840.10045.3.1.7", "1.3.132.0.34", "1.3.132.0.35");
+
+    private static final Set<String> PBES2 = Set.of("PBES2", "1.2.840.113549.1.5.13");
 
     // DER, in hexadecimal.
     private static final String VERSION_0 = "020100";
@@ -59,6 +66,34 @@ final class PrivateKeys {
         } catch (GeneralSecurityException unknownCurve) {
             return false;
         }
+    }
+
+    /** Refuses the key of the certificate in {@code file} if it is not. */
+    static void requireSupported(PublicKey key, Path file) throws IOException {
+        if (!isSupported(key)) {
+            throw new IOException(
+                    file
+                            + " certifies an unsupported type of key; the supported types are "
+                            + SUPPORTED);
+        }
+    }
+
+    /** Decrypts an encrypted PKCS #8 key (RFC 5208, 6). */
+    static byte[] decrypt(byte[] encrypted, String password)
+            throws GeneralSecurityException, IOException {
+        EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(encrypted);
+        // Java 17 names the cipher of the scheme PBES2 only in the text of its parameters.
+        String cipherName =
+                PBES2.contains(info.getAlgName())
+                        ? String.valueOf(info.getAlgParameters())
+                        : info.getAlgName();
+        Cipher cipher = Cipher.getInstance(cipherName);
+        cipher.init(
+                Cipher.DECRYPT_MODE,
+                SecretKeyFactory.getInstance(cipherName)
+                        .generateSecret(new PBEKeySpec(password.toCharArray())),
+                info.getAlgParameters());
+        return info.getKeySpec(cipher).getEncoded();
     }
 
     /** The decoded key; empty: it is damaged, or does not belong to {@code known}. */

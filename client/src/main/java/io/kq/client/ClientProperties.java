@@ -1,0 +1,204 @@
+package io.kq.client;
+
+import io.kq.client.group.GroupConfig;
+import io.kq.client.properties.ClientRole;
+import io.kq.client.properties.KnownKeys;
+import io.kq.client.properties.LoginProperties;
+import io.kq.client.properties.PropertyException;
+import io.kq.client.properties.PropertyValues;
+import io.kq.client.properties.TlsProperties;
+import io.kq.runtime.text.PropertiesFile;
+import io.kq.runtime.text.Property;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The properties of a Kafka client, translated to kq's configuration records. One set may have
+ * settings for producers, consumers and admin clients; each method looks only at its own. What is
+ * not set keeps kq's default. Methods throw a {@link PropertyException} for a value that they
+ * cannot use. Immutable.
+ */
+public final class ClientProperties {
+
+    private static final String SERVERS = "bootstrap.servers";
+
+    private final PropertyValues values;
+    private final List<String> fileWarnings;
+
+    private ClientProperties(List<Property> properties, List<String> fileWarnings) {
+        this.values = new PropertyValues(properties);
+        this.fileWarnings = fileWarnings;
+    }
+
+    /**
+     * Reads a properties file. Errors then name its lines.
+     *
+     * @throws IOException it is unreadable, or is not a properties file
+     */
+    public static ClientProperties read(Path file) throws IOException {
+        PropertiesFile read = PropertiesFile.read(file);
+        return new ClientProperties(read.properties(), read.warnings());
+    }
+
+    /**
+     * Copies a map or a {@link Properties} with its defaults. As in Kafka, a value may also be a
+     * number, a boolean, a class or a list.
+     */
+    public static ClientProperties of(Map<?, ?> settings) {
+        List<Property> all = new ArrayList<>();
+        if (settings instanceof Properties properties) {
+            properties
+                    .stringPropertyNames()
+                    .forEach(key -> all.add(Property.of(key, properties.getProperty(key))));
+        }
+        settings.forEach(
+                (key, value) -> {
+                    if (value != null) {
+                        all.add(Property.of(String.valueOf(key), text(value)));
+                    }
+                });
+        return new ClientProperties(all, List.of());
+    }
+
+    private static String text(Object value) {
+        if (value instanceof Collection<?> list) {
+            return list.stream().map(ClientProperties::text).collect(Collectors.joining(","));
+        } else if (value instanceof Duration duration) {
+            return Long.toString(duration.toMillis());
+        }
+        return value instanceof Class<?> type ? type.getName() : value.toString();
+    }
+
+    /** These properties and those of {@code other}, which take precedence. */
+    public ClientProperties overriddenBy(ClientProperties other) {
+        return new ClientProperties(
+                Stream.concat(values.all().stream(), other.values.all().stream()).toList(),
+                Stream.concat(fileWarnings.stream(), other.fileWarnings.stream()).toList());
+    }
+
+    /** Those whose key is accepted. */
+    public ClientProperties only(Predicate<String> keys) {
+        return new ClientProperties(
+                values.all().stream().filter(property -> keys.test(property.key())).toList(),
+                fileWarnings);
+    }
+
+    /**
+     * A setting that the caller interprets, such as {@code key.serializer}; empty if it is blank.
+     */
+    public Optional<String> get(String key) {
+        return values.text(key);
+    }
+
+    /** All values, with typed getters. */
+    public PropertyValues values() {
+        return values;
+    }
+
+    /** Refuses the first key that no client has, and suggests the one that may have been meant. */
+    public void requireKnownKeys() {
+        for (Property property : values.all()) {
+            if (!KnownKeys.isKnown(property.key())) {
+                // A line that lost its key or its continuation may start with a secret.
+                boolean printable = property.key().matches("[\\p{L}\\d._\\[\\]-]{1,80}");
+                throw new PropertyException(
+                        PropertyException.Kind.UNKNOWN,
+                        property.at(
+                                printable
+                                        ? "unknown property '" + property.key() + "'"
+                                        : "unknown property; write KEY=VALUE, or # for a comment"),
+                        KnownKeys.meant(property.key()).orElse(""));
+            }
+        }
+    }
+
+    /**
+     * One sentence for each setting that is accepted but changes nothing. The settings in a file
+     * that are for another kind of client cause none; nor do any such for an admin client, which
+     * producers and consumers are often used with.
+     */
+    public List<String> warnings(ClientRole role) {
+        List<String> warnings = new ArrayList<>(fileWarnings);
+        for (Property property : values.all()) {
+            String key = property.key();
+            boolean forOthers =
+                    (role == ClientRole.ADMIN || !property.place().isEmpty())
+                            && KnownKeys.isKnown(key)
+                            && !KnownKeys.belongsTo(role, key);
+            if (!forOthers && !KnownKeys.takesEffect(role, key)) {
+                warnings.add("'" + key + "' has no effect in kq.");
+            }
+        }
+        warnings.addAll(TlsProperties.warnings(values));
+        warnings.addAll(LoginProperties.warnings(values));
+        if (role == ClientRole.CONSUMER) {
+            warnings.addAll(ConsumerTranslation.warnings(values));
+        }
+        return warnings;
+    }
+
+    /** The connection. Its files are read when a client is opened. */
+    public ClientConfig client() {
+        if (values.has("bootstrap.controllers")) {
+            throw values.unsupported(
+                    "bootstrap.controllers",
+                    "bootstrap.controllers is not supported",
+                    "set " + SERVERS + ": every node serves all requests");
+        }
+        String servers =
+                values.text(SERVERS)
+                        .orElseThrow(() -> values.invalid(SERVERS, SERVERS + " is not set", ""));
+        ClientConfig defaults = ClientConfig.of(servers);
+        LoginProperties login = LoginProperties.of(values);
+        return new ClientConfig(
+                Arrays.stream(servers.split(",")).map(String::strip).toList(),
+                values.text("client.id").orElse(defaults.clientId()),
+                values.duration("request.timeout.ms", 1, Long.MAX_VALUE)
+                        .orElse(defaults.requestTimeout()),
+                TlsProperties.of(values),
+                login.token(),
+                Optional.empty(),
+                false,
+                login.password());
+    }
+
+    /** Idempotent unless {@code acks} or {@code enable.idempotence} rule that out. */
+    public ProducerConfig producer() {
+        return ProducerTranslation.producer(values);
+    }
+
+    /** Empty without {@code transactional.id}. */
+    public Optional<TransactionConfig> transaction() {
+        return ProducerTranslation.transaction(values);
+    }
+
+    /**
+     * How records are fetched.
+     *
+     * @param reset applies without {@code auto.offset.reset}; Kafka's default is {@code LATEST}
+     */
+    public ConsumerConfig consumer(ConsumerConfig.Reset reset) {
+        return ConsumerTranslation.consumer(values, reset);
+    }
+
+    /** Empty without {@code group.id}. */
+    public Optional<GroupConfig> group() {
+        return values.text("group.id").map(this::group);
+    }
+
+    /** The same settings for a group that the caller names. */
+    public GroupConfig group(String id) {
+        return ConsumerTranslation.group(values, id);
+    }
+}
