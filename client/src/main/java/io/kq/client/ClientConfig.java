@@ -6,6 +6,7 @@ import io.kq.runtime.Waits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -173,5 +174,104 @@ public record ClientConfig(
     public static ClientConfig of(String bootstrapServers) {
         return new ClientConfig(
                 List.of(bootstrapServers.split(",")), "kq-client", Duration.ofSeconds(10));
+    }
+
+    /** A builder that starts from {@link #of}. */
+    public static Builder builder(String bootstrapServers) {
+        return of(bootstrapServers).toBuilder();
+    }
+
+    /** A builder that starts from these settings. */
+    public Builder toBuilder() {
+        return new Builder(this);
+    }
+
+    /** Sets the components by name. One thread at a time. */
+    public static final class Builder {
+
+        private List<String> bootstrapServers;
+        private String clientId;
+        private Duration requestTimeout;
+        private Optional<TlsFiles> tls;
+        private Optional<Path> token;
+        private Optional<String> traceParent;
+        private boolean autoCreateTopics;
+        private Optional<PasswordFile> password;
+
+        private Builder(ClientConfig from) {
+            bootstrapServers = from.bootstrapServers;
+            clientId = from.clientId;
+            requestTimeout = from.requestTimeout;
+            tls = from.tls;
+            token = from.token;
+            traceParent = from.traceParent;
+            autoCreateTopics = from.autoCreateTopics;
+            password = from.password;
+        }
+
+        /** {@code bootstrap.servers} */
+        public Builder bootstrapServers(List<String> value) {
+            bootstrapServers = List.copyOf(value);
+            return this;
+        }
+
+        /** {@code client.id} */
+        public Builder clientId(String value) {
+            clientId = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /** {@code request.timeout.ms} */
+        public Builder requestTimeout(Duration value) {
+            requestTimeout = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /** See {@link ClientConfig#withTls}. */
+        public Builder tls(TlsFiles value) {
+            tls = Optional.of(value);
+            return this;
+        }
+
+        /** See {@link ClientConfig#withToken}. */
+        public Builder token(Path value) {
+            token = Optional.of(value);
+            return this;
+        }
+
+        /** See {@link ClientConfig#withPassword}. */
+        public Builder password(String user, Path file) {
+            password = Optional.of(new PasswordFile(user, file));
+            return this;
+        }
+
+        /** See {@link ClientConfig#withTraceParent}. */
+        public Builder traceParent(String value) {
+            traceParent = Optional.of(value);
+            return this;
+        }
+
+        /** See {@link ClientConfig#withAutoCreateTopics}. */
+        public Builder autoCreateTopics(boolean value) {
+            autoCreateTopics = value;
+            return this;
+        }
+
+        /**
+         * The settings so far.
+         *
+         * @throws IllegalArgumentException if one is out of range, or two contradict each other
+         */
+        public ClientConfig build() {
+            return new ClientConfig(
+                    bootstrapServers,
+                    clientId,
+                    requestTimeout,
+                    tls,
+                    token,
+                    traceParent,
+                    autoCreateTopics,
+                    password);
+        }
     }
 }

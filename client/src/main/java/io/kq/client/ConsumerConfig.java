@@ -1,5 +1,7 @@
 package io.kq.client;
 
+import java.util.Objects;
+
 /**
  * How a consumer fetches.
  *
@@ -44,5 +46,66 @@ public record ConsumerConfig(
     /** The same with another isolation level. */
     public ConsumerConfig withIsolation(Isolation level) {
         return new ConsumerConfig(partitionBytesMax, prefetchBytesMax, reset, level);
+    }
+
+    /** A builder that starts from {@link #defaults}. */
+    public static Builder builder() {
+        return defaults().toBuilder();
+    }
+
+    /** A builder that starts from these settings. */
+    public Builder toBuilder() {
+        return new Builder(this);
+    }
+
+    /** Sets the components by name. One thread at a time. */
+    public static final class Builder {
+
+        private int partitionBytesMax;
+        private long prefetchBytesMax;
+        private Reset reset;
+        private Isolation isolation;
+
+        private Builder(ConsumerConfig from) {
+            partitionBytesMax = from.partitionBytesMax;
+            prefetchBytesMax = from.prefetchBytesMax;
+            reset = from.reset;
+            isolation = from.isolation;
+        }
+
+        /** {@code max.partition.fetch.bytes} */
+        public Builder partitionBytesMax(int value) {
+            partitionBytesMax = value;
+            return this;
+        }
+
+        /** {@code fetch.max.bytes} */
+        public Builder prefetchBytesMax(long value) {
+            prefetchBytesMax = value;
+            return this;
+        }
+
+        /** {@code auto.offset.reset} */
+        public Builder reset(Reset value) {
+            reset = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /** {@code isolation.level} */
+        public Builder isolation(Isolation value) {
+            isolation = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /**
+         * The settings so far.
+         *
+         * @throws IllegalArgumentException if a size is not positive
+         */
+        public ConsumerConfig build() {
+            Sizes.requirePositive("partitionBytesMax", partitionBytesMax);
+            Sizes.requirePositive("prefetchBytesMax", prefetchBytesMax);
+            return new ConsumerConfig(partitionBytesMax, prefetchBytesMax, reset, isolation);
+        }
     }
 }

@@ -351,6 +351,12 @@ final class GroupConsumerClient implements KqGroupConsumer {
         return offsets.commit(wanted, followed);
     }
 
+    @Override
+    public Map<TopicPartition, GroupOffset> committed(Set<TopicPartition> partitions) {
+        requireOpen();
+        return offsets.fetchCommitted(partitions);
+    }
+
     // ---- transactions
 
     @Override

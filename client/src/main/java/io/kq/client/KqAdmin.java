@@ -71,6 +71,16 @@ public interface KqAdmin extends AutoCloseable {
         return new AdminClient(client);
     }
 
+    /**
+     * The same with Kafka's properties.
+     *
+     * @param properties a {@link java.util.Properties} or a map; see {@link ClientProperties}
+     * @throws IllegalArgumentException if a key is unknown, or a value is invalid or missing
+     */
+    static KqAdmin open(Map<?, ?> properties) {
+        return PropertyClients.admin(properties);
+    }
+
     CompletableFuture<TopicCreated> createTopic(NewTopic topic);
 
     /**

@@ -18,6 +18,16 @@ public interface KqConsumer extends KqReader {
     }
 
     /**
+     * The same with Kafka's properties. The default of {@code auto.offset.reset} is {@code latest}.
+     *
+     * @param properties a {@link java.util.Properties} or a map; see {@link ClientProperties}
+     * @throws IllegalArgumentException if a key is unknown, or a value is invalid or missing
+     */
+    static KqConsumer open(Map<?, ?> properties) {
+        return PropertyClients.consumer(properties);
+    }
+
+    /**
      * Reads these partitions from these positions, and no others. Waits for the cluster to resolve
      * them.
      */

@@ -37,6 +37,17 @@ public interface KqGroupConsumer extends KqReader {
     }
 
     /**
+     * The same with Kafka's properties, which include {@code group.id}. The default of {@code
+     * auto.offset.reset} is {@code latest}.
+     *
+     * @param properties a {@link java.util.Properties} or a map; see {@link ClientProperties}
+     * @throws IllegalArgumentException if a key is unknown, or a value is invalid or missing
+     */
+    static KqGroupConsumer open(Map<?, ?> properties) {
+        return PropertyClients.groupConsumer(properties);
+    }
+
+    /**
      * Joins the group, or wants something else to read: that counts once the coordinator agrees. If
      * it refuses, {@link #poll} throws why, once, and the member reads on what it did before.
      *
@@ -74,6 +85,23 @@ public interface KqGroupConsumer extends KqReader {
 
     /** The same with these offsets. */
     CompletableFuture<Void> commitAsync(Map<TopicPartition, GroupOffset> offsets);
+
+    /**
+     * The group's committed offsets, from its coordinator. A partition without one is left out. It
+     * waits for a transaction that has an offset for one of them, but not for {@link #commitAsync}.
+     *
+     * @param partitions any, assigned to this member or not
+     * @throws RejectedException TOPIC_NOT_FOUND, PERMISSION_DENIED, or the reason why there was no
+     *     response within the request timeout
+     */
+    default Map<TopicPartition, GroupOffset> committed(Set<TopicPartition> partitions) {
+        throw new UnsupportedOperationException("this consumer cannot fetch committed offsets");
+    }
+
+    /** The same for the {@link #assignment}. */
+    default Map<TopicPartition, GroupOffset> committed() {
+        return committed(assignment());
+    }
 
     /** The position of each assigned partition: the offsets that {@link #commit()} would commit. */
     default Map<TopicPartition, GroupOffset> positions() {

@@ -22,6 +22,16 @@ public interface KqProducer extends AutoCloseable {
     }
 
     /**
+     * The same with Kafka's properties.
+     *
+     * @param properties a {@link java.util.Properties} or a map; see {@link ClientProperties}
+     * @throws IllegalArgumentException if a key is unknown, or a value is invalid or missing
+     */
+    static KqProducer open(Map<?, ?> properties) {
+        return PropertyClients.producer(properties);
+    }
+
+    /**
      * Takes a record for sending. Returns at once unless the buffer is full or the topic is not
      * known yet (at most {@code blockMax}).
      *

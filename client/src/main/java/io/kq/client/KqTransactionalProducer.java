@@ -30,6 +30,16 @@ public interface KqTransactionalProducer extends KqProducer {
     }
 
     /**
+     * The same with Kafka's properties, which include {@code transactional.id}.
+     *
+     * @param properties a {@link java.util.Properties} or a map; see {@link ClientProperties}
+     * @throws IllegalArgumentException if a key is unknown, or a value is invalid or missing
+     */
+    static KqTransactionalProducer open(Map<?, ?> properties) {
+        return PropertyClients.transactionalProducer(properties);
+    }
+
+    /**
      * Fences earlier producers with this transactional id, and waits until their last transaction
      * has completed. Call it once; it may be repeated after an error.
      */

@@ -115,6 +115,15 @@ final class MemberOffsets {
         return done;
     }
 
+    /** See {@link KqGroupConsumer#committed(Set)}. */
+    Map<TopicPartition, GroupOffset> fetchCommitted(Set<TopicPartition> partitions) {
+        if (partitions.isEmpty()) {
+            return Map.of(); // an empty request asks for all of the group's
+        }
+        ClusterAccess cluster = reader.cluster();
+        return cluster.await(new GroupCalls(cluster.unary()).stableOffsets(groupId, partitions));
+    }
+
     /** See {@link KqGroupConsumer#seekToCommitted}. */
     void seekToCommitted() {
         ClusterAccess cluster = reader.cluster();
@@ -122,12 +131,8 @@ final class MemberOffsets {
         ClusterSnapshot known = cluster.view().snapshot();
         Set<TopicPartition> partitions = new HashSet<>(started.keySet());
         partitions.removeIf(partition -> known.topic(partition.topic()) == null);
-        if (partitions.isEmpty()) {
-            return;
-        }
         Map<TopicPartition, Long> offsets = new HashMap<>(started);
-        offsets.putAll(
-                cluster.await(new GroupCalls(cluster.unary()).stableOffsets(groupId, partitions)));
+        fetchCommitted(partitions).forEach((partition, at) -> offsets.put(partition, at.offset()));
         offsets.keySet().retainAll(partitions);
         offsets.forEach(
                 (partition, offset) -> reader.seek(partition, KqConsumer.Position.offset(offset)));

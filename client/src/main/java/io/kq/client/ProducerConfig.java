@@ -2,6 +2,8 @@ package io.kq.client;
 
 import io.kq.runtime.Waits;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
  * How a producer batches and what an acknowledgement means.
@@ -69,5 +71,112 @@ public record ProducerConfig(
                 Duration.ofSeconds(60),
                 Duration.ofSeconds(120),
                 Compression.NONE);
+    }
+
+    /** A builder that starts from {@link #defaults}. */
+    public static Builder builder() {
+        return defaults().toBuilder();
+    }
+
+    /** A builder that starts from these settings. */
+    public Builder toBuilder() {
+        return new Builder(this);
+    }
+
+    /** Sets the components by name. One thread at a time. */
+    public static final class Builder {
+
+        private Acks acks;
+
+        /** Empty: whenever {@link #acks} allows it. */
+        private Optional<Boolean> idempotent;
+
+        private Duration linger;
+        private int batchBytesMax;
+        private long bufferBytesMax;
+        private Duration blockMax;
+        private Duration deliveryTimeout;
+        private Compression compression;
+
+        private Builder(ProducerConfig from) {
+            acks = from.acks;
+            idempotent =
+                    from.acks == Acks.ALL && !from.idempotent
+                            ? Optional.of(false)
+                            : Optional.empty();
+            linger = from.linger;
+            batchBytesMax = from.batchBytesMax;
+            bufferBytesMax = from.bufferBytesMax;
+            blockMax = from.blockMax;
+            deliveryTimeout = from.deliveryTimeout;
+            compression = from.compression;
+        }
+
+        /** {@code acks}. Other than {@code ALL}, it turns off idempotence unless that is set. */
+        public Builder acks(Acks value) {
+            acks = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /** {@code enable.idempotence} */
+        public Builder idempotent(boolean value) {
+            idempotent = Optional.of(value);
+            return this;
+        }
+
+        /** {@code linger.ms} */
+        public Builder linger(Duration value) {
+            linger = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /** {@code batch.size} */
+        public Builder batchBytesMax(int value) {
+            batchBytesMax = value;
+            return this;
+        }
+
+        /** {@code buffer.memory} */
+        public Builder bufferBytesMax(long value) {
+            bufferBytesMax = value;
+            return this;
+        }
+
+        /** {@code max.block.ms} */
+        public Builder blockMax(Duration value) {
+            blockMax = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /** {@code delivery.timeout.ms} */
+        public Builder deliveryTimeout(Duration value) {
+            deliveryTimeout = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /** {@code compression.type} */
+        public Builder compression(Compression value) {
+            compression = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /**
+         * The settings so far.
+         *
+         * @throws IllegalArgumentException if one is out of range, or two contradict each other
+         */
+        public ProducerConfig build() {
+            Sizes.requirePositive("batchBytesMax", batchBytesMax);
+            Sizes.requirePositive("bufferBytesMax", bufferBytesMax);
+            return new ProducerConfig(
+                    acks,
+                    idempotent.orElse(acks == Acks.ALL),
+                    linger,
+                    batchBytesMax,
+                    bufferBytesMax,
+                    blockMax,
+                    deliveryTimeout,
+                    compression);
+        }
     }
 }

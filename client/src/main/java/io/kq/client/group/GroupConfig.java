@@ -1,6 +1,8 @@
 package io.kq.client.group;
 
+import io.kq.runtime.Waits;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -112,5 +114,107 @@ public record GroupConfig(
                 rebalanceTimeout,
                 pollInterval,
                 autoCommit);
+    }
+
+    /** A builder that starts from {@link #of}. */
+    public static Builder builder(String groupId) {
+        return of(groupId).toBuilder();
+    }
+
+    /** A builder that starts from these settings. */
+    public Builder toBuilder() {
+        return new Builder(this);
+    }
+
+    /** Sets the components by name. One thread at a time. */
+    public static final class Builder {
+
+        private final String groupId;
+        private String instanceId;
+        private String clientId;
+        private String assignor;
+        private Duration sessionTimeout;
+        private Duration rebalanceTimeout;
+        private Duration pollInterval;
+        private Optional<Duration> autoCommit;
+
+        private Builder(GroupConfig from) {
+            groupId = from.groupId;
+            instanceId = from.instanceId;
+            clientId = from.clientId;
+            assignor = from.assignor;
+            sessionTimeout = from.sessionTimeout;
+            rebalanceTimeout = from.rebalanceTimeout;
+            pollInterval = from.pollInterval;
+            autoCommit = from.autoCommit;
+        }
+
+        /** {@code group.instance.id} */
+        public Builder instanceId(String value) {
+            instanceId = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /** {@code client.id} */
+        public Builder clientId(String value) {
+            clientId = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /** {@code group.remote.assignor} */
+        public Builder assignor(String value) {
+            assignor = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /** {@code session.timeout.ms} */
+        public Builder sessionTimeout(Duration value) {
+            sessionTimeout = positive("sessionTimeout", value);
+            return this;
+        }
+
+        /** How long a member may take to give up revoked partitions. */
+        public Builder rebalanceTimeout(Duration value) {
+            rebalanceTimeout = positive("rebalanceTimeout", value);
+            return this;
+        }
+
+        /** {@code max.poll.interval.ms} */
+        public Builder pollInterval(Duration value) {
+            pollInterval = positive("pollInterval", value);
+            return this;
+        }
+
+        /** {@code auto.commit.interval.ms} */
+        public Builder autoCommit(Duration value) {
+            autoCommit = Optional.of(positive("autoCommit", value));
+            return this;
+        }
+
+        /** {@code enable.auto.commit=false} */
+        public Builder withoutAutoCommit() {
+            autoCommit = Optional.empty();
+            return this;
+        }
+
+        /** The settings so far. */
+        public GroupConfig build() {
+            return new GroupConfig(
+                    groupId,
+                    instanceId,
+                    clientId,
+                    assignor,
+                    sessionTimeout,
+                    rebalanceTimeout,
+                    pollInterval,
+                    autoCommit);
+        }
+
+        private static Duration positive(String name, Duration value) {
+            if (value.isNegative() || value.isZero()) {
+                throw new IllegalArgumentException(name + " is " + value + "; it must be positive");
+            }
+            return Waits.bounded(name, value);
+        }
     }
 }

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -98,7 +99,7 @@ public final class GroupCalls {
     }
 
     /** The committed offsets of some partitions, once no transaction can replace them. */
-    public CompletableFuture<Map<TopicPartition, Long>> stableOffsets(
+    public CompletableFuture<Map<TopicPartition, GroupOffset>> stableOffsets(
             String group, Set<TopicPartition> partitions) {
         FetchOffsetsRequest.Builder request =
                 FetchOffsetsRequest.newBuilder().setGroup(group).setRequireStable(true);
@@ -106,11 +107,18 @@ public final class GroupCalls {
         return calls.call(GroupServiceGrpc.getFetchOffsetsMethod(), request.build())
                 .thenApply(
                         response -> {
-                            Map<TopicPartition, Long> offsets = new HashMap<>();
+                            Map<TopicPartition, GroupOffset> offsets = new HashMap<>();
                             for (io.kq.v1.GroupOffset one : response.getOffsetsList()) {
                                 offsets.put(
                                         new TopicPartition(one.getTopic(), one.getPartition()),
-                                        one.getOffset());
+                                        new GroupOffset(
+                                                        one.getOffset(),
+                                                        OptionalInt.empty(),
+                                                        one.getMetadata())
+                                                .orIn(
+                                                        one.hasLeaderEpoch()
+                                                                ? one.getLeaderEpoch()
+                                                                : -1));
                             }
                             return offsets;
                         });

@@ -1,0 +1,9 @@
+package io.kq.client.typed;
+
+/** Turns a key or value into bytes. Any thread. {@link Serializers} has the common ones. */
+@FunctionalInterface
+public interface Serializer<T> {
+
+    /** The bytes for a record of this topic. It is not called for a null key or value. */
+    byte[] serialize(String topic, T value);
+}
