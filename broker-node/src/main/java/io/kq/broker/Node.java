@@ -117,9 +117,9 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
                 new NodeServices(
                         config, settings, environment, born, knowledge, channels, controller);
         NodeServices.Served served = services.serve(storage, partitions, lifecycle, stop);
-        knowledge.follow(config, channels, environment, stop).join();
+        stop.await(knowledge.follow(config, channels, environment, stop));
         services.watch(served, storage, partitions, health, stop);
-        awaitActive(lifecycle.start(), config);
+        awaitActive(lifecycle.start(), config, stop);
         Node node =
                 new Node(addresses, clusterId, born.identity().lostItsVote(), served.requests());
         running.put(node.facts(nodeId));
@@ -224,9 +224,10 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
                                 config.dataDirectory(), born.identity().clusterId())));
     }
 
-    private static void awaitActive(CompletableFuture<Void> active, NodeConfig config) {
+    private static void awaitActive(
+            CompletableFuture<Void> active, NodeConfig config, StopSequence stop) {
         try {
-            active.join();
+            stop.await(active);
         } catch (CompletionException e) {
             if (e.getCause() instanceof RejectedException refusal) {
                 if (refusal.code() == ErrorCode.CLUSTER_MISMATCH) {

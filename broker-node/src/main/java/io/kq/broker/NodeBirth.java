@@ -117,7 +117,8 @@ record NodeBirth(
                 AdminServer.ofSettings(config.settings(), sockets.tls().map(NodeTls::forHttp));
         admin.ifPresent(port -> stop.add(Stage.REST, "admin port", port));
 
-        SideDirectories.Settled settled = sides.settle(await(birth.start()), environment.random());
+        SideDirectories.Settled settled =
+                sides.settle(await(birth.start(), stop), environment.random());
         // The log store takes the locks for itself.
         hold.close();
         NodeIdentity node = new NodeIdentity(file, settled.identity());
@@ -193,9 +194,10 @@ record NodeBirth(
         return node.now();
     }
 
-    private static DirectoryIdentity await(CompletableFuture<DirectoryIdentity> settled) {
+    private static DirectoryIdentity await(
+            CompletableFuture<DirectoryIdentity> settled, StopSequence stop) {
         try {
-            return settled.join();
+            return stop.await(settled);
         } catch (CompletionException e) {
             if (e.getCause() instanceof StartRefusedException refused) {
                 throw refused;

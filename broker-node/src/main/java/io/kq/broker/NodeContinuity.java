@@ -41,7 +41,7 @@ record NodeContinuity(ContinuityGuard guard, int nodeId) {
             stop.add(Stage.SERVICES, "voter marks", guard);
             stop.add(Stage.SERVICES, "voter mark connections", network);
             born.server().serveNodesEarly(new ContinuityService(guard));
-            guard.start().join();
+            stop.await(guard.start());
             return new NodeContinuity(guard, config.nodeId());
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;

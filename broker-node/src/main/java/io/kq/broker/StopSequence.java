@@ -39,6 +39,7 @@ final class StopSequence {
 
     private final Map<Stage, List<Step>> steps = new EnumMap<>(Stage.class);
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final CompletableFuture<Void> abandoned = new CompletableFuture<>();
     private boolean running;
 
     /** Adds a step. Once stopping has begun it runs at once, so that nothing is left behind. */
@@ -61,6 +62,22 @@ final class StopSequence {
     /** Blocks until all steps have run. */
     void awaitEnd() {
         ended.join();
+    }
+
+    /** {@link CompletableFuture#join} for a step of the start that depends on other nodes. */
+    <T> T await(CompletableFuture<T> step) {
+        CompletableFuture.anyOf(step, abandoned).join();
+        return step.join();
+    }
+
+    /** Makes {@link #await} throw: a process would simply end, but a thread has to be told. */
+    void abandonStart() {
+        abandoned.completeExceptionally(new IllegalStateException("stopped while it was starting"));
+    }
+
+    /** Leaves out the steps that one stage has so far. */
+    synchronized void skip(Stage stage) {
+        steps.remove(stage);
     }
 
     /** Runs the steps of one stage ahead of their turn. Blocking. */

@@ -62,7 +62,13 @@ public final class Logging {
      * @throws UncheckedIOException the log's file cannot be written; nothing is logged then
      */
     public static void configure(LoggingConfig config) {
-        configure((LoggerContext) LoggerFactory.getILoggerFactory(), config);
+        LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+        configure(context, config);
+        LevelChangePropagator toJavaLogging = new LevelChangePropagator();
+        toJavaLogging.setContext(context);
+        toJavaLogging.setResetJUL(true);
+        toJavaLogging.start();
+        context.addListener(toJavaLogging);
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
     }
@@ -72,14 +78,10 @@ public final class Logging {
         ((LoggerContext) LoggerFactory.getILoggerFactory()).stop();
     }
 
+    /** Leaves java.util.logging alone, which an embedded node shares with its application. */
     static void configure(LoggerContext context, LoggingConfig config) {
         context.reset();
         context.putProperty("node", config.node().isEmpty() ? "" : "node=" + config.node() + " ");
-        LevelChangePropagator toJavaLogging = new LevelChangePropagator();
-        toJavaLogging.setContext(context);
-        toJavaLogging.setResetJUL(true);
-        toJavaLogging.start();
-        context.addListener(toJavaLogging);
 
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         Appender<ILoggingEvent> lines =
@@ -113,7 +115,20 @@ public final class Logging {
 
     /** From which level on kq's own lines are written, from now on. Any thread. */
     public static void setLevel(String level) {
-        setLevel((LoggerContext) LoggerFactory.getILoggerFactory(), level);
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+            setLevel(context, level);
+        }
+    }
+
+    /**
+     * For an embedded node, whose log is a test's output. Audit entries count as info lines, and
+     * Ratis does not warn of pauses or of peers that the test has stopped.
+     */
+    public static void quietForTests() {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+            context.getLogger(AUDIT).setLevel(null);
+            context.getLogger("org.apache.ratis").setLevel(Level.ERROR);
+        }
     }
 
     private static void setLevel(LoggerContext context, String name) {

@@ -236,7 +236,7 @@ public final class RatisQuorum implements AutoCloseable {
      * A taken port makes Ratis call System.exit; told not to, it throws. Saying so installs its own
      * handler of uncaught exceptions for the whole process, which is none of its business.
      */
-    private static void keepRatisFromEndingTheProcess() {
+    private static synchronized void keepRatisFromEndingTheProcess() {
         Thread.UncaughtExceptionHandler own = Thread.getDefaultUncaughtExceptionHandler();
         ExitUtils.disableSystemExit();
         Thread.setDefaultUncaughtExceptionHandler(own);
