@@ -23,6 +23,8 @@
     <module>broker-node</module>
     <module>client</module>
     <module>client-schemas</module>
+    <module>client-shaded</module>
+    <module>embedded</module>
     <module>examples</module>
     <module>cli</module>
     <module>deploy</module>
@@ -98,6 +100,7 @@
       <dependency><groupId>io.kq</groupId><artifactId>kq-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-schema-formats</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-client-schemas</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.kq</groupId><artifactId>kq-embedded</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-cli</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>io.grpc</groupId><artifactId>grpc-bom</artifactId><version>${grpc.version}</version><type>pom</type><scope>import</scope></dependency>
@@ -260,6 +263,35 @@
         <excluded.tags/>
         <fewer.seeds>false</fewer.seeds>
       </properties>
+    </profile>
+    <profile>
+      <!-- Adds the sources and Javadoc jars. -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.3.1</version>
+            <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId><version>3.11.2</version>
+            <configuration>
+              <!-- What applications use. A module with none of it gets no Javadoc. -->
+              <sourceFileIncludes>
+                <include>io/kq/client/**/*.java</include>
+                <include>io/kq/embedded/**/*.java</include>
+                <include>io/kq/protocol/**/*.java</include>
+                <include>io/kq/serde/**/*.java</include>
+              </sourceFileIncludes>
+              <doclint>none</doclint>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <quiet>true</quiet>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+            </configuration>
+            <executions><execution><goals><goal>jar</goal></goals></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Kafka's own integration tests instead of kq's: `mvn -Pkafka-conformance -pl kafka-conformance -am verify`. -->

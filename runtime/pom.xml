@@ -12,7 +12,8 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
-        <executions><execution><goals><goal>test-jar</goal></goals></execution></executions>
+        <!-- Also with -Dmaven.test.skip, empty then: other modules still resolve it. -->
+        <executions><execution><goals><goal>test-jar</goal></goals><configuration><skip>false</skip></configuration></execution></executions>
       </plugin>
     </plugins>
   </build>

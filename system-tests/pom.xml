@@ -8,7 +8,7 @@
   <description>Rules over all modules, and tests that start real nodes.</description>
   <properties>
     <!-- Plain `mvn verify` runs these; FaultSmokeIT kills nodes of a three-node cluster under load. -Pslow runs all. -->
-    <quick.integration.tests>BadRequestsIT, DamagedRecordsIT, FaultSmokeIT, NodePortIT, RecordViewsIT, ReleasedDataIT</quick.integration.tests>
+    <quick.integration.tests>BadRequestsIT, DamagedRecordsIT, FaultSmokeIT, JavaApiIT, NodePortIT, RecordViewsIT, ReleasedDataIT</quick.integration.tests>
   </properties>
   <dependencies>
     <dependency><groupId>io.kq</groupId><artifactId>kq-runtime</artifactId></dependency>
@@ -17,6 +17,7 @@
     <dependency><groupId>io.kq</groupId><artifactId>kq-metadata-raft</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-broker-node</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-client</artifactId></dependency>
+    <dependency><groupId>io.kq</groupId><artifactId>kq-embedded</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-cli</artifactId><scope>test</scope>
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId></dependency>

@@ -47,6 +47,7 @@ class ArchitectureTest {
     @Test
     void modulesImportOnlyWhatTheyMay() {
         mayOnlyUse("io.kq.runtime..");
+        mayOnlyUse("io.kq.embedded..");
         mayOnlyUse("io.kq.protocol..", "io.kq.runtime..");
         mayOnlyUse("io.kq.log..", "io.kq.protocol..", "io.kq.runtime..");
         mayOnlyUse("io.kq.metadata..", "io.kq.protocol..", "io.kq.runtime..");

@@ -18,10 +18,11 @@ import io.kq.client.group.AssignmentListener;
 import io.kq.client.group.GroupConfig;
 import io.kq.client.group.GroupOffset;
 import io.kq.client.group.Subscription;
+import io.kq.embedded.EmbeddedKq;
+import io.kq.embedded.KqExtension;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
-import io.kq.system.harness.Cluster;
 import io.kq.system.harness.Shell;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,9 +36,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member of a group as an application has it. */
@@ -50,20 +51,18 @@ class GroupConsumerIT {
 
     @TempDir private Path directory;
 
-    private Cluster cluster;
+    @RegisterExtension
+    final KqExtension kq = new KqExtension(EmbeddedKq.builder().topic("orders", 2));
+
     private Shell shell;
 
     @BeforeEach
     void start() {
-        cluster = Cluster.start(directory.resolve("cluster"), 1);
-        shell = Shell.in(directory).against(cluster).embeddingCommands();
-        shell.run("kq topics --create --topic orders --partitions 2");
+        shell =
+                Shell.in(directory)
+                        .with("KQ_BOOTSTRAP_SERVER", kq.bootstrapServers())
+                        .embeddingCommands();
         shell.run("seq 1000 | kq produce --topic orders");
-    }
-
-    @AfterEach
-    void stop() {
-        cluster.close();
     }
 
     private static ConsumerConfig resetTo(ConsumerConfig.Reset reset) {
@@ -92,7 +91,7 @@ class GroupConsumerIT {
 
     @Test
     void partitionWithoutPositionIsSaidUntilTheApplicationSeeks() {
-        ClientConfig client = ClientConfig.of(cluster.node(0).address());
+        ClientConfig client = ClientConfig.of(kq.bootstrapServers());
         GroupConfig group = GroupConfig.of("billing");
         ConsumerConfig reset = ConsumerConfig.defaults();
         assertThat(reset.reset()).isEqualTo(ConsumerConfig.Reset.NONE);
@@ -113,7 +112,7 @@ class GroupConsumerIT {
     /** What it was told to begin with, as the member that it was before, is of no interest then. */
     @Test
     void memberThatDidNotPollGoesOnWhereTheGroupIs() {
-        ClientConfig client = ClientConfig.of(cluster.node(0).address());
+        ClientConfig client = ClientConfig.of(kq.bootstrapServers());
         GroupConfig base = GroupConfig.of("billing");
         GroupConfig impatient =
                 new GroupConfig(
@@ -141,7 +140,7 @@ class GroupConsumerIT {
     /** Else whoever takes over would begin at a later end, and what came between is lost. */
     @Test
     void groupKnowsAtOnceWhereItBegan() {
-        ClientConfig client = ClientConfig.of(cluster.node(0).address());
+        ClientConfig client = ClientConfig.of(kq.bootstrapServers());
         GroupConfig group =
                 GroupConfig.of("billing").withAutoCommit(Optional.of(Duration.ofHours(1)));
         ConsumerConfig latest = resetTo(ConsumerConfig.Reset.LATEST);
@@ -170,7 +169,7 @@ class GroupConsumerIT {
     /** A worker that goes on while another thread closes must not keep the process for ever. */
     @Test
     void memberThatIsRefusedAnotherSubscriptionReadsOn() {
-        ClientConfig client = ClientConfig.of(cluster.node(0).address());
+        ClientConfig client = ClientConfig.of(kq.bootstrapServers());
         GroupConfig group = GroupConfig.of("billing");
         ConsumerConfig earliest = resetTo(ConsumerConfig.Reset.EARLIEST);
         try (KqGroupConsumer consumer = KqGroupConsumer.open(client, earliest, group)) {
@@ -193,7 +192,7 @@ class GroupConsumerIT {
 
     @Test
     void closedClientsSaySoWhateverTheyAreAsked() {
-        ClientConfig client = ClientConfig.of(cluster.node(0).address());
+        ClientConfig client = ClientConfig.of(kq.bootstrapServers());
         KqGroupConsumer consumer =
                 KqGroupConsumer.open(
                         client, ConsumerConfig.defaults(), GroupConfig.of("idle-workers"));
@@ -289,7 +288,7 @@ class GroupConsumerIT {
     }
 
     private KqGroupConsumer memberThatHasPolledAll() {
-        ClientConfig client = ClientConfig.of(cluster.node(0).address());
+        ClientConfig client = ClientConfig.of(kq.bootstrapServers());
         ConsumerConfig earliest = resetTo(ConsumerConfig.Reset.EARLIEST);
         GroupConfig group =
                 GroupConfig.of("billing").withAutoCommit(Optional.of(Duration.ofHours(1)));
@@ -332,7 +331,7 @@ class GroupConsumerIT {
 
     @Test
     void consumerWithoutSubscriptionPollsInVainForLongerThanASession() {
-        ClientConfig client = ClientConfig.of(cluster.node(0).address());
+        ClientConfig client = ClientConfig.of(kq.bootstrapServers());
         GroupConfig group = GroupConfig.of("billing").withSessionTimeout(Duration.ofSeconds(1));
         try (KqGroupConsumer consumer =
                 KqGroupConsumer.open(client, ConsumerConfig.defaults(), group)) {
@@ -351,7 +350,7 @@ class GroupConsumerIT {
     /** It would end the stream on which others wait, and be sent again on the next one. */
     @Test
     void commitThatNoNodeWouldReadIsRefusedAlone() {
-        ClientConfig client = ClientConfig.of(cluster.node(0).address());
+        ClientConfig client = ClientConfig.of(kq.bootstrapServers());
         try (KqGroupConsumer consumer =
                 KqGroupConsumer.open(
                         client, ConsumerConfig.defaults(), GroupConfig.of("billing"))) {

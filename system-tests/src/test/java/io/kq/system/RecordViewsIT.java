@@ -16,21 +16,19 @@ import io.kq.client.RecordHeader;
 import io.kq.client.RecordView;
 import io.kq.client.group.GroupConfig;
 import io.kq.client.group.Subscription;
+import io.kq.embedded.EmbeddedKq;
+import io.kq.embedded.KqExtension;
 import io.kq.protocol.TopicPartition;
-import io.kq.system.harness.Cluster;
-import io.kq.system.harness.Shell;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Records that are read where they lie. */
 class RecordViewsIT {
@@ -38,23 +36,13 @@ class RecordViewsIT {
     private static final Duration WAIT = Duration.ofMillis(100);
     private static final int RECORDS_EACH = 1_000;
 
-    @TempDir private Path directory;
-    private Cluster cluster;
+    @RegisterExtension final KqExtension kq = new KqExtension(EmbeddedKq.builder().topic("t", 1));
+
     private ClientConfig client;
 
     @BeforeEach
-    void start() {
-        cluster = Cluster.start(directory.resolve("cluster"), 1);
-        client = ClientConfig.of(cluster.node(0).address());
-        Shell.in(directory)
-                .against(cluster)
-                .embeddingCommands()
-                .run("kq topics --create --topic t --partitions 1");
-    }
-
-    @AfterEach
-    void stop() {
-        cluster.close();
+    void connect() {
+        client = ClientConfig.of(kq.bootstrapServers());
     }
 
     @Test
