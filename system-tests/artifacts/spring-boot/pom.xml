@@ -1,0 +1,50 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>app</groupId>
+  <artifactId>spring-boot</artifactId>
+  <version>0</version>
+  <description>An application with Spring Boot 3.5: Netty 4.1, Kafka 3.9, Logback and JUnit 5. Run by ../check.sh.</description>
+  <properties>
+    <maven.compiler.release>17</maven.compiler.release>
+    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+  </properties>
+  <repositories>
+    <repository><id>kq</id><url>${kq.repository}</url></repository>
+  </repositories>
+  <dependencyManagement>
+    <dependencies>
+      <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-dependencies</artifactId><version>3.5.16</version><type>pom</type><scope>import</scope></dependency>
+    </dependencies>
+  </dependencyManagement>
+  <dependencies>
+    <dependency><groupId>io.kq</groupId><artifactId>kq-client-shaded</artifactId><version>${kq.version}</version></dependency>
+    <dependency><groupId>io.kq</groupId><artifactId>kq-embedded</artifactId><version>${kq.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.kq</groupId><artifactId>kq-client-schemas</artifactId><version>${kq.version}</version>
+      <exclusions>
+        <exclusion><groupId>io.kq</groupId><artifactId>kq-client</artifactId></exclusion>
+        <exclusion><groupId>io.kq</groupId><artifactId>kq-protocol</artifactId></exclusion>
+        <exclusion><groupId>io.kq</groupId><artifactId>kq-runtime</artifactId></exclusion>
+      </exclusions></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter</artifactId></dependency>
+    <dependency><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-test</artifactId><scope>test</scope></dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId><version>3.14.0</version>
+        <configuration>
+          <compileSourceRoots><root>${project.basedir}/src/test/java</root><root>${project.basedir}/../shared/src/test/java</root></compileSourceRoots>
+        </configuration>
+        <executions><execution><id>default-compile</id><phase>none</phase></execution></executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
+        <configuration><failIfNoTests>true</failIfNoTests><argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine></configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>
