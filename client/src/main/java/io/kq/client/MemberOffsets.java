@@ -5,6 +5,8 @@ import io.kq.client.group.GroupSession;
 import io.kq.client.group.MemberAssignment;
 import io.kq.client.metadata.ClusterSnapshot;
 import io.kq.client.rpc.group.GroupCalls;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -121,7 +123,15 @@ final class MemberOffsets {
             return Map.of(); // an empty request asks for all of the group's
         }
         ClusterAccess cluster = reader.cluster();
-        return cluster.await(new GroupCalls(cluster.unary()).stableOffsets(groupId, partitions));
+        try {
+            return cluster.await(
+                    new GroupCalls(cluster.unary()).stableOffsets(groupId, partitions));
+        } catch (RejectedException e) {
+            if (e.code() == ErrorCode.GROUP_NOT_FOUND) {
+                return Map.of();
+            }
+            throw e;
+        }
     }
 
     /** See {@link KqGroupConsumer#seekToCommitted}. */
