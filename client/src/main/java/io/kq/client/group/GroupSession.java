@@ -43,6 +43,7 @@ public final class GroupSession {
     /** The application has not polled for too long, and is no member until it does. */
     private boolean away;
 
+    private boolean started;
     private boolean reconnectPlanned;
     private boolean closed;
     private @Nullable CompletableFuture<Void> left;
@@ -84,13 +85,16 @@ public final class GroupSession {
     public void subscribe(Subscription wanted) {
         loop.submit(
                 () -> {
-                    boolean first = wishes.isEmpty();
+                    boolean idle = wishes.isEmpty();
                     wishes.want(wanted);
-                    if (first) {
+                    if (idle) {
                         connectWhenKnown(clock.nanoTime());
-                        look();
                     } else if (link != null && link.joined) {
                         link.join(wishes.ask());
+                    }
+                    if (!started) {
+                        started = true;
+                        look();
                     }
                 });
     }
@@ -214,7 +218,7 @@ public final class GroupSession {
     }
 
     private void connect() {
-        if (closed || fatal != null || away || link != null) {
+        if (closed || fatal != null || away || link != null || wishes.isEmpty()) {
             return;
         }
         Link next = new Link();

@@ -282,6 +282,40 @@ class GroupSessionTest {
         assertThat(session.assignment().incarnation()).as("the same member").isEqualTo(1);
     }
 
+    @Test
+    void refusedFirstSubscriptionIsReportedOnceAndTheNextOneJoins() {
+        session.subscribe(Subscription.pattern("*.orders"));
+        pass(Duration.ofMillis(600));
+        refusesPattern();
+        assertThat(session.takeRefusal()).hasMessageContaining("bad pattern");
+        assertThat(coordinator.called).as("has nothing to ask for").hasSize(1);
+        joined();
+        assertThat(coordinator.heard).endsWith("join '' [t]");
+        assertThat(session.takeRefusal()).isNull();
+        assertThat(session.fatal()).isNull();
+    }
+
+    @Test
+    void validSubscriptionTakesEffectThoughAnInvalidOneFollowedBeforeTheJoin() {
+        subscribe();
+        session.subscribe(Subscription.pattern("*.orders"));
+        loop.runDue();
+        refusesPattern();
+        coordinator.joins("m1", 0);
+        assertThat(coordinator.heard).endsWith("join '' []", "join '' [t]");
+        assertThat(session.takeRefusal()).hasMessageContaining("bad pattern");
+    }
+
+    private void refusesPattern() {
+        coordinator.stream().onReady();
+        coordinator.stream()
+                .onClosed(
+                        true,
+                        new RejectedException(ErrorCode.INVALID_ARGUMENT, "bad pattern")
+                                .with("field", "topic_pattern"));
+        pass(Duration.ofSeconds(2));
+    }
+
     private void refusesJoin(String why) {
         coordinator.stream().onClosed(true, new RejectedException(ErrorCode.INVALID_ARGUMENT, why));
         pass(Duration.ofMillis(200));
