@@ -51,7 +51,7 @@ public final class BatchValidator {
         RecordBatchHeader header = batch.header();
         boolean topicNeedsRecords =
                 config.compacted() || config.timestampBounds().limitsAge() || changesCodec(header);
-        if (!topicNeedsRecords && isRegular(header)) {
+        if (!topicNeedsRecords && isRegular(header, nowMillis)) {
             return batch;
         }
         long freeBytes =
@@ -82,11 +82,14 @@ public final class BatchValidator {
                                         batch, records -> validate(batch, records, nowMillis)));
     }
 
-    private boolean isRegular(RecordBatchHeader header) {
+    /** A batch that is too far ahead is not: the error has to list the records at fault. */
+    private boolean isRegular(RecordBatchHeader header, long nowMillis) {
         boolean timed =
                 config.timestampType() == LogConfig.TimestampType.LOG_APPEND_TIME
                         || (header.maxTimestamp() >= 0
-                                && AppendChecks.hasOrderedTimestamps(header));
+                                && AppendChecks.hasOrderedTimestamps(header)
+                                && config.timestampBounds()
+                                        .allows(header.maxTimestamp(), nowMillis));
         return timed && header.equals(BatchRewrite.canonical(header, header.maxTimestamp()));
     }
 

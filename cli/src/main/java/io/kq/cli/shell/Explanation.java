@@ -41,8 +41,8 @@ public final class Explanation {
             case DEADLINE_EXCEEDED ->
                     "kq cluster status, or wait longer with --request-timeout 60s";
             case MESSAGE_TOO_LARGE ->
-                    "give the topic a larger max.message.bytes: kq configs --alter --topic T"
-                            + " --add-config max.message.bytes=2MiB";
+                    "give the topic a max.message.bytes above the record's size, at most 50MiB: kq"
+                            + " configs --alter --topic T --add-config max.message.bytes=SIZE";
             case TOPIC_NOT_FOUND -> "kq topics --list";
             case LIMIT_EXCEEDED -> "see docs/reference/limits.md";
             case PARTITION_NOT_FOUND -> "kq topics --describe (lists the partitions)";

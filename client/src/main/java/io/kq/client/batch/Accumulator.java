@@ -254,7 +254,7 @@ public final class Accumulator implements ClusterListener {
             byte @Nullable [] value,
             List<BatchRecord.Header> headers) {
         if (sizeBytes > budget.bytesMax()) {
-            throw tooLarge(sizeBytes, budget.bytesMax(), "the producer's buffer");
+            throw tooLarge(sizeBytes, budget.bytesMax(), "the producer's buffer (buffer.memory)");
         }
         int topicLimit = queues.topic().messageBytesMax();
         // Only a topic's own config shows that the nodes receive more than an ordinary message.
@@ -271,7 +271,16 @@ public final class Accumulator implements ClusterListener {
             sizeBytes = exact.sizeBytes();
         }
         if (sizeBytes > limit) {
-            throw tooLarge(sizeBytes, limit, "topic '" + queues.topic().name() + "'");
+            String topic = "topic '" + queues.topic().name() + "'";
+            throw tooLarge(
+                    sizeBytes,
+                    limit,
+                    limit == topicLimit
+                            ? topic
+                            : "a request to "
+                                    + topic
+                                    + ", before compression. A larger max.message.bytes raises that"
+                                    + " limit too");
         }
     }
 

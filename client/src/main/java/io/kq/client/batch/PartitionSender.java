@@ -267,26 +267,23 @@ final class PartitionSender {
         }
     }
 
-    /** Records that are too large together go in two batches; a lone one is too large itself. */
+    /** Resends a batch in parts, so that only the records that the topic rejects fail. */
     private boolean splits(ProducerBatch batch, RejectedException why) {
-        if (why.code() != ErrorCode.MESSAGE_TOO_LARGE) {
-            return false;
-        }
         String limit = why.metadata().get("limit");
-        if (limit != null) {
+        if (why.code() == ErrorCode.MESSAGE_TOO_LARGE && limit != null) {
             queue.lowerBatchBytesMax(Integer.parseInt(limit));
         }
-        if (batch.recordCount() < 2 || batch.maybeWritten()) {
+        BatchParts parts = BatchParts.of(batch, why, settings.isTransactional());
+        if (parts == null) {
             return false;
         }
         int index = pending.indexOf(batch);
         pending.remove(index);
-        // A transaction has no other identity under which to number them.
-        boolean keepsNumbers = settings.isTransactional();
-        pending.addAll(index, keepsNumbers ? batch.numberedHalves() : batch.halves());
-        if (settings.idempotent() && !keepsNumbers) {
+        pending.addAll(index, parts.resent());
+        if (settings.idempotent() && !settings.isTransactional()) {
             gapFrom(index);
         }
+        parts.failed().forEach(part -> environment.fail(this, part.batch(), part.why()));
         return true;
     }
 

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -198,25 +199,45 @@ final class ProducerBatch {
 
     /** The same records in two batches; this one is left to whoever drops it. */
     List<ProducerBatch> halves() {
+        int half = recordCount() / 2;
+        return split(2, position -> position < half ? 0 : 1);
+    }
+
+    /**
+     * The same in {@code count} batches, of which some may be empty. Each has to be ended.
+     *
+     * @param partOf which of them takes the record at a position
+     */
+    List<ProducerBatch> split(int count, IntUnaryOperator partOf) {
         ByteBuffer built = bytes;
         if (built == null) {
             throw new IllegalStateException("a batch is split after it was sent");
         }
-        int count = recordCount();
-        int half = count / 2;
-        RecordReader records = RecordReader.open(built, Integer.MAX_VALUE);
-        ProducerBatch first = part(records, 0, half, reservedBytes / 2);
-        ProducerBatch second = part(records, half, count, reservedBytes - reservedBytes / 2);
-        int[] left = {2};
-        Runnable endBoth =
+        int[] left = {count};
+        Runnable endAll =
                 () -> {
                     if (--left[0] == 0) {
                         end();
                     }
                 };
-        first.onEnd(endBoth);
-        second.onEnd(endBoth);
-        return List.of(first, second);
+        List<ProducerBatch> parts = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            parts.add(new ProducerBatch(new RecordBatchBuilder(sizeBytes() / count), createdNanos));
+            parts.get(i).onEnd(endAll);
+        }
+        RecordReader records = RecordReader.open(built, Integer.MAX_VALUE);
+        long share = reservedBytes / recordCount();
+        for (int i = 0; records.advance(); i++) {
+            parts.get(partOf.applyAsInt(i))
+                    .append(
+                            records.timestampMillis(),
+                            records.key(),
+                            records.value(),
+                            records.headers(),
+                            callbacks.get(i),
+                            i == 0 ? share + reservedBytes % recordCount() : share);
+        }
+        return parts;
     }
 
     /** The same under this batch's sequences, so that later batches keep theirs. */
@@ -226,21 +247,6 @@ final class ProducerBatch {
         halves.get(0).number(writer, sequence, ordinal);
         halves.get(1).number(writer, halves.get(0).nextSequence(), ordinal);
         return halves;
-    }
-
-    private ProducerBatch part(RecordReader records, int from, int to, long reserved) {
-        ProducerBatch part =
-                new ProducerBatch(new RecordBatchBuilder(sizeBytes() / 2), createdNanos);
-        for (int i = from; i < to && records.advance(); i++) {
-            part.append(
-                    records.timestampMillis(),
-                    records.key(),
-                    records.value(),
-                    records.headers(),
-                    callbacks.get(i),
-                    i == from ? reserved : 0);
-        }
-        return part;
     }
 
     // ---- ended

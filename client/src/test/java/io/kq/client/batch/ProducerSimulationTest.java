@@ -97,6 +97,37 @@ class ProducerSimulationTest {
                 });
     }
 
+    @Test
+    void onlyTheRecordsThatTheTopicRejectsFail() {
+        forSeeds(
+                seed -> {
+                    RandomSource random = RandomSource.seeded(seed * 41);
+                    SimulatedProducer producer =
+                            new SimulatedProducer(seed, PARTITIONS, SimulatedProducer.SETTINGS);
+                    boolean faulty = seed % 2 == 0;
+                    if (faulty) {
+                        producer.cluster.setFaults(
+                                new SimulatedCluster.Faults(15, 30, 15, 10, 100));
+                    }
+                    int oneIn = 1 + random.nextInt(30);
+                    for (int i = 0; i < 200; i++) {
+                        String kind = random.nextInt(oneIn) == 0 ? SimulatedLog.INVALID : "valid";
+                        producer.send(random.nextInt(PARTITIONS), kind + i);
+                        producer.run(Duration.ofMillis(random.nextInt(20) / 19));
+                    }
+                    producer.finish(Duration.ofMinutes(2));
+                    assertSound(producer);
+                    for (Sent sent : producer.all) {
+                        // After a lost answer a batch may be in the log, and cannot be split.
+                        if (!faulty || sent.failure == null || sent.failure.definite()) {
+                            assertThat(sent.failure != null)
+                                    .as(sent.value)
+                                    .isEqualTo(sent.value.startsWith(SimulatedLog.INVALID));
+                        }
+                    }
+                });
+    }
+
     private static ProducerSettings withDeliveryTimeout(Duration timeout) {
         ProducerSettings base = SimulatedProducer.SETTINGS;
         return new ProducerSettings(

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchRecord;
+import io.kq.protocol.record.BatchViolation;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.record.RecordReader;
 import java.nio.ByteBuffer;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * not know it takes any sequence.
  */
 final class SimulatedLog {
+
+    static final String INVALID = "invalid";
 
     private record Remembered(int firstSequence, int lastSequence, long baseOffset) {}
 
@@ -51,6 +54,7 @@ final class SimulatedLog {
      */
     Outcome append(ByteBuffer batch) {
         List<BatchRecord> records = RecordReader.readAll(batch, 64 << 20);
+        requireValid(records);
         RecordBatchHeader header = RecordBatchHeader.read(batch, batch.position());
         if (header.isIdempotent()) {
             Remembered again = check(header);
@@ -66,6 +70,26 @@ final class SimulatedLog {
             remember(header, baseOffset);
         }
         return new Outcome(baseOffset, false);
+    }
+
+    /** Rejects values that start with {@link #INVALID}, and lists them unless there are many. */
+    private static void requireValid(List<BatchRecord> records) {
+        List<String> invalid = new ArrayList<>();
+        for (int i = 0; i < records.size(); i++) {
+            if (new String(Objects.requireNonNull(records.get(i).value()), UTF_8)
+                    .startsWith(INVALID)) {
+                invalid.add(Integer.toString(i));
+            }
+        }
+        if (!invalid.isEmpty()) {
+            RejectedException error =
+                    new RejectedException(
+                            ErrorCode.INVALID_ARGUMENT,
+                            "record " + invalid.get(0) + " of the batch has no key");
+            throw invalid.size() > 3
+                    ? error
+                    : error.with(BatchViolation.RECORD_INDEXES, String.join(",", invalid));
+        }
     }
 
     private @Nullable Remembered check(RecordBatchHeader header) {

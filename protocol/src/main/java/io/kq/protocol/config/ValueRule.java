@@ -110,7 +110,13 @@ record ValueRule(Type type, long min, long max, List<String> choices) {
 
     private long inRange(long number) {
         if (number < min || number > max) {
-            throw new IllegalArgumentException(number + " is not in the range " + range());
+            throw new IllegalArgumentException(
+                    number
+                            + (max < Integer.MAX_VALUE
+                                    ? " is not in the range " + range()
+                                    : number < min
+                                            ? " is less than the minimum of " + min
+                                            : " is more than the maximum of " + max));
         }
         return number;
     }
