@@ -18,6 +18,8 @@ import io.kq.broker.restore.DiskBackupFile;
 import io.kq.broker.restore.StoppedNode;
 import io.kq.runtime.Threads;
 import io.kq.runtime.io.DiskFull;
+import io.kq.runtime.text.PropertiesFile;
+import io.kq.runtime.text.Property;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -101,7 +103,14 @@ public final class BrokerMain {
 
     private static void withSettings(Arguments arguments, PrintStream out, PrintStream err) {
         Map<String, String> environment = System.getenv();
-        Settings settings = settings(arguments, environment);
+        PropertiesFile file = ConfigSources.load(arguments.config());
+        for (String warning : file.warnings()) {
+            err.println("warning: " + warning + " [DUPLICATE_CONFIG]");
+        }
+        if (arguments.mode() == Arguments.Mode.CHECK_CONFIG) {
+            ConfigSources.ofNode().translate(file.properties()).forEach(out::println);
+        }
+        Settings settings = settings(file.properties(), arguments, environment);
         if (arguments.mode() == Arguments.Mode.SHOW_CONFIG) {
             settings.all()
                     .forEach(
@@ -172,16 +181,17 @@ public final class BrokerMain {
      * The launcher's directory of logs is a setting like any other from here on: so those who ask a
      * node for its settings are told where its log is.
      */
-    private static Settings settings(Arguments arguments, Map<String, String> environment) {
+    private static Settings settings(
+            List<Property> file, Arguments arguments, Map<String, String> environment) {
         ConfigSources sources = ConfigSources.ofNode();
-        Settings given = sources.read(arguments.config(), environment, arguments.overrides());
+        Settings given = sources.resolve(file, environment, arguments.overrides());
         String directory = System.getProperty(LOG_DIRECTORY_PROPERTY, "");
         if (directory.isEmpty() || given.find(NodeKeys.LOGGING_DIRECTORY).isPresent()) {
             return given;
         }
         List<String> overrides = new ArrayList<>(arguments.overrides());
         overrides.add(NodeKeys.LOGGING_DIRECTORY.name() + "=" + directory);
-        return sources.read(arguments.config(), environment, overrides);
+        return sources.resolve(file, environment, overrides);
     }
 
     private static void start(

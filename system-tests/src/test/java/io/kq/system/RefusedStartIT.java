@@ -240,10 +240,10 @@ class RefusedStartIT {
     void unknownSettingIsRefusedAndTheNearestIsNamed() throws IOException {
         Path misspelt = directory.resolve("misspelt.properties");
         Files.writeString(
-                misspelt, Files.readString(cluster.node(1).configFile()) + "log.segment.byts=1\n");
+                misspelt, "log.segment.byts=1\n" + Files.readString(cluster.node(1).configFile()));
         String text =
                 """
-                error: unknown setting 'log.segment.byts' in %s (did you mean \
+                error: unknown setting 'log.segment.byts' in %s line 1 (did you mean \
                 log.segment.bytes?). [UNKNOWN_CONFIG]
                   next: remove or correct it; docs/reference/config.md lists all settings
                 """
@@ -253,7 +253,7 @@ class RefusedStartIT {
         refused(
                 startLikeNode1("log.segment.byts=1"),
                 2,
-                text.replace("in " + misspelt, "in --override"));
+                text.replace("in " + misspelt + " line 1", "in --override"));
     }
 
     @Test

@@ -1,24 +1,26 @@
 package io.kq.broker.config;
 
 import static io.kq.broker.config.ConfigKey.VARIABLE_PREFIX;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kq.broker.config.Settings.Origin;
 import io.kq.broker.config.Settings.Setting;
+import io.kq.broker.config.translation.Equivalent;
+import io.kq.broker.config.translation.KafkaTranslation;
 import io.kq.protocol.Suggestion;
 import io.kq.runtime.io.FileProblem;
+import io.kq.runtime.text.InputException;
+import io.kq.runtime.text.PropertiesFile;
+import io.kq.runtime.text.Property;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Reads settings: {@code --override k=v}, then environment variables {@code KQ_CONF_...}, then the
@@ -27,10 +29,13 @@ import java.util.TreeSet;
  */
 public final class ConfigSources {
 
-    private final List<ConfigKey<?>> keys;
+    private static final String REMOVE_OR_CORRECT =
+            "remove or correct it; docs/reference/config.md lists all settings";
+
+    private final Map<String, ConfigKey<?>> keys = new LinkedHashMap<>();
 
     private ConfigSources(List<ConfigKey<?>> keys) {
-        this.keys = keys;
+        keys.forEach(key -> this.keys.put(key.name(), key));
     }
 
     /** The settings of a node. */
@@ -42,152 +47,211 @@ public final class ConfigSources {
      * Reads and checks everything.
      *
      * @param environment of the process; only {@code KQ_CONF_...} is looked at
-     * @throws StartRefusedException at the first thing that is wrong
+     * @throws StartRefusedException with everything that is wrong
      */
     public Settings read(
             Optional<Path> file, Map<String, String> environment, List<String> overrides) {
-        Map<ConfigKey<?>, Setting> found = new LinkedHashMap<>();
-        keys.forEach(key -> found.put(key, new Setting(key.defaultText(), Origin.DEFAULT)));
-        file.ifPresent(path -> readFile(path, found));
-        readEnvironment(environment, found);
-        overrides.forEach(override -> readOverride(override, found));
-
-        Map<ConfigKey<?>, Object> values = new LinkedHashMap<>();
-        found.forEach(
-                (key, setting) -> {
-                    if (!setting.text().isEmpty()) {
-                        values.put(key, parse(key, setting));
-                    } else if (!key.defaultText().isEmpty()) {
-                        throw isEmpty(key, setting);
-                    }
-                });
-        return new Settings(found, values);
+        return resolve(load(file).properties(), environment, overrides);
     }
 
-    private void readFile(Path file, Map<ConfigKey<?>, Setting> found) {
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file, UTF_8)) {
-            properties.load(reader);
-        } catch (NoSuchFileException e) {
+    /** Reads a settings file, if there is one. */
+    public static PropertiesFile load(Optional<Path> file) {
+        if (file.isEmpty()) {
+            return new PropertiesFile(List.of(), List.of());
+        }
+        try {
+            return PropertiesFile.read(file.get());
+        } catch (InputException e) {
             throw StartRefusedException.config(
-                    "CONFIG_UNREADABLE",
-                    "the settings file " + file + " does not exist",
-                    "check the path after --config");
+                    "CONFIG_UNREADABLE", e.message(), "correct the settings file");
         } catch (IOException e) {
+            String problem =
+                    e instanceof NoSuchFileException
+                            ? "does not exist"
+                            : "cannot be read (" + FileProblem.of(e) + ")";
             throw StartRefusedException.config(
                     "CONFIG_UNREADABLE",
-                    "the settings file " + file + " cannot be read (" + FileProblem.of(e) + ")",
+                    "the settings file " + file.get() + " " + problem,
                     "check the path after --config");
-        } catch (IllegalArgumentException e) {
-            throw StartRefusedException.config(
-                    "CONFIG_UNREADABLE",
-                    "the settings file " + file + " is not a properties file: " + e.getMessage(),
-                    "use key=value lines; a backslash starts an escape sequence");
-        }
-        for (String name : new TreeSet<>(properties.stringPropertyNames())) {
-            String text = properties.getProperty(name).strip();
-            found.put(byName(name, "in " + file), new Setting(text, Origin.FILE));
         }
     }
 
-    private void readEnvironment(
-            Map<String, String> environment, Map<ConfigKey<?>, Setting> found) {
-        Map<String, ConfigKey<?>> byVariable = new TreeMap<>();
-        keys.forEach(key -> byVariable.put(key.variable(), key));
-        new TreeMap<>(environment)
-                .forEach(
-                        (variable, text) -> {
-                            if (!variable.startsWith(VARIABLE_PREFIX)) {
-                                return;
-                            }
-                            ConfigKey<?> key = byVariable.get(variable);
-                            if (key == null) {
-                                throw unknown(
-                                        "environment variable " + variable,
-                                        Suggestion.nearest(variable, byVariable.keySet()));
-                            }
-                            found.put(key, new Setting(text.strip(), Origin.ENVIRONMENT));
-                        });
+    /** {@link #read} for a file that has been loaded. */
+    public Settings resolve(
+            List<Property> file, Map<String, String> environment, List<String> overrides) {
+        Reading reading = new Reading();
+        reading.add(file, Origin.FILE);
+        reading.addEnvironment(environment);
+        reading.addOverrides(overrides);
+        return reading.finish();
     }
 
-    private void readOverride(String override, Map<ConfigKey<?>, Setting> found) {
-        int equals = override.indexOf('=');
-        if (equals <= 0) {
-            throw StartRefusedException.config(
-                    "INVALID_ARGUMENT",
-                    "--override " + override + " is not key=value",
-                    "for example: --override node.id=0");
+    /** A node's settings for a Kafka broker's file, as lines; none for any other file. */
+    public List<String> translate(List<Property> file) {
+        return new KafkaTranslation(file).file(keys::containsKey);
+    }
+
+    /** The settings and problems that one read has found so far. */
+    private final class Reading {
+
+        private final Map<ConfigKey<?>, Setting> found = new LinkedHashMap<>();
+
+        /** For each setting, what completes "it was set". */
+        private final Map<ConfigKey<?>, String> places = new HashMap<>();
+
+        /** For those whose value is in Kafka's form. */
+        private final Map<ConfigKey<?>, Equivalent> equivalents = new HashMap<>();
+
+        private final List<StartRefusedException> problems = new ArrayList<>();
+
+        Reading() {
+            keys.values().forEach(key -> set(key, key.defaultText(), Origin.DEFAULT, "by default"));
         }
-        ConfigKey<?> key = byName(override.substring(0, equals).strip(), "in --override");
-        found.put(key, new Setting(override.substring(equals + 1).strip(), Origin.OVERRIDE));
-    }
 
-    private ConfigKey<?> byName(String name, String where) {
-        for (ConfigKey<?> key : keys) {
-            if (key.name().equals(name)) {
-                return key;
+        private void set(ConfigKey<?> key, String text, Origin origin, String place) {
+            found.put(key, new Setting(text.strip(), origin));
+            places.put(key, place);
+            equivalents.remove(key);
+        }
+
+        private void refuse(String reason, String what, String next) {
+            problems.add(StartRefusedException.config(reason, what, next));
+        }
+
+        void add(List<Property> properties, Origin origin) {
+            KafkaTranslation translation = new KafkaTranslation(properties);
+            for (Property property : properties) {
+                String name = property.key();
+                String place = origin == Origin.FILE ? property.place() : "--override";
+                ConfigKey<?> key = keys.get(name);
+                if (key == null) {
+                    unknown(name, place, translation.of(name));
+                } else if (property.ambiguity().isPresent()) {
+                    refuse(
+                            "INVALID_CONFIG",
+                            property.at(name + ": " + property.ambiguity().get()),
+                            "correct the line");
+                } else {
+                    set(
+                            key,
+                            property.value(),
+                            origin,
+                            (origin == Origin.FILE ? "in " : "by ") + place);
+                    translation.of(name).ifPresent(equivalent -> equivalents.put(key, equivalent));
+                }
             }
         }
-        Optional<KafkaSettings.Elsewhere> elsewhere = KafkaSettings.elsewhere(name);
-        if (elsewhere.isPresent()) {
-            throw StartRefusedException.config(
-                    "UNKNOWN_CONFIG",
-                    "unknown setting '" + name + "' " + where + ": " + elsewhere.get().why(),
-                    elsewhere.get().next());
+
+        private void unknown(String name, String place, Optional<Equivalent> equivalent) {
+            String what = "unknown setting '" + name + "' in " + place;
+            if (equivalent.isEmpty()) {
+                refuse(
+                        "UNKNOWN_CONFIG",
+                        what + didYouMean(Suggestion.nearest(name, keys.keySet())),
+                        REMOVE_OR_CORRECT);
+            } else if (equivalent.get().settings().isEmpty()) {
+                refuse("UNKNOWN_CONFIG", what + ": " + equivalent.get().note(), "remove it");
+            } else {
+                String meant = String.join(" ", equivalent.get().settings());
+                refuse(
+                        "UNKNOWN_CONFIG",
+                        what + didYouMean(Optional.of(meant)),
+                        replacement(equivalent.get()));
+            }
         }
-        throw unknown(
-                "setting '" + name + "' " + where,
-                KafkaSettings.meant(name)
-                        .or(
-                                () ->
-                                        Suggestion.nearest(
-                                                name,
-                                                keys.stream().map(ConfigKey::name).toList())));
-    }
 
-    private static StartRefusedException unknown(String what, Optional<String> meant) {
-        return StartRefusedException.config(
-                "UNKNOWN_CONFIG",
-                "unknown " + what + meant.map(m -> " (did you mean " + m + "?)").orElse(""),
-                "remove or correct it; docs/reference/config.md lists all settings");
-    }
+        void addEnvironment(Map<String, String> environment) {
+            Map<String, ConfigKey<?>> byVariable = new TreeMap<>();
+            keys.values().forEach(key -> byVariable.put(key.variable(), key));
+            new TreeMap<>(environment)
+                    .forEach(
+                            (variable, text) -> {
+                                ConfigKey<?> key = byVariable.get(variable);
+                                if (key != null) {
+                                    set(key, text, Origin.ENVIRONMENT, "by " + variable);
+                                } else if (variable.startsWith(VARIABLE_PREFIX)) {
+                                    refuse(
+                                            "UNKNOWN_CONFIG",
+                                            "unknown environment variable "
+                                                    + variable
+                                                    + didYouMean(
+                                                            Suggestion.nearest(
+                                                                    variable, byVariable.keySet())),
+                                            REMOVE_OR_CORRECT);
+                                }
+                            });
+        }
 
-    /** Also of a variable that a shell or a manifest left empty. */
-    private static StartRefusedException isEmpty(ConfigKey<?> key, Setting setting) {
-        return StartRefusedException.config(
-                "INVALID_CONFIG",
-                key.name() + " has an empty value",
-                "set a value of type "
-                        + key.type().name()
-                        + " or remove it (default "
-                        + key.defaultText()
-                        + "); it was set "
-                        + originOf(key, setting.origin()));
-    }
+        void addOverrides(List<String> overrides) {
+            List<Property> properties = new ArrayList<>();
+            for (String override : overrides) {
+                int equals = override.indexOf('=');
+                if (equals <= 0) {
+                    refuse(
+                            "INVALID_ARGUMENT",
+                            "--override " + override + " is not key=value",
+                            "for example: --override node.id=0");
+                } else {
+                    properties.add(
+                            Property.of(
+                                    override.substring(0, equals).strip(),
+                                    override.substring(equals + 1)));
+                }
+            }
+            add(properties, Origin.OVERRIDE);
+        }
 
-    private static Object parse(ConfigKey<?> key, Setting setting) {
-        try {
-            return key.type().parser().apply(setting.text());
-        } catch (IllegalArgumentException e) {
-            String range = key.type().range();
-            throw StartRefusedException.config(
-                    "INVALID_CONFIG",
-                    key.name() + "=" + setting.text() + " " + e.getMessage(),
-                    "set a value of type "
-                            + key.type().name()
-                            + (range.isEmpty() ? "" : " (" + range + ")")
-                            + "; it was set "
-                            + originOf(key, setting.origin()));
+        Settings finish() {
+            Map<ConfigKey<?>, Object> values = new LinkedHashMap<>();
+            found.forEach(
+                    (key, setting) ->
+                            parse(key, setting.text()).ifPresent(value -> values.put(key, value)));
+            if (!problems.isEmpty()) {
+                throw StartRefusedException.all(problems);
+            }
+            return new Settings(found, values);
+        }
+
+        private Optional<Object> parse(ConfigKey<?> key, String text) {
+            String type = "set a value of type " + key.type().name();
+            String place = "; it was set " + places.get(key);
+            if (text.isEmpty()) {
+                // Also of a variable that a shell or a manifest left empty.
+                if (!key.defaultText().isEmpty()) {
+                    refuse(
+                            "INVALID_CONFIG",
+                            key.name() + " has an empty value",
+                            type + " or remove it (default " + key.defaultText() + ")" + place);
+                }
+                return Optional.empty();
+            }
+            try {
+                return Optional.of(key.type().parser().apply(text));
+            } catch (IllegalArgumentException e) {
+                String range = key.type().range();
+                Equivalent equivalent = equivalents.get(key);
+                String next =
+                        equivalent != null
+                                ? replacement(equivalent)
+                                : type + (range.isEmpty() ? "" : " (" + range + ")");
+                refuse(
+                        "INVALID_CONFIG",
+                        key.name() + "=" + text + " " + e.getMessage(),
+                        next + place);
+                return Optional.empty();
+            }
         }
     }
 
-    private static String originOf(ConfigKey<?> key, Origin origin) {
-        return switch (origin) {
-            case DEFAULT -> "by default";
-            case FILE -> "in the settings file";
-            case ENVIRONMENT -> "by " + key.variable();
-            case OVERRIDE -> "by --override";
-            case ALL_NODES, NODE -> "at runtime";
-        };
+    private static String didYouMean(Optional<String> meant) {
+        return meant.map(name -> " (did you mean " + name + "?)").orElse("");
+    }
+
+    private static String replacement(Equivalent equivalent) {
+        String action =
+                equivalent.settings().isEmpty()
+                        ? "remove it"
+                        : "write " + String.join(" and ", equivalent.settings());
+        return equivalent.note().isEmpty() ? action : action + "; " + equivalent.note();
     }
 }

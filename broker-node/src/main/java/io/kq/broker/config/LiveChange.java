@@ -1,8 +1,11 @@
 package io.kq.broker.config;
 
+import io.kq.broker.config.translation.KafkaTranslation;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.Suggestion;
+import io.kq.runtime.text.Property;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -24,7 +27,7 @@ public final class LiveChange {
                 KeyCatalog.ALL.stream()
                         .filter(known -> known.name().equals(name))
                         .findFirst()
-                        .orElseThrow(() -> unknown(name));
+                        .orElseThrow(() -> unknown(name, value));
         if (!KeyCatalog.LIVE.contains(key)) {
             throw new RejectedException(
                             ErrorCode.INVALID_CONFIG,
@@ -89,12 +92,12 @@ public final class LiveChange {
         }
     }
 
-    private static RejectedException unknown(String name) {
+    private static RejectedException unknown(String name, Optional<String> value) {
         RejectedException unknown =
                 new RejectedException(
                                 ErrorCode.UNKNOWN_CONFIG, "Unknown broker setting '" + name + "'.")
                         .with("name", name);
-        return KafkaSettings.meant(name)
+        return inPlaceOfKafkas(name, value)
                 .or(
                         () ->
                                 Suggestion.nearest(
@@ -102,5 +105,14 @@ public final class LiveChange {
                                         KeyCatalog.ALL.stream().map(ConfigKey::name).toList()))
                 .map(near -> unknown.with("suggestion", near))
                 .orElse(unknown);
+    }
+
+    /** With the value if a plain number would be in another unit. */
+    private static Optional<String> inPlaceOfKafkas(String name, Optional<String> value) {
+        boolean withValue = value.isPresent() && name.matches(".*\\.(hours|minutes)");
+        return new KafkaTranslation(List.of(Property.of(name, value.orElse(""))))
+                .of(name)
+                .flatMap(equivalent -> equivalent.settings().stream().findFirst())
+                .map(setting -> withValue ? setting : setting.substring(0, setting.indexOf('=')));
     }
 }

@@ -3,6 +3,8 @@ package io.kq.broker.config;
 import io.kq.runtime.io.FileProblem;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The node does not start, and a person has to do something about it. Printed as {@code error:
@@ -22,6 +24,9 @@ public final class StartRefusedException extends RuntimeException {
     private final String reason;
     private final String next;
 
+    /** Further problems that were found at the same time. */
+    private final transient List<StartRefusedException> others;
+
     /**
      * A refusal.
      *
@@ -30,10 +35,31 @@ public final class StartRefusedException extends RuntimeException {
      * @param next what to do about it
      */
     public StartRefusedException(int exitCode, String reason, String what, String next) {
+        this(exitCode, reason, what, next, List.of());
+    }
+
+    private StartRefusedException(
+            int exitCode,
+            String reason,
+            String what,
+            String next,
+            List<StartRefusedException> others) {
         super(what, null, false, false);
+        this.others = others;
         this.exitCode = exitCode;
         this.reason = reason;
         this.next = next;
+    }
+
+    /** The first of some problems, which prints all of them. */
+    static StartRefusedException all(List<StartRefusedException> problems) {
+        StartRefusedException first = problems.get(0);
+        return new StartRefusedException(
+                first.exitCode,
+                first.reason,
+                String.valueOf(first.getMessage()),
+                first.next,
+                List.copyOf(problems.subList(1, problems.size())));
     }
 
     /** A mistake in the settings. */
@@ -84,8 +110,16 @@ public final class StartRefusedException extends RuntimeException {
         return next;
     }
 
-    /** The two lines that a person sees. */
+    /** The two lines that a person sees, for each problem. */
     public String forPeople() {
-        return "error: " + getMessage() + ". [" + reason + "]\n  next: " + next;
+        return "error: "
+                + getMessage()
+                + ". ["
+                + reason
+                + "]\n  next: "
+                + next
+                + others.stream()
+                        .map(other -> "\n" + other.forPeople())
+                        .collect(Collectors.joining());
     }
 }

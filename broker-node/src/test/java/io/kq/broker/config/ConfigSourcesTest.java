@@ -4,12 +4,14 @@ import static io.kq.broker.config.NodeKeys.BROKER_SESSION_TIMEOUT;
 import static io.kq.broker.config.NodeKeys.NODE_ID;
 import static io.kq.broker.config.NodeKeys.NUM_PARTITIONS;
 import static io.kq.broker.config.NodeKeys.RACK_ID;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.kq.broker.config.Settings.Origin;
+import io.kq.runtime.text.SavedForms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,9 +58,11 @@ class ConfigSourcesTest {
                 refusal(() -> read("", Map.of("KQ_CONF_NUM_PARTITIONS", " ")));
         assertThat(refused.forPeople())
                 .isEqualTo(
-                        "error: num.partitions has an empty value. [INVALID_CONFIG]\n"
-                            + "  next: set a value of type number or remove it (default 1); it was"
-                            + " set by KQ_CONF_NUM_PARTITIONS");
+                        """
+                        error: num.partitions has an empty value. [INVALID_CONFIG]
+                          next: set a value of type number or remove it (default 1); it was \
+                        set by KQ_CONF_NUM_PARTITIONS\
+                        """);
         for (ConfigKey<?> key : KeyCatalog.ALL) {
             if (key.defaultText().isEmpty()) {
                 assertThat(read(key.name() + "=\n", Map.of()).find(key)).isEmpty();
@@ -90,11 +94,10 @@ class ConfigSourcesTest {
     @CsvSource({
         "num.partition,num.partitions",
         "node.di,node.id",
-        "broker.id,node.id",
-        "log.dirs,data.dirs",
-        "log.retention.hours,log.retention=168h",
-        "log.retention.ms,log.retention",
-        "controller.quorum.voters,metadata.peers"
+        "broker.id,node.id=1",
+        "log.dirs,data.dirs=1",
+        "log.retention.hours,log.retention=1h",
+        "log.retention.ms,log.retention=1ms"
     })
     void unknownKeyIsRefusedWithWhatWasMeant(String written, String meant) {
         StartRefusedException refusal = refusal(() -> read(written + "=1\n", Map.of()));
@@ -113,6 +116,7 @@ class ConfigSourcesTest {
     @CsvSource({
         "min.insync.replicas,kq configs --alter",
         "cluster.id,kq cluster id",
+        "controller.quorum.voters,metadata.peers",
         "group.consumer.assignors,group.remote.assignor"
     })
     void whatKafkaSetsHereIsRefusedWithWhereItIsSet(String written, String next) {
@@ -149,6 +153,55 @@ class ConfigSourcesTest {
                 refusal(() -> read("", Map.of("KQ_CONF_NUM_PARTITIONS", "0")));
         assertThat(refusal).hasMessage("num.partitions=0 is out of range (1 .. 10000)");
         assertThat(refusal.next()).contains("set by KQ_CONF_NUM_PARTITIONS");
+    }
+
+    @Test
+    void fileIsReadHoweverItWasSaved() throws IOException {
+        Path path = directory.resolve("saved");
+        for (byte[] form : SavedForms.of("# first node\nRack.ID = K\u00f6ln\n").values()) {
+            Files.write(path, form);
+            assertThat(
+                            ConfigSources.ofNode()
+                                    .read(Optional.of(path), Map.of(), List.of())
+                                    .find(RACK_ID))
+                    .contains("K\u00f6ln");
+        }
+        Files.writeString(path, "# K\u00f6ln\nrack.id=K\u00f6ln", ISO_8859_1);
+        assertThat(refusal(() -> ConfigSources.load(Optional.of(path))))
+                .hasMessageStartingWith(path + " line 2: it is not UTF-8");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "data.dirs=kq-data   # fast disk",
+                "data.dirs=\"kq data\"",
+                "data.dirs=D:\\kq",
+                "log.retention=1M"
+            })
+    void valueThatIsNotWhatItLooksLikeIsRefusedWithItsLine(String line) {
+        assertThat(refusal(() -> read("node.id=0\n" + line, Map.of())).forPeople())
+                .contains("kq.properties line 2", "[INVALID_CONFIG]");
+    }
+
+    @Test
+    void allProblemsAreReportedAtOnce() {
+        String file =
+                """
+                log.retention.hours=720
+                num.io.threads=8
+                process.roles=broker,controller
+                num.partitions=0
+                node.di=1\
+                """;
+        assertThat(refusal(() -> read(file, Map.of())).forPeople())
+                .contains(
+                        "line 1 (did you mean log.retention=720h?)",
+                        "line 2: kq does not need",
+                        "write process.roles=auto",
+                        "line 3",
+                        "line 4",
+                        "line 5");
     }
 
     @Test

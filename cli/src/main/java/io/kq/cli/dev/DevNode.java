@@ -1,5 +1,6 @@
 package io.kq.cli.dev;
 
+import io.kq.runtime.text.PropertiesFile;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -87,13 +88,11 @@ record DevNode(
         StringBuilder text = new StringBuilder();
         text.append("# Written by `kq dev` at each start: changes here are lost.\n");
         text.append("# A setting for all nodes: kq dev --override KEY=VALUE\n");
-        settings(all).forEach((key, value) -> text.append(key + "=" + escaped(value) + "\n"));
+        settings(all)
+                .forEach(
+                        (key, value) ->
+                                text.append(key + "=" + PropertiesFile.escape(value) + "\n"));
         return text.toString();
-    }
-
-    /** As the value in a Java properties file; Windows' separators of paths would be escapes. */
-    private static String escaped(String value) {
-        return value.replace("\\", "\\\\");
     }
 
     /** The nodes {@code 0} to {@code brokers - 1}, the first {@code voters} of them voting. */

@@ -67,8 +67,17 @@ public final class ServerCommand {
     /** {@code kq server check-config}. */
     @Command(
             customSynopsis = "kq server check-config FILE",
-            description = {"", "Validate a node's settings: exit 0 if they are valid, 2 if not."},
-            footer = {"", "Example:", "  kq server check-config kq.properties"})
+            description = {
+                "",
+                "Validate a node's settings: exit 0 if they are valid, 2 if not.",
+                "For a Kafka broker's file, also print the equivalent settings."
+            },
+            footer = {
+                "",
+                "Examples:",
+                "  kq server check-config kq.properties",
+                "  kq server check-config server.properties > kq.properties"
+            })
     public static final class CheckConfig implements Callable<Integer> {
 
         private final Shell shell;

@@ -68,6 +68,23 @@ public record PropertiesFile(List<Property> properties, List<String> warnings) {
         return new PropertiesFile(List.copyOf(byKey.values()), warnings);
     }
 
+    /** Writes a value so that it is read back as it is, and is not ambiguous. */
+    public static String escape(String value) {
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < value.length(); i++) {
+            char c = value.charAt(i);
+            boolean atEdge = i == 0 || i == value.length() - 1;
+            if (c < ' ' || (atEdge && TextFile.isBlank(c))) {
+                text.append("\\u").append(HexFormat.of().toHexDigits(c));
+                continue;
+            }
+            boolean startsWord = i == 0 || TextFile.isBlank(value.charAt(i - 1));
+            boolean marker = c == '#' || value.startsWith("//", i) || QUOTES.indexOf(c) >= 0;
+            text.append(c == '\\' || (startsWord && marker) ? "\\" : "").append(c);
+        }
+        return text.toString();
+    }
+
     /** No key starts with the comment markers of INI files or Java either. */
     private static boolean isSkipped(Line line) {
         String text = withoutIndent(line.text());

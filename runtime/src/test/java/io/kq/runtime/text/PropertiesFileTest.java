@@ -94,6 +94,22 @@ class PropertiesFileTest {
     }
 
     @Test
+    void escapedValueIsReadBack() throws InputException {
+        long seed = Long.getLong("kq.seed", 1);
+        RandomSource random = RandomSource.seeded(seed);
+        for (int round = 0; round < 5_000; round++) {
+            StringBuilder value = new StringBuilder();
+            for (int i = random.nextInt(8); i > 0; i--) {
+                value.append("au #/\\\"'=".charAt(random.nextInt(9)));
+            }
+            Property read =
+                    parse("k=" + PropertiesFile.escape(value.toString())).properties().get(0);
+            assertThat(read.value()).as("-Dkq.seed=%d", seed).isEqualTo(value.toString());
+            assertThat(read.ambiguity()).as("-Dkq.seed=%d: %s", seed, value).isEmpty();
+        }
+    }
+
+    @Test
     void readsWhatJavaReads() throws IOException {
         long seed = Long.getLong("kq.seed", 1);
         RandomSource random = RandomSource.seeded(seed);

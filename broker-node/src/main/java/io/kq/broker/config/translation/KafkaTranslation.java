@@ -1,0 +1,227 @@
+package io.kq.broker.config.translation;
+
+import static java.util.Map.entry;
+
+import io.kq.runtime.text.PropertiesFile;
+import io.kq.runtime.text.Property;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The equivalents of the Kafka broker settings in one file, with the file's values. */
+public final class KafkaTranslation {
+
+    /** Another name for a setting, and the unit that Kafka's name implies. */
+    private record Renamed(String key, String unit) {}
+
+    private static final Map<String, Renamed> NODE_SETTINGS =
+            Map.ofEntries(
+                    renamed("broker.id", "node.id", ""),
+                    renamed("broker.rack", "rack.id", ""),
+                    renamed("log.retention.hours", "log.retention", "h"),
+                    renamed("log.retention.minutes", "log.retention", "m"),
+                    renamed("log.retention.ms", "log.retention", "ms"),
+                    renamed("offsets.retention.minutes", "offsets.retention", "m"),
+                    renamed("message.max.bytes", "max.message.bytes", ""),
+                    renamed("replica.lag.time.max.ms", "replica.lag.time.max", "ms"),
+                    renamed("broker.session.timeout.ms", "broker.session.timeout", "ms"),
+                    renamed("broker.heartbeat.interval.ms", "broker.heartbeat.interval", "ms"),
+                    renamed(
+                            "controller.quorum.election.timeout.ms",
+                            "metadata.election.timeout",
+                            "ms"),
+                    renamed("ssl.client.auth", "tls.client.auth", ""),
+                    renamed("sasl.oauthbearer.expected.issuer", "auth.jwt.issuer", ""),
+                    renamed("sasl.oauthbearer.expected.audience", "auth.jwt.audience", ""),
+                    renamed("sasl.oauthbearer.sub.claim.name", "auth.jwt.claim", ""));
+
+    /** Defaults of topic configs, which a node has no setting for. */
+    private static final Map<String, Renamed> TOPIC_CONFIGS =
+            Map.ofEntries(
+                    renamed("min.insync.replicas", "min.insync.replicas", ""),
+                    renamed("compression.type", "compression.type", ""),
+                    renamed("compression.gzip.level", "compression.gzip.level", ""),
+                    renamed("compression.lz4.level", "compression.lz4.level", ""),
+                    renamed("compression.zstd.level", "compression.zstd.level", ""),
+                    renamed("log.cleanup.policy", "cleanup.policy", ""),
+                    renamed("log.roll.ms", "segment.ms", ""),
+                    renamed("log.roll.hours", "segment.ms", "h"),
+                    renamed("log.flush.interval.messages", "flush.messages", ""),
+                    renamed("log.flush.interval.ms", "flush.ms", ""),
+                    renamed("log.cleaner.delete.retention.ms", "delete.retention.ms", ""),
+                    renamed("log.cleaner.min.cleanable.ratio", "min.cleanable.dirty.ratio", ""),
+                    renamed("log.cleaner.min.compaction.lag.ms", "min.compaction.lag.ms", ""),
+                    renamed("log.cleaner.max.compaction.lag.ms", "max.compaction.lag.ms", ""),
+                    renamed("log.message.timestamp.type", "message.timestamp.type", ""),
+                    renamed(
+                            "log.message.timestamp.before.max.ms",
+                            "message.timestamp.before.max.ms",
+                            ""),
+                    renamed(
+                            "log.message.timestamp.after.max.ms",
+                            "message.timestamp.after.max.ms",
+                            ""));
+
+    /** Where several settings mean the same, those that take precedence over a key. */
+    private static final Map<String, List<String>> OVERRIDDEN_BY =
+            Map.of(
+                    "log.retention.hours", List.of("log.retention.ms", "log.retention.minutes"),
+                    "log.retention.minutes", List.of("log.retention.ms"),
+                    "log.roll.hours", List.of("log.roll.ms"),
+                    "log.dir", List.of("log.dirs"),
+                    "broker.id", List.of("node.id"),
+                    "controller.quorum.bootstrap.servers", List.of("controller.quorum.voters"));
+
+    private static final String LISTENER_PREFIX =
+            "^listener\\.name\\.[^.]+\\.((plain|gssapi|oauthbearer|scram-sha-\\d+)\\.)?";
+
+    private final List<Property> properties;
+    private final Map<String, String> values = new HashMap<>();
+    private final KafkaListeners listeners;
+
+    public KafkaTranslation(List<Property> properties) {
+        this.properties = List.copyOf(properties);
+        properties.forEach(property -> values.put(property.key(), property.value().strip()));
+        this.listeners = new KafkaListeners(values);
+    }
+
+    private static Map.Entry<String, Renamed> renamed(String kafkas, String key, String unit) {
+        return entry(kafkas, new Renamed(key, unit));
+    }
+
+    /** Empty if the key is not Kafka's, or means the same to a node with the file's value. */
+    public Optional<Equivalent> of(String key) {
+        String value = values.getOrDefault(key, "");
+        for (String stronger : OVERRIDDEN_BY.getOrDefault(key, List.of())) {
+            if (!values.getOrDefault(stronger, "").isEmpty()) {
+                return Optional.of(Equivalent.none(stronger + " overrides it"));
+            }
+        }
+        String plain = key.replaceFirst(LISTENER_PREFIX, "");
+        return special(plain, value)
+                .or(
+                        () ->
+                                Optional.ofNullable(NODE_SETTINGS.get(plain))
+                                        .map(to -> Equivalent.of(to.key(), withUnit(value, to))))
+                .or(
+                        () ->
+                                Optional.ofNullable(TOPIC_CONFIGS.get(plain))
+                                        .map(to -> topicConfig(value, to)))
+                .or(() -> DroppedSettings.reason(plain).map(Equivalent::none))
+                .or(
+                        () ->
+                                plain.equals(key)
+                                        ? Optional.empty()
+                                        : Optional.of(
+                                                Equivalent.none(
+                                                        "kq has no settings for a single"
+                                                                + " listener")));
+    }
+
+    /** Any negative time is unlimited to Kafka. */
+    private static String withUnit(String value, Renamed to) {
+        if (to.unit().isEmpty() || !value.matches("-?\\d+")) {
+            return value;
+        }
+        return value.startsWith("-") ? "-1" : value + to.unit();
+    }
+
+    private static Equivalent topicConfig(String value, Renamed to) {
+        String text = value.contains(",") ? "[" + value + "]" : withUnit(value, to);
+        return Equivalent.none(
+                "it is a topic config in kq, so set it on each topic: kq configs --alter --topic T"
+                        + " --add-config "
+                        + to.key()
+                        + "="
+                        + text);
+    }
+
+    private Optional<Equivalent> special(String key, String value) {
+        String lower = value.toLowerCase(Locale.ROOT);
+        return switch (key) {
+            case "listeners" -> listeners.listeners();
+            case "advertised.listeners" -> listeners.advertised();
+            case "controller.quorum.voters", "controller.quorum.bootstrap.servers" ->
+                    Optional.of(listeners.peers(value));
+            case "process.roles" ->
+                    Optional.of(
+                                    Equivalent.of(key, "auto")
+                                            .withNote(
+                                                    "a node is a voter if metadata.peers lists it,"
+                                                            + " and is always a broker"))
+                            .filter(roles -> lower.contains("controller"));
+            case "log.dirs", "log.dir" ->
+                    Optional.of(
+                            Equivalent.of("data.dirs", value)
+                                    .withNote(
+                                            "kq cannot open Kafka's data: the directories must be"
+                                                    + " empty (docs/migration.md)"));
+            case "log.flush.interval.messages" ->
+                    Optional.of(Equivalent.of("flush", "fsync")).filter(flush -> value.equals("1"));
+            case "group.coordinator.rebalance.protocols" ->
+                    Optional.of(
+                            Equivalent.of(
+                                    "group.consumer.enabled",
+                                    String.valueOf(lower.contains("consumer"))));
+            case "authorizer.class.name" ->
+                    Optional.of(
+                            Equivalent.of("authorization.enabled", String.valueOf(!value.isEmpty()))
+                                    .withNote("kq has only its own ACLs"));
+            case "sasl.enabled.mechanisms" ->
+                    Optional.of(
+                            Equivalent.of(
+                                            "auth.password.enabled",
+                                            String.valueOf(
+                                                    lower.contains("plain")
+                                                            || lower.contains("scram")))
+                                    .withNote(
+                                            "this enables PLAIN and SCRAM; auth.jwks.url enables"
+                                                    + " OAUTHBEARER; kq has no GSSAPI"));
+            case "sasl.oauthbearer.jwks.endpoint.url" ->
+                    Optional.of(
+                            Equivalent.of(
+                                    value.startsWith("file:") ? "auth.jwks.file" : "auth.jwks.url",
+                                    value.replaceFirst("^file:(//)?", "")));
+            default -> Optional.empty();
+        };
+    }
+
+    /**
+     * The lines of a node's settings file. Each setting of the original appears in it, as a setting
+     * or in a comment. Empty if the original has nothing of Kafka's.
+     *
+     * @param isNodeSetting whether a node has the key
+     */
+    public List<String> file(Predicate<String> isNodeSetting) {
+        if (properties.stream().allMatch(property -> of(property.key()).isEmpty())) {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>();
+        for (Property property : properties) {
+            String key = property.key();
+            Equivalent equivalent =
+                    of(key).orElseGet(
+                                    () ->
+                                            isNodeSetting.test(key)
+                                                    ? Equivalent.of(key, property.value().strip())
+                                                    : Equivalent.none("unknown setting"));
+            if (property.ambiguity().isPresent() && !equivalent.settings().isEmpty()) {
+                equivalent = Equivalent.none("not translated: " + property.ambiguity().get());
+            }
+            if (!equivalent.note().isEmpty()) {
+                lines.add("# " + (key + ": " + equivalent.note()).replaceAll("\\R", " "));
+            }
+            equivalent.settings().forEach(setting -> lines.add(line(setting)));
+        }
+        return lines;
+    }
+
+    private static String line(String setting) {
+        int equals = setting.indexOf('=') + 1;
+        return setting.substring(0, equals) + PropertiesFile.escape(setting.substring(equals));
+    }
+}
