@@ -126,7 +126,7 @@ public final class ConfigsCommand implements Callable<Integer> {
 
     private Session open() {
         Session session = Session.open(shell, global, OutputFormat.values());
-        changes.warnings().forEach(warning -> session.notice("WARNING: " + warning));
+        changes.warnings().forEach(session::warn);
         return session;
     }
 

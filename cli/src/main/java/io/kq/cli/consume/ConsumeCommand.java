@@ -14,12 +14,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code kq consume}: a topic to standard output. Kafka's {@code kafka-console-consumer}. */
@@ -62,6 +64,8 @@ public final class ConsumeCommand implements Callable<Integer> {
     @ArgGroup(validate = false, heading = "%nConsumer settings:%n", order = 5)
     private Reading reading = new Reading();
 
+    @Mixin private FormatterOptions formatter = new FormatterOptions();
+
     @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)
     private GlobalOptions global = new GlobalOptions();
 
@@ -102,7 +106,8 @@ public final class ConsumeCommand implements Callable<Integer> {
                     "print.timestamp, print.partition, print.offset,",
                     "print.headers, print.key, print.value: true or",
                     "false; key.separator=X (default: tab),",
-                    "line.separator=X, null.literal=X",
+                    "line.separator=X, null.literal=X,",
+                    "key.deserializer=CLASS, value.deserializer=CLASS",
                     "Repeatable."
                 })
         List<String> properties = new ArrayList<>();
@@ -171,12 +176,13 @@ public final class ConsumeCommand implements Callable<Integer> {
             if (start.fromBeginning) {
                 properties.requireNoOtherStart();
             }
+            RecordWriter writer = writer(session);
             ConsumeRun.Source reads =
                     properties
                             .group(group.id)
                             .map(member -> member(session, properties, member, include))
                             .orElseGet(() -> all(session, properties, include));
-            RecordWriter writer = writer(session.format());
+
             if (printing.decodeKeys || printing.decodeValues) {
                 writer =
                         new DecodedRecords(
@@ -231,8 +237,10 @@ public final class ConsumeCommand implements Callable<Integer> {
         }
     }
 
-    private RecordWriter writer(OutputFormat format) {
-        boolean plain = printing.properties.isEmpty() && printing.format == null;
+    private RecordWriter writer(Session session) {
+        OutputFormat format = session.format();
+        Map<String, String> properties = formatter.properties(session, printing.properties);
+        boolean plain = properties.isEmpty() && printing.format == null;
         if (format.isJson()) {
             if (!plain) {
                 throw CommandFailure.usage("-o json cannot be combined with -f or --property");
@@ -240,11 +248,12 @@ public final class ConsumeCommand implements Callable<Integer> {
             return new JsonRecords(format == OutputFormat.JSON);
         }
         if (printing.format != null) {
-            if (!printing.properties.isEmpty()) {
+            if (!properties.isEmpty()) {
                 throw CommandFailure.usage("-f cannot be combined with --property");
             }
             return new FormatString(printing.format);
         }
-        return new KafkaLines(KafkaProperties.parse("--property", printing.properties));
+        return new KafkaLines(
+                properties, formatter.skipOnError ? Optional.of(session::warn) : Optional.empty());
     }
 }

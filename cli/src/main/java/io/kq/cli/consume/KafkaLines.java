@@ -10,12 +10,16 @@ import io.kq.client.RecordHeader;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The lines of Kafka's {@code DefaultMessageFormatter}: the value, and before it what {@code
- * print.*} asks for, in its order. Keys and values are written as the bytes they are.
+ * print.*} asks for, in its order. Keys and values are written as the bytes they are, unless a
+ * deserializer is named.
  */
 final class KafkaLines implements RecordWriter {
 
@@ -30,7 +34,10 @@ final class KafkaLines implements RecordWriter {
                     "key.separator",
                     "line.separator",
                     "headers.separator",
-                    "null.literal");
+                    "null.literal",
+                    "key.deserializer",
+                    "value.deserializer",
+                    "headers.deserializer");
 
     private final boolean timestamp;
     private final boolean partition;
@@ -42,13 +49,25 @@ final class KafkaLines implements RecordWriter {
     private final byte[] lineSeparator;
     private final byte[] headersSeparator;
     private final byte[] nullLiteral;
+    private final UnaryOperator<byte[]> keyText;
+    private final UnaryOperator<byte[]> valueText;
+    private final UnaryOperator<byte[]> headerText;
+    private final Optional<Consumer<String>> skipped;
 
     /** Whether something stands before the next field of the line that is being written. */
     private boolean continued;
 
-    /** Of properties such as {@code print.key=true}, checked here. */
-    KafkaLines(Map<String, String> properties) {
-        properties.forEach(KafkaLines::check);
+    /**
+     * Of properties such as {@code print.key=true}, checked here.
+     *
+     * @param skipped is told of each record that a deserializer rejects; empty: that is an error
+     */
+    KafkaLines(Map<String, String> properties, Optional<Consumer<String>> skipped) {
+        properties.keySet().forEach(KafkaLines::check);
+        this.skipped = skipped;
+        keyText = deserializer(properties, "key.deserializer");
+        valueText = deserializer(properties, "value.deserializer");
+        headerText = deserializer(properties, "headers.deserializer");
         timestamp = flag(properties, "print.timestamp", false);
         partition = flag(properties, "print.partition", false);
         offset = flag(properties, "print.offset", false);
@@ -61,16 +80,12 @@ final class KafkaLines implements RecordWriter {
         nullLiteral = bytes(properties, "null.literal", "null");
     }
 
-    private static void check(String property, String value) {
-        if (property.endsWith(".deserializer")) {
-            boolean bytesAsTheyAre =
-                    value.endsWith(".StringDeserializer")
-                            || value.endsWith(".ByteArrayDeserializer");
-            if (!bytesAsTheyAre) {
-                throw CommandFailure.usage(
-                        property + ": " + value + " is not supported; kq prints raw bytes");
-            }
-        } else if (!KNOWN.contains(property)) {
+    private static UnaryOperator<byte[]> deserializer(Map<String, String> properties, String name) {
+        return KafkaDeserializer.named(name, properties.getOrDefault(name, ""));
+    }
+
+    private static void check(String property) {
+        if (!KNOWN.contains(property)) {
             throw CommandFailure.usage("unknown property '" + property + "' of --property")
                     .didYouMean(DidYouMean.among(KNOWN, property));
         }
@@ -94,6 +109,23 @@ final class KafkaLines implements RecordWriter {
 
     @Override
     public void write(Terminal terminal, ConsumerRecord record) {
+        // Converted first, so that a record that fails leaves no partial line.
+        byte[] keyBytes;
+        byte[] valueBytes;
+        List<byte[]> headerValues;
+        try {
+            keyBytes = text(keyText, key ? record.key() : null);
+            valueBytes = text(valueText, value ? record.value() : null);
+            headerValues =
+                    headers
+                            ? record.headers().stream()
+                                    .map(one -> text(headerText, one.value()))
+                                    .toList()
+                            : List.of();
+        } catch (IllegalArgumentException e) {
+            rejected(record, e);
+            return;
+        }
         continued = false;
         if (timestamp) {
             field(terminal, timestamp(record));
@@ -105,15 +137,33 @@ final class KafkaLines implements RecordWriter {
             field(terminal, ("Offset:" + record.offset()).getBytes(UTF_8));
         }
         if (headers) {
-            headers(terminal, record.headers());
+            headers(terminal, record.headers(), headerValues);
         }
         if (key) {
-            field(terminal, orNull(record.key()));
+            field(terminal, keyBytes);
         }
         if (value) {
-            field(terminal, orNull(record.value()));
+            field(terminal, valueBytes);
         }
         terminal.write(lineSeparator);
+    }
+
+    private void rejected(ConsumerRecord record, IllegalArgumentException cause) {
+        String problem =
+                "Cannot deserialize "
+                        + record.topic()
+                        + "-"
+                        + record.partition()
+                        + " offset "
+                        + record.offset()
+                        + ": "
+                        + cause.getMessage()
+                        + ".";
+        skipped.orElseThrow(
+                        () ->
+                                CommandFailure.local("UNREADABLE_RECORD", problem, cause)
+                                        .next("add --skip-message-on-error to skip such records"))
+                .accept(problem);
     }
 
     private static byte[] timestamp(ConsumerRecord record) {
@@ -125,7 +175,7 @@ final class KafkaLines implements RecordWriter {
                 .getBytes(UTF_8);
     }
 
-    private void headers(Terminal terminal, List<RecordHeader> list) {
+    private void headers(Terminal terminal, List<RecordHeader> list, List<byte[]> values) {
         if (list.isEmpty()) {
             field(terminal, "NO_HEADERS".getBytes(UTF_8));
             return;
@@ -138,7 +188,7 @@ final class KafkaLines implements RecordWriter {
                 terminal.write(headersSeparator);
                 terminal.write(name);
             }
-            terminal.write(orNull(list.get(i).value()));
+            terminal.write(values.get(i));
         }
     }
 
@@ -150,7 +200,7 @@ final class KafkaLines implements RecordWriter {
         continued = true;
     }
 
-    private byte[] orNull(byte @Nullable [] bytes) {
-        return bytes == null ? nullLiteral : bytes;
+    private byte[] text(UnaryOperator<byte[]> deserializer, byte @Nullable [] bytes) {
+        return bytes == null ? nullLiteral : deserializer.apply(bytes);
     }
 }

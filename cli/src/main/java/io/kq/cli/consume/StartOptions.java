@@ -2,7 +2,6 @@ package io.kq.cli.consume;
 
 import io.kq.cli.failure.CommandFailure;
 import io.kq.cli.shell.Moment;
-import io.kq.cli.shell.Quantity;
 import io.kq.client.KqConsumer.Position;
 import io.kq.runtime.Clock;
 import org.jspecify.annotations.Nullable;
@@ -120,9 +119,8 @@ final class StartOptions {
 
     /** A number with a unit is how long ago, all else a point in time. */
     private static long moment(String text, Clock clock) {
-        boolean hasUnit = !text.isEmpty() && Character.isLetter(text.charAt(text.length() - 1));
-        if (hasUnit && !text.contains("T")) {
-            return clock.epochMillis() - Quantity.duration("--since", text).toMillis();
+        if (Moment.isDuration(text)) {
+            return Moment.ago("--since", text, clock.epochMillis());
         }
         return Moment.parse("--since", text);
     }

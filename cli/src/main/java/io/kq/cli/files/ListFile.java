@@ -1,21 +1,23 @@
 package io.kq.cli.files;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.gson.Strictness;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.MalformedJsonException;
 import io.kq.cli.failure.CommandFailure;
 import io.kq.cli.failure.ExitCode;
-import io.kq.runtime.io.FileProblem;
+import io.kq.cli.shell.UserFiles;
+import io.kq.runtime.text.TextFile;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
+import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,9 +32,14 @@ final class ListFile {
     /** gson's reader tells the line it is at in no other way than as text. */
     private static final Pattern LINE = Pattern.compile(" at line (\\d+) column");
 
+    private static final int BYTES_MAX = 64 << 20;
+
     private final Path file;
     private final JsonReader json;
     private final Form form;
+
+    /** The fields of the item that is being read. */
+    private final Set<String> itemFields = new HashSet<>();
 
     /**
      * What such a file looks like.
@@ -60,16 +67,22 @@ final class ListFile {
      * @throws CommandFailure it cannot be read, or is not such a file, or its list is empty
      */
     static void read(Path file, Form form, ItemReader items) {
-        try (Reader text = Files.newBufferedReader(file, UTF_8);
-                JsonReader json = new JsonReader(text)) {
+        try (JsonReader json = new JsonReader(new StringReader(text(file)))) {
             json.setStrictness(Strictness.STRICT);
             new ListFile(file, json, form).readAll(items);
         } catch (IOException e) {
-            throw CommandFailure.local("FILE_NOT_READABLE", "cannot read " + file, e)
-                    .withDetail(FileProblem.of(e))
-                    .withExitCode(ExitCode.USAGE)
-                    .next("check the path");
+            throw UserFiles.unreadable(file, e);
         }
+    }
+
+    /** With LF, by which gson counts lines. */
+    private static String text(Path file) throws IOException {
+        TextFile content = TextFile.read(file, BYTES_MAX);
+        StringJoiner text = new StringJoiner("\n");
+        for (TextFile.Line line : content.lines()) {
+            text.add(content.textOf(line));
+        }
+        return text.toString();
     }
 
     private void readAll(ItemReader items) throws IOException {
@@ -80,28 +93,51 @@ final class ListFile {
                 | EOFException
                 | IllegalStateException
                 | NumberFormatException e) {
-            throw refused("it is not JSON in the expected format");
+            throw refused("it is not JSON in the expected format: " + cause(e));
         }
         if (count == 0) {
             throw refused("it lists no " + form.item());
         }
     }
 
+    private String cause(Exception e) {
+        if (e instanceof EOFException) {
+            return "it ends too early";
+        } else if (e instanceof MalformedJsonException) {
+            return "look for a comment, a missing or extra comma, or quotes other than \"";
+        }
+        return "the value of " + json.getPath() + " has the wrong type or is out of range";
+    }
+
+    /** The name of the item's next field, in lower case. */
+    String nextField() throws IOException {
+        return nextField(itemFields);
+    }
+
+    private String nextField(Set<String> seen) throws IOException {
+        String name = json.nextName().toLowerCase(Locale.ROOT);
+        if (!seen.add(name)) {
+            throw refused("\"" + name + "\" is given twice");
+        }
+        return name;
+    }
+
     private int readDocument(ItemReader items) throws IOException {
-        boolean listed = false;
+        Set<String> fields = new HashSet<>();
         int count = 0;
         json.beginObject();
         while (json.hasNext()) {
-            String field = json.nextName();
+            String field = nextField(fields);
             if (field.equals("version")) {
                 if (json.nextLong() != 1) {
                     throw refused("its version is not 1");
                 }
             } else if (field.equals(form.list())) {
-                listed = true;
+
                 json.beginArray();
                 while (json.hasNext()) {
                     json.beginObject();
+                    itemFields.clear();
                     items.read(this, json);
                     json.endObject();
                     count++;
@@ -112,7 +148,7 @@ final class ListFile {
             }
         }
         json.endObject();
-        if (!listed) {
+        if (!fields.contains(form.list())) {
             throw refused("\"" + form.list() + "\" is missing");
         }
         if (json.peek() != JsonToken.END_DOCUMENT) {

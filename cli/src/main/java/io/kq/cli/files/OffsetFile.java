@@ -41,7 +41,7 @@ public final class OffsetFile {
         Integer partition = null;
         Long offset = null;
         while (json.hasNext()) {
-            String field = json.nextName();
+            String field = file.nextField();
             switch (field) {
                 case "topic" -> topic = json.nextString();
                 case "partition" -> partition = json.nextInt();

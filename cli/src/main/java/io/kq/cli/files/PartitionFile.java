@@ -40,7 +40,7 @@ public final class PartitionFile {
         String topic = null;
         Integer partition = null;
         while (json.hasNext()) {
-            String field = json.nextName();
+            String field = file.nextField();
             switch (field) {
                 case "topic" -> topic = json.nextString();
                 case "partition" -> partition = json.nextInt();

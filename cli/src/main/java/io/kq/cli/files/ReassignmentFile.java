@@ -46,7 +46,7 @@ public final class ReassignmentFile {
         Integer partition = null;
         List<Integer> replicas = null;
         while (json.hasNext()) {
-            String field = json.nextName();
+            String field = file.nextField();
             switch (field) {
                 case "topic" -> topic = json.nextString();
                 case "partition" -> partition = json.nextInt();

@@ -32,7 +32,7 @@ public final class TopicFile {
     private static String topic(ListFile file, JsonReader json) throws IOException {
         String topic = null;
         while (json.hasNext()) {
-            String field = json.nextName();
+            String field = file.nextField();
             if (!field.equals("topic")) {
                 throw file.unknown(field);
             }

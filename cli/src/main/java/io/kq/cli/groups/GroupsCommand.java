@@ -172,7 +172,7 @@ public final class GroupsCommand implements Callable<Integer> {
         } else if (!action.removedMembers.isEmpty()) {
             MemberRemoval.run(session, selection.one("--remove-member"), action.removedMembers);
         } else {
-            new OffsetReset(session, selection.one("--reset-offsets"), reset).run(scope);
+            new GroupResets(session, selection, reset).run(scope);
         }
     }
 

@@ -43,7 +43,7 @@ final class ResetOptions {
     @Option(
             names = "--from-file",
             paramLabel = "FILE",
-            description = "Offsets from a file with lines of topic,partition,offset.")
+            description = "Offsets from a CSV file: [group,]topic,partition,offset.")
     @Nullable Path fromFile;
 
     @Option(names = "--dry-run", description = "Only show the new offsets. The default.")

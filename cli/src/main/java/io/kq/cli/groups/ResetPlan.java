@@ -1,21 +1,16 @@
 package io.kq.cli.groups;
 
 import io.kq.cli.failure.CommandFailure;
-import io.kq.cli.files.OffsetLines;
 import io.kq.cli.shell.Moment;
-import io.kq.cli.shell.Quantity;
 import io.kq.cli.shell.Session;
 import io.kq.client.KqConsumer.Position;
 import io.kq.protocol.TopicPartition;
-import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /** Which offset each partition is reset to. */
 final class ResetPlan {
@@ -38,8 +33,8 @@ final class ResetPlan {
     }
 
     /** What a file says; the partitions need not be named otherwise. */
-    static SortedMap<TopicPartition, Long> ofFile(Session session, OffsetLines lines) {
-        SortedMap<TopicPartition, Long> wanted = lines.offsets();
+    static SortedMap<TopicPartition, Long> ofFile(
+            Session session, SortedMap<TopicPartition, Long> wanted) {
         return new ResetPlan(session, Map.of(), new TreeSet<>(wanted.keySet())).within(wanted);
     }
 
@@ -71,30 +66,10 @@ final class ResetPlan {
         if (datetime != null) {
             return Moment.parse("--to-datetime", datetime);
         }
-        long now = session.terminal().clock().epochMillis();
-        Duration ago = duration(options.byDuration);
-        return ago.compareTo(Duration.ofMillis(now)) > 0 ? 0 : now - ago.toMillis();
-    }
-
-    private static Duration duration(@Nullable String text) {
-        Duration ago = parsed(String.valueOf(text));
-        if (ago.isNegative()) {
-            throw CommandFailure.usage("--by-duration: '" + text + "' must not be negative");
-        }
-        return ago;
-    }
-
-    /** As Kafka writes it, or as kq does. */
-    private static Duration parsed(String typed) {
-        if (typed.startsWith("P") || typed.startsWith("-P")) {
-            try {
-                return Duration.parse(typed);
-            } catch (DateTimeParseException e) {
-                throw CommandFailure.usage(
-                        "--by-duration: '" + typed + "' is not a duration such as P1DT2H3M4S");
-            }
-        }
-        return Quantity.duration("--by-duration", typed);
+        return Moment.ago(
+                "--by-duration",
+                String.valueOf(options.byDuration),
+                session.terminal().clock().epochMillis());
     }
 
     /** A moment after the last record: the end. */

@@ -1,12 +1,8 @@
 package io.kq.cli.produce;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.kq.client.ProducerRecord;
 import io.kq.protocol.RejectedException;
 import io.kq.serde.Serializer;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +10,11 @@ import org.jspecify.annotations.Nullable;
 record EncodedLines(
         RecordFormat plain, Optional<Serializer<String>> keys, Optional<Serializer<String>> values)
         implements RecordFormat {
+
+    @Override
+    public boolean skips(byte[] line) {
+        return plain.skips(line) || (values.isPresent() && RecordFormat.isBlank(line));
+    }
 
     @Override
     public ProducerRecord parse(byte[] line) throws UnreadableLineException {
@@ -39,9 +40,7 @@ record EncodedLines(
         try {
             return serializer
                     .get()
-                    .serialize(topic, UTF_8.newDecoder().decode(ByteBuffer.wrap(json)).toString());
-        } catch (CharacterCodingException e) {
-            throw new UnreadableLineException("its " + part + " is not UTF-8 text");
+                    .serialize(topic, RecordFormat.text("its " + part, json, 0, json.length));
         } catch (RejectedException mismatch) {
             throw new UnreadableLineException(
                     "its " + part + " does not match the schema: " + mismatch.getMessage());

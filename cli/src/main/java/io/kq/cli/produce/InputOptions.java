@@ -3,10 +3,13 @@ package io.kq.cli.produce;
 import io.kq.cli.failure.CommandFailure;
 import io.kq.cli.failure.DidYouMean;
 import io.kq.cli.shell.KafkaProperties;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -49,13 +52,37 @@ final class InputOptions {
             description = {"The same as parse.key=true and", "key.separator=X."})
     @Nullable String keySeparator;
 
-    /**
-     * The format that the options ask for.
-     *
-     * @param key of every record, or null
-     */
-    RecordFormat format(String topic, int partition, byte @Nullable [] key) {
-        Map<String, String> asked = KafkaProperties.parse("--property", properties);
+    @Option(
+            names = "--raw",
+            description = {
+                "Keep every byte but the LF that ends a line.",
+                "Default: CRLF and a byte order mark are removed,",
+                "and UTF-16 becomes UTF-8."
+            })
+    boolean raw;
+
+    @Option(
+            names = "--reader-config",
+            paramLabel = "FILE",
+            description = "A properties file with values for --property.")
+    @Nullable Path file;
+
+    /** Whether records may be any bytes, so that those that are not text cause only a warning. */
+    boolean isPlain() {
+        return inputFormat.equals("lines");
+    }
+
+    /** The format that the options ask for. */
+    RecordFormat format(Destination to, Consumer<String> warnings) {
+        Map<String, String> asked = new LinkedHashMap<>();
+        if (file != null) {
+            asked.putAll(KafkaProperties.load(file, KafkaProperties::isPunctuation, warnings));
+        }
+        asked.putAll(KafkaProperties.parse("--property", properties));
+        if (to.keepPartitions() && (isPlain() || to.partition() >= 0)) {
+            throw CommandFailure.usage(
+                    "--keep-partitions requires --input-format jsonl, and no --partition");
+        }
         for (String property : asked.keySet()) {
             if (!KNOWN.contains(property)) {
                 throw CommandFailure.usage("unknown property '" + property + "' of --property")
@@ -64,13 +91,13 @@ final class InputOptions {
         }
         return switch (inputFormat) {
             case "jsonl" -> {
-                if (!asked.isEmpty() || keySeparator != null) {
+                if (!asked.isEmpty() || keySeparator != null || raw) {
                     throw CommandFailure.usage(
-                            "--property and --key-separator require --input-format lines");
+                            "--property, --key-separator and --raw require --input-format lines");
                 }
-                yield new JsonLines(topic, partition, key);
+                yield new JsonLines(to, warnings);
             }
-            case "lines" -> new PlainLines(layout(topic, partition, key, asked));
+            case "lines" -> new PlainLines(layout(to.topic(), to.partition(), to.key(), asked));
             default ->
                     throw CommandFailure.usage(
                             "--input-format: '" + inputFormat + "' is not lines or jsonl");

@@ -8,55 +8,83 @@ import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.JsonWriter;
 import io.kq.client.ProducerRecord;
 import io.kq.client.RecordHeader;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
+import java.io.StringReader;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A line is a JSON object as {@code kq consume -o jsonl} prints it: {@code key}, {@code value},
- * {@code headers}, {@code timestampMs} are taken, bytes that are no text from {@code keyBase64} and
- * {@code valueBase64}; where the record came from is skipped. A value that is no string stands for
- * its JSON text.
+ * {@code headers}, {@code timestamp} or {@code timestampMs} are taken, bytes that are no text from
+ * {@code keyBase64} and {@code valueBase64}; where the record came from is skipped. A value that is
+ * no string stands for its JSON text.
  */
 final class JsonLines implements RecordFormat {
 
-    private static final Set<String> SKIPPED =
-            Set.of("topic", "partition", "offset", "timestamp", "timestampType");
-
     private static final int NESTING_MAX = 100;
+    private static final Pattern COLUMN = Pattern.compile("at line \\d+ (column \\d+)");
 
-    private final String topic;
-    private final int partition;
-    private final byte @Nullable [] key;
+    private final Destination destination;
+    private final Consumer<String> warnings;
+    private boolean unitReported;
 
-    /** {@code key} and {@code partition} are those of records that do not say one. */
-    JsonLines(String topic, int partition, byte @Nullable [] key) {
-        this.topic = topic;
-        this.partition = partition;
-        this.key = key;
+    JsonLines(Destination destination, Consumer<String> warnings) {
+        this.destination = destination;
+        this.warnings = warnings;
     }
 
     /** What was read so far. */
     private static final class Fields {
+        private final Set<String> names = new HashSet<>();
+        private final LineTimestamp timestamp = new LineTimestamp();
         private byte @Nullable [] key;
         private byte @Nullable [] value;
-        private boolean hasValue;
         private List<RecordHeader> headers = List.of();
-        private long timestampMillis = -1;
+        private int partition = -1;
+    }
+
+    @Override
+    public boolean skips(byte[] line) {
+        return RecordFormat.isBlank(line);
     }
 
     @Override
     public ProducerRecord parse(byte[] line) throws UnreadableLineException {
+        Fields fields = read(RecordFormat.text("it", line, 0, line.length));
+        if (!fields.names.contains("value")) {
+            throw new UnreadableLineException("the JSON object has no \"value\"");
+        }
+        if (destination.keepPartitions() && fields.partition < 0) {
+            throw new UnreadableLineException(
+                    "--keep-partitions requires a \"partition\" of at least 0");
+        }
+        Optional<String> doubt = unitReported ? Optional.empty() : fields.timestamp.doubt();
+        if (doubt.isPresent()) {
+            unitReported = true;
+            warnings.accept(doubt.get() + ".");
+        }
+        return RecordFormat.record(
+                destination.topic(),
+                destination.keepPartitions() ? fields.partition : destination.partition(),
+                fields.names.contains("key") ? fields.key : destination.key(),
+                fields.value,
+                fields.headers,
+                fields.timestamp.resolve());
+    }
+
+    private Fields read(String line) throws UnreadableLineException {
         Fields fields = new Fields();
-        fields.key = key;
-        try (JsonReader json =
-                new JsonReader(new InputStreamReader(new ByteArrayInputStream(line), UTF_8))) {
+        try (JsonReader json = new JsonReader(new StringReader(line))) {
             json.setStrictness(Strictness.STRICT);
             json.beginObject();
             while (json.hasNext()) {
@@ -67,71 +95,103 @@ final class JsonLines implements RecordFormat {
                 throw new UnreadableLineException("unexpected content after the JSON object");
             }
         } catch (IOException | IllegalStateException | IllegalArgumentException e) {
-            throw new UnreadableLineException("not a valid JSON record: " + reason(e));
+            throw new UnreadableLineException("not a valid JSON record: " + reason(line, e));
         }
-        if (!fields.hasValue) {
-            throw new UnreadableLineException("the JSON object has no \"value\"");
-        }
-        return RecordFormat.record(
-                topic, partition, fields.key, fields.value, fields.headers, fields.timestampMillis);
+        return fields;
     }
 
-    private static String reason(Exception e) {
-        return String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+    private static String reason(String line, Exception e) {
+        if (line.strip().startsWith("[") || line.strip().equals("{")) {
+            return "each line must be one whole object, as jq -c writes them";
+        }
+        String message = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+        Matcher column = COLUMN.matcher(message);
+        return column.replaceFirst("at $1").replaceFirst("Use JsonReader\\S* to accept ", "");
     }
 
-    private static void read(JsonReader json, Fields fields)
-            throws IOException, UnreadableLineException {
+    private void read(JsonReader json, Fields fields) throws IOException, UnreadableLineException {
         String name = json.nextName();
-        switch (name) {
+        switch (nameOnce(name, fields.names)) {
             case "key" -> fields.key = bytes(json);
-            case "keyBase64" -> fields.key = Base64.getDecoder().decode(json.nextString());
-            case "value" -> {
-                fields.value = bytes(json);
-                fields.hasValue = true;
-            }
-            case "valueBase64" -> {
-                fields.value = Base64.getDecoder().decode(json.nextString());
-                fields.hasValue = true;
-            }
+            case "keybase64" -> fields.key = Base64.getDecoder().decode(json.nextString());
+            case "value" -> fields.value = bytes(json);
+            case "valuebase64" -> fields.value = Base64.getDecoder().decode(json.nextString());
             case "headers" -> fields.headers = headers(json);
-            case "timestampMs" -> fields.timestampMillis = json.nextLong();
-            default -> {
-                if (!SKIPPED.contains(name)) {
-                    throw new UnreadableLineException("unknown record field \"" + name + "\"");
+            case "timestamp" -> fields.timestamp.readText(json);
+            case "timestampms" -> fields.timestamp.readMillis(json);
+            case "partition" -> {
+                if (destination.keepPartitions()) {
+                    fields.partition = json.nextInt();
+                } else {
+                    json.skipValue();
                 }
-                json.skipValue();
             }
+            case "topic", "offset", "timestamptype" -> json.skipValue();
+            default -> throw new UnreadableLineException("unknown record field \"" + name + "\"");
         }
     }
 
+    /** The name in lower case. A field and its Base64 form count as one. */
+    private static String nameOnce(String name, Set<String> seen) throws UnreadableLineException {
+        String lower = name.toLowerCase(Locale.ROOT);
+        String field = lower.replace("base64", "");
+        if (!seen.add(field)) {
+            throw new UnreadableLineException("\"" + field + "\" is given twice");
+        }
+        return lower;
+    }
+
+    /** An array of {@code key} and {@code value} objects, or one object of names and values. */
     private static List<RecordHeader> headers(JsonReader json)
             throws IOException, UnreadableLineException {
         List<RecordHeader> headers = new ArrayList<>();
-        json.beginArray();
-        while (json.hasNext()) {
-            String name = null;
-            byte[] value = null;
+        if (json.peek() == JsonToken.NULL) {
+            json.nextNull();
+        } else if (json.peek() == JsonToken.BEGIN_OBJECT) {
             json.beginObject();
             while (json.hasNext()) {
-                String field = json.nextName();
-                switch (field) {
-                    case "key" -> name = json.nextString();
-                    case "value" -> value = bytes(json);
-                    case "valueBase64" -> value = Base64.getDecoder().decode(json.nextString());
-                    default ->
-                            throw new UnreadableLineException(
-                                    "unknown header field \"" + field + "\"");
-                }
+                headers.add(new RecordHeader(wellFormed(json.nextName()), bytes(json)));
             }
             json.endObject();
-            if (name == null) {
-                throw new UnreadableLineException("a header has no \"key\"");
+        } else {
+            json.beginArray();
+            while (json.hasNext()) {
+                headers.add(header(json));
             }
-            headers.add(new RecordHeader(name, value));
+            json.endArray();
         }
-        json.endArray();
         return headers;
+    }
+
+    private static RecordHeader header(JsonReader json)
+            throws IOException, UnreadableLineException {
+        Set<String> seen = new HashSet<>();
+        String name = null;
+        byte[] value = null;
+        json.beginObject();
+        while (json.hasNext()) {
+            String field = json.nextName();
+            switch (nameOnce(field, seen)) {
+                case "key" -> name = wellFormed(json.nextString());
+                case "value" -> value = bytes(json);
+                case "valuebase64" -> value = Base64.getDecoder().decode(json.nextString());
+                default ->
+                        throw new UnreadableLineException("unknown header field \"" + field + "\"");
+            }
+        }
+        json.endObject();
+        if (name == null) {
+            throw new UnreadableLineException("a header has no \"key\"");
+        }
+        return new RecordHeader(name, value);
+    }
+
+    /** An escape can stand for half of a surrogate pair, which would be encoded as {@code ?}. */
+    private static String wellFormed(String text) throws IOException {
+        if (text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
+            throw new IOException("a string has half of a surrogate pair, which UTF-8 cannot hold");
+        }
+        return text;
     }
 
     private static byte @Nullable [] bytes(JsonReader json) throws IOException {
@@ -140,11 +200,11 @@ final class JsonLines implements RecordFormat {
             return null;
         }
         if (json.peek() == JsonToken.STRING) {
-            return json.nextString().getBytes(UTF_8);
+            return wellFormed(json.nextString()).getBytes(UTF_8);
         }
         StringWriter text = new StringWriter();
         copy(json, new JsonWriter(text), 0);
-        return text.toString().getBytes(UTF_8);
+        return wellFormed(text.toString()).getBytes(UTF_8);
     }
 
     private static void copy(JsonReader json, JsonWriter out, int depth) throws IOException {

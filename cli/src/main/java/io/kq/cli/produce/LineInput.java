@@ -1,5 +1,6 @@
 package io.kq.cli.produce;
 
+import io.kq.runtime.text.Encoding;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
@@ -7,8 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Splits a stream of bytes at its line feeds and changes nothing else: a record that came out of a
- * pipe goes in again as the same bytes. What a person typed loses a carriage return too, as Kafka's
- * tool does everywhere. The last line needs no line feed. One thread.
+ * pipe goes in again as the same bytes. The last line needs no line feed. One thread.
  */
 final class LineInput {
 
@@ -18,7 +18,10 @@ final class LineInput {
     private static final int BUFFER_BYTES = 64 * 1024;
 
     private final InputStream in;
-    private final boolean stripCarriageReturn;
+
+    /** In the encoding of the input. A line is a whole number of units of this length. */
+    private byte[] lineFeed = {'\n'};
+
     private byte[] buffer = new byte[BUFFER_BYTES];
 
     /** Start of what is not given out yet. Invariant: {@code start <= scanned <= end}. */
@@ -29,10 +32,44 @@ final class LineInput {
 
     private int end;
     private boolean exhausted;
+    private boolean endedWithinLine;
 
-    LineInput(InputStream in, boolean stripCarriageReturn) {
+    LineInput(InputStream in) {
         this.in = in;
-        this.stripCarriageReturn = stripCarriageReturn;
+    }
+
+    /**
+     * The first bytes: {@code count} of them, or fewer if a line is complete, so that it never
+     * blocks for longer than {@link #next}.
+     */
+    byte[] peek(int count) throws IOException {
+        for (int at = 0; at < count && (at < end || !exhausted); ) {
+            if (at == end) {
+                fill();
+            } else if (buffer[at++] == '\n') {
+                break;
+            }
+        }
+        return Arrays.copyOf(buffer, Math.min(end, count));
+    }
+
+    /**
+     * Before the first line: skips the byte order mark, and looks for this encoding's line feed.
+     */
+    void use(Encoding encoding) {
+        start = encoding.markBytes();
+        scanned = start;
+        lineFeed = "\n".getBytes(encoding.charset());
+    }
+
+    /** False if the input is known to have been read to its end. */
+    boolean mayHaveMore() {
+        return start < end || !exhausted;
+    }
+
+    /** Whether the input ended with the line that was returned last, without a line feed. */
+    boolean endedWithinLine() {
+        return endedWithinLine;
     }
 
     /**
@@ -42,25 +79,25 @@ final class LineInput {
      */
     byte @Nullable [] next() throws IOException {
         while (true) {
-            while (scanned < end) {
-                if (buffer[scanned++] == '\n') {
-                    return take(scanned - 1);
+            int width = lineFeed.length;
+            for (; scanned + width <= end; scanned += width) {
+                if (buffer[scanned] == lineFeed[0]
+                        && Arrays.equals(buffer, scanned, scanned + width, lineFeed, 0, width)) {
+                    return take(scanned, scanned + width);
                 }
             }
             if (exhausted) {
-                return start == end ? null : take(end);
+                endedWithinLine = start < end;
+                return endedWithinLine ? take(end, end) : null;
             }
             fill();
         }
     }
 
-    private byte[] take(int lineEnd) {
-        int last = lineEnd;
-        if (stripCarriageReturn && last > start && buffer[last - 1] == '\r') {
-            last--;
-        }
-        byte[] line = Arrays.copyOfRange(buffer, start, last);
-        start = scanned;
+    private byte[] take(int lineEnd, int next) {
+        byte[] line = Arrays.copyOfRange(buffer, start, lineEnd);
+        start = next;
+        scanned = next;
         return line;
     }
 

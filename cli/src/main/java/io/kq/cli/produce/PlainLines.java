@@ -60,6 +60,16 @@ final class PlainLines implements RecordFormat {
         return text.getBytes(UTF_8);
     }
 
+    /** Without separators a blank line is a record, as in Kafka's tool. */
+    @Override
+    public boolean skips(byte[] line) {
+        byte[] required = layout.headers() != null ? headerDelimiter : keySeparator;
+        return required.length > 0
+                && !layout.lenient()
+                && RecordFormat.isBlank(line)
+                && indexOf(line, required, 0, line.length) < 0;
+    }
+
     @Override
     public ProducerRecord parse(byte[] line) throws UnreadableLineException {
         int from = 0;
@@ -113,10 +123,10 @@ final class PlainLines implements RecordFormat {
     private RecordHeader header(byte[] line, int from, int end) throws UnreadableLineException {
         int colon = indexOf(line, headerKeySeparator, from, end);
         if (colon >= 0) {
-            String name = new String(line, from, colon - from, UTF_8);
+            String name = RecordFormat.text("the name of a header", line, from, colon);
             return new RecordHeader(name, nullable(line, colon + headerKeySeparator.length, end));
         }
-        String header = new String(line, from, end - from, UTF_8);
+        String header = RecordFormat.text("the name of a header", line, from, end);
         if (layout.lenient()) {
             return new RecordHeader(header, null);
         }

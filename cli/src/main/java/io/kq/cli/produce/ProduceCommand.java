@@ -1,5 +1,6 @@
 package io.kq.cli.produce;
 
+import static io.kq.cli.produce.KafkaToolOptions.put;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kq.cli.failure.CommandFailure;
@@ -17,6 +18,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code kq produce}: standard input to a topic. Kafka's {@code kafka-console-producer}. */
@@ -26,7 +28,9 @@ import picocli.CommandLine.Option;
             "",
             "Send each line of standard input as a record. (kafka-console-producer)",
             "On a terminal, > prompts for the next line and Ctrl-D exits. In a pipe nothing",
-            "is printed; the exit code is 0 when every record has been acknowledged."
+            "is printed; the exit code is 0 when every record has been acknowledged.",
+            "Records are partitioned anew: without --keep-partitions, a copy of a topic",
+            "keeps only the order of records with the same key."
         },
         footer = {
             "",
@@ -36,7 +40,7 @@ import picocli.CommandLine.Option;
             "  printf 'truck_1:12.9,77.6\\n' |",
             "    kq produce -t trucks --property parse.key=true --property key.separator=:",
             "  kq consume -t a --from-beginning --until-end -o jsonl |",
-            "    kq produce -t b --input-format jsonl"
+            "    kq produce -t b --input-format jsonl --keep-partitions"
         })
 public final class ProduceCommand implements Callable<Integer> {
 
@@ -53,6 +57,8 @@ public final class ProduceCommand implements Callable<Integer> {
 
     @ArgGroup(validate = false, heading = "%nProducer settings:%n", order = 3)
     private SendOptions send = new SendOptions();
+
+    @Mixin private KafkaToolOptions kafkaTool = new KafkaToolOptions();
 
     @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)
     private GlobalOptions global = new GlobalOptions();
@@ -76,6 +82,11 @@ public final class ProduceCommand implements Callable<Integer> {
                 description =
                         "Send all records to this partition. Default: by key, or round-robin.")
         @Nullable Integer partition;
+
+        @Option(
+                names = "--keep-partitions",
+                description = "With jsonl: send each record to the partition that its line names.")
+        boolean keepPartitions;
 
         @Option(names = "--key", paramLabel = "K", description = "The same key for all records.")
         @Nullable String key;
@@ -134,12 +145,6 @@ public final class ProduceCommand implements Callable<Integer> {
             put(all, "linger.ms", timeout);
             return all;
         }
-
-        private static void put(Map<String, String> all, String key, @Nullable Object value) {
-            if (value != null) {
-                all.put(key, value.toString());
-            }
-        }
     }
 
     public ProduceCommand(Shell shell) {
@@ -157,21 +162,28 @@ public final class ProduceCommand implements Callable<Integer> {
         }
         int partition = target.partition == null ? -1 : target.partition;
         byte[] key = target.key == null ? null : target.key.getBytes(UTF_8);
-        RecordFormat format = input.format(topic, partition, key);
+        Map<String, String> properties = send.all();
+        properties.putAll(kafkaTool.properties());
         encode.check();
         try (Session session =
                 Session.open(
                         shell,
                         global,
-                        send.all(),
+                        properties,
                         OutputFormat.TABLE,
                         OutputFormat.JSON,
                         OutputFormat.JSONL)) {
+            RecordFormat format =
+                    input.format(
+                            new Destination(topic, partition, target.keepPartitions, key),
+                            session::warn);
             ProduceRun.Plan plan =
                     new ProduceRun.Plan(
                             topic,
                             partition,
                             encode.applyTo(format, session),
+                            input.raw,
+                            input.isPlain() && !input.raw,
                             send.sync,
                             target.autoCreate);
             new ProduceRun(session, plan).run();

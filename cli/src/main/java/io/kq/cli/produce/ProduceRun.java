@@ -15,19 +15,21 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.Threads;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run: reads lines, sends records, and ends well only if each was acknowledged. The first
- * record that is refused ends the reading, so that a broken pipe of work is seen at its first
- * break; a person who types goes on and is told at once. A signal ends the reading too; what was
- * read before it is still sent.
+ * One run: reads lines, sends records, and ends well only if each was acknowledged. A record that
+ * the topic finds invalid fails alone. Any other refusal ends the reading, so that a broken pipe of
+ * work is seen at its first break; a person who types goes on and is told at once. A signal ends
+ * the reading too; what was read before it is still sent.
  */
 final class ProduceRun {
 
@@ -35,24 +37,43 @@ final class ProduceRun {
      * What to do.
      *
      * @param partition -1: by key, else in turn
+     * @param raw lines are bytes, not text
+     * @param warnsOfBytes say if a line is not UTF-8
      * @param sync wait for each acknowledgement
      * @param autoCreate have the topic created if it is missing
      */
     record Plan(
-            String topic, int partition, RecordFormat format, boolean sync, boolean autoCreate) {}
+            String topic,
+            int partition,
+            RecordFormat format,
+            boolean raw,
+            boolean warnsOfBytes,
+            boolean sync,
+            boolean autoCreate) {}
 
     private final Session session;
     private final Plan plan;
     private final Terminal terminal;
     private final boolean prompts;
     private final Acknowledgements acknowledgements = new Acknowledgements();
+    private final LineInput bytes;
+    private final TextLines text;
     private volatile boolean stopping;
+    private boolean bytesReported;
+
+    /** The number of the last line that was read. */
+    private long line;
+
+    /** Whether a refusal ended the reading. */
+    private boolean stoppedEarly;
 
     ProduceRun(Session session, Plan plan) {
         this.session = session;
         this.plan = plan;
         this.terminal = session.terminal();
         this.prompts = terminal.tty().in();
+        this.bytes = new LineInput(terminal.in());
+        this.text = new TextLines(bytes, session::warn);
     }
 
     void run() {
@@ -66,12 +87,13 @@ final class ProduceRun {
             checkTopic(producer);
             watch.start();
             terminal.interrupts().onInterrupt(() -> onInterrupt(producer));
-            LineInput lines = new LineInput(terminal.in(), prompts);
-            long line = 0;
             try {
-                for (byte[] bytes = next(lines); bytes != null; bytes = next(lines)) {
+                for (byte[] next = next(); next != null; next = next()) {
                     line++;
-                    send(producer, line, plan.format().parse(bytes));
+                    if (!plan.format().skips(next)) {
+                        send(producer, line, plan.format().parse(next));
+                        reportBytes(next);
+                    }
                 }
             } catch (UnreadableLineException e) {
                 producer.flush();
@@ -87,18 +109,30 @@ final class ProduceRun {
         }
     }
 
-    private byte @Nullable [] next(LineInput lines) throws IOException {
-        if (stopping || (!prompts && acknowledgements.firstRefusal() != null)) {
+    private byte @Nullable [] next() throws IOException {
+        stoppedEarly = !prompts && acknowledgements.endsReading();
+        if (stopping || stoppedEarly) {
             return null;
         }
         if (prompts) {
             terminal.errorText(">");
         }
-        byte[] line = lines.next();
-        if (line == null && prompts) {
+        byte[] next = plan.raw() ? bytes.next() : text.next();
+        if (next == null && prompts) {
             terminal.errorText("\n");
         }
-        return line;
+        return next;
+    }
+
+    private void reportBytes(byte[] sent) {
+        if (plan.warnsOfBytes() && !bytesReported && !TextLines.isUtf8(sent)) {
+            bytesReported = true;
+            session.warn(
+                    "Line "
+                            + line
+                            + " is not UTF-8 text; its bytes are sent unchanged. Use --raw for"
+                            + " binary records.");
+        }
     }
 
     private void send(KqProducer producer, long line, ProducerRecord record) {
@@ -170,7 +204,8 @@ final class ProduceRun {
                 .next(
                         all
                                 ? "correct it and send the rest: tail -n +" + line + " FILE"
-                                : "correct it; unacknowledged lines may be missing");
+                                : "correct it; unacknowledged lines may be missing: "
+                                        + refusedLines(0));
     }
 
     private void requireAllAcknowledged() {
@@ -184,19 +219,42 @@ final class ProduceRun {
     private CommandFailure unacknowledged(long missing) {
         String count =
                 missing + " of " + acknowledgements.sent() + " line(s) were not acknowledged";
-        Refusal refusal = acknowledgements.firstRefusal();
-        if (refusal == null) {
+        List<Refusal> refusals = acknowledgements.refusals();
+        if (refusals.isEmpty()) {
             return Explanation.of(new RejectedException(ErrorCode.DEADLINE_EXCEEDED, count + "."))
                     .withExitCode(ExitCode.FAILED);
         }
+        Refusal refusal = refusals.get(0);
         RejectedException reason = refusal.reason();
-        return Explanation.of(
-                        new RejectedException(
-                                reason.code(),
-                                count + "; line " + refusal.line() + ": " + reason.getMessage(),
-                                reason.definite(),
-                                reason.metadata()))
-                .withExitCode(ExitCode.FAILED);
+        CommandFailure failure =
+                Explanation.of(
+                                new RejectedException(
+                                        reason.code(),
+                                        count
+                                                + "; line "
+                                                + refusal.line()
+                                                + ": "
+                                                + reason.getMessage(),
+                                        reason.definite(),
+                                        reason.metadata()))
+                        .withExitCode(ExitCode.FAILED);
+        if (refusals.size() > 1) {
+            failure.next("also check " + refusedLines(1));
+        }
+        return stoppedEarly && bytes.mayHaveMore()
+                ? failure.next("any lines after line " + line + " were not read")
+                : failure;
+    }
+
+    private String refusedLines(int skipped) {
+        List<Refusal> refusals = acknowledgements.refusals();
+        long unnamed = acknowledgements.sent() - acknowledgements.acknowledged() - refusals.size();
+        return refusals.stream()
+                .skip(skipped)
+                .map(refusal -> Long.toString(refusal.line()))
+                .collect(
+                        Collectors.joining(
+                                ", ", "line ", unnamed > 0 ? " and " + unnamed + " more" : ""));
     }
 
     /** On the signal's thread: waits for what is on its way, but not for ever. */

@@ -1,7 +1,11 @@
 package io.kq.cli.produce;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.kq.client.ProducerRecord;
 import io.kq.client.RecordHeader;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +18,29 @@ interface RecordFormat {
      * @throws UnreadableLineException it says none
      */
     ProducerRecord parse(byte[] line) throws UnreadableLineException;
+
+    /** Whether the line is blank and cannot be a record in this format. */
+    boolean skips(byte[] line);
+
+    /** Whether it has only spaces, tabs and carriage returns. */
+    static boolean isBlank(byte[] line) {
+        for (byte b : line) {
+            if (b != ' ' && b != '\t' && b != '\r') {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Decodes a part of a line; {@code part} names it in the error. */
+    static String text(String part, byte[] bytes, int from, int end)
+            throws UnreadableLineException {
+        try {
+            return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, from, end - from)).toString();
+        } catch (CharacterCodingException e) {
+            throw new UnreadableLineException(part + " is not UTF-8 text");
+        }
+    }
 
     /**
      * A record; javac does not write into the class file of the record's constructor that its

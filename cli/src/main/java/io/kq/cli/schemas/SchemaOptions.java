@@ -9,12 +9,12 @@ import io.kq.protocol.schema.SchemaLimits;
 import io.kq.protocol.schema.SchemaReference;
 import io.kq.protocol.schema.SchemaType;
 import io.kq.protocol.schema.SubjectVersion;
-import io.kq.runtime.io.EditedText;
 import io.kq.runtime.io.FileProblem;
+import io.kq.runtime.text.InputException;
+import io.kq.runtime.text.TextFile;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -107,10 +107,11 @@ final class SchemaOptions {
                                 + SchemaLimits.LENGTH_MAX
                                 + " characters.");
             }
+            String text = TextFile.of(path.equals("-") ? "standard input" : path, bytes).text();
             // A comment ends only at a line feed, so with CR alone it would hide the rest.
-            return EditedText.decodeStrictly(bytes).replaceAll("\r\n?", "\n");
-        } catch (CharacterCodingException e) {
-            throw CommandFailure.local("UNREADABLE_FILE", path + " is not UTF-8 text", e);
+            return text.replaceAll("\r\n?", "\n");
+        } catch (InputException e) {
+            throw CommandFailure.local("UNREADABLE_FILE", e.message(), e);
         } catch (IOException e) {
             throw CommandFailure.local(
                     "UNREADABLE_FILE", "cannot read " + path + ": " + FileProblem.of(e), e);

@@ -7,9 +7,9 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.kq.cli.failure.CommandFailure;
 import io.kq.cli.failure.ExitCode;
-import io.kq.runtime.io.EditedText;
+import io.kq.protocol.rpc.tls.PemFile;
 import io.kq.runtime.io.FileProblem;
-import java.io.ByteArrayInputStream;
+import io.kq.runtime.text.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.util.Base64;
 import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
@@ -59,8 +58,7 @@ final class SourceRegistry {
 
     private static String authorization(Path file) {
         try {
-            String secret =
-                    EditedText.decode(EditedText.readBytes(file)).lines().findFirst().orElse("");
+            String secret = TextFile.read(file).onlyLine("USER:PASSWORD or a token");
             return secret.contains(":")
                     ? "Basic " + Base64.getEncoder().encodeToString(secret.getBytes(UTF_8))
                     : "Bearer " + secret.strip();
@@ -72,13 +70,9 @@ final class SourceRegistry {
 
     private static SSLSocketFactory trusting(Path file) {
         try {
-            InputStream pem =
-                    new ByteArrayInputStream(
-                            EditedText.decode(EditedText.readBytes(file)).getBytes(UTF_8));
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
-            for (Certificate authority :
-                    CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+            for (Certificate authority : PemFile.read(file).certificates()) {
                 store.setCertificateEntry("ca" + store.size(), authority);
             }
             TrustManagerFactory trust =

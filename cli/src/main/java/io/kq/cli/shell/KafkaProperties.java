@@ -51,6 +51,14 @@ public final class KafkaProperties {
         return values;
     }
 
+    /**
+     * Whether a reader's or formatter's property is a separator or marker, which may be a # or a
+     * quote.
+     */
+    public static boolean isPunctuation(String key) {
+        return key.matches(".*\\.(separator|delimiter|marker|literal)");
+    }
+
     /** How a command fails because of a client property. */
     public static CommandFailure failure(PropertyException cause) {
         if (cause.kind() == PropertyException.Kind.UNKNOWN) {

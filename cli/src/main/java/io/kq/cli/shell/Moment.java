@@ -1,52 +1,62 @@
 package io.kq.cli.shell;
 
 import io.kq.cli.failure.CommandFailure;
-import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
+import io.kq.runtime.text.Timestamps;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
 
-/** A point in time as people type it. */
+/** The points in time that options take, in milliseconds since 1970. */
 public final class Moment {
 
     private Moment() {}
 
     /**
-     * Milliseconds since 1970: of {@code 1795335609407}, {@code 2026-11-22T10:00:00Z}, {@code
-     * 2026-11-22T10:00:00.000+01:00}, {@code 2026-11-22T10:00} or {@code 2026-11-22} (without an
-     * offset: UTC).
+     * A time as {@link Timestamps} reads it. One before 1970 selects the same records as 0.
      *
-     * @throws CommandFailure it is none of these
+     * @throws CommandFailure it is not a time, or is ambiguous
      */
     public static long parse(String option, String text) {
-        if (!text.isEmpty() && text.chars().allMatch(c -> c >= '0' && c <= '9')) {
+        try {
+            return Math.max(0, Timestamps.parse(text));
+        } catch (IllegalArgumentException e) {
+            throw CommandFailure.usage(option + ": " + e.getMessage());
+        }
+    }
+
+    /** The same for an option that Kafka defines as milliseconds: small numbers are valid too. */
+    public static long parseMillis(String option, String text) {
+        boolean plausible =
+                text.matches("\\d{1,18}") && Timestamps.otherUnit(Long.parseLong(text)).isEmpty();
+        return plausible ? Long.parseLong(text) : parse(option, text);
+    }
+
+    /** Whether the text is a duration with a unit, and not a time. */
+    public static boolean isDuration(String text) {
+        return text.strip().matches("-?[Pp][Tt]?\\d.*|-?[\\d.]+ ?[A-Za-z]+");
+    }
+
+    /** The time that lies a duration, such as {@code 2h} or {@code PT2H}, before now. */
+    public static long ago(String option, String text, long nowMillis) {
+        Duration ago = duration(option, text.strip());
+        if (ago.isNegative()) {
+            throw CommandFailure.usage(option + ": '" + text + "' must not be negative");
+        }
+        return ago.compareTo(Duration.ofMillis(nowMillis)) > 0 ? 0 : nowMillis - ago.toMillis();
+    }
+
+    private static Duration duration(String option, String text) {
+        if (text.matches("-?[Pp].*")) {
             try {
-                return Long.parseLong(text);
-            } catch (NumberFormatException e) {
-                throw notATime(option, text);
+                return Duration.parse(text);
+            } catch (DateTimeParseException e) {
+                throw CommandFailure.usage(
+                        option + ": '" + text + "' is not a duration such as P1DT2H3M4S");
             }
         }
-        try {
-            return instant(text).toEpochMilli();
-        } catch (DateTimeException | ArithmeticException e) {
-            throw notATime(option, text);
+        if (text.matches("[\\d.]+ ?M")) {
+            throw CommandFailure.usage(
+                    option + ": '" + text + "' could be minutes or months; write m or d");
         }
-    }
-
-    private static Instant instant(String text) {
-        if (!text.contains("T")) {
-            return LocalDate.parse(text).atStartOfDay().toInstant(ZoneOffset.UTC);
-        }
-        boolean hasOffset = text.matches(".*(Z|[+-]\\d\\d:\\d\\d)$");
-        return hasOffset
-                ? OffsetDateTime.parse(text).toInstant()
-                : LocalDateTime.parse(text).toInstant(ZoneOffset.UTC);
-    }
-
-    private static CommandFailure notATime(String option, String text) {
-        return CommandFailure.usage(
-                option + ": '" + text + "' is not a timestamp such as 2026-11-22T10:00:00Z");
+        return Quantity.duration(option, text);
     }
 }

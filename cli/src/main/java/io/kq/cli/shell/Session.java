@@ -199,6 +199,11 @@ public final class Session implements AutoCloseable {
         }
     }
 
+    /** A notice that starts with {@code WARNING}. */
+    public void warn(String sentence) {
+        notice("WARNING: " + sentence);
+    }
+
     /** The command's client properties, after a warning for each that changes nothing. */
     public ClientProperties properties(ClientRole role) {
         warnOnce(settings.properties().warnings(role));
@@ -206,7 +211,7 @@ public final class Session implements AutoCloseable {
     }
 
     private void warnOnce(List<String> warnings) {
-        warnings.stream().filter(warned::add).forEach(warning -> notice("WARNING: " + warning));
+        warnings.stream().filter(warned::add).forEach(this::warn);
     }
 
     /** A line for someone who looks for a fault, with {@code -v} only. */

@@ -13,6 +13,7 @@ import io.kq.client.KqAdmin;
 import io.kq.client.KqConsumer.Position;
 import io.kq.client.admin.TopicDescription;
 import io.kq.client.admin.TopicDescription.PartitionDescription;
+import io.kq.protocol.ErrorCode;
 import io.kq.protocol.TopicPartition;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -65,6 +67,12 @@ public final class OffsetsCommand implements Callable<Integer> {
         @Nullable String partitions;
 
         @Option(
+                names = "--topic-partitions",
+                paramLabel = "T:P,...",
+                description = "In place of both: a:0,b:1-3. A range excludes its end.")
+        @Nullable String topicPartitions;
+
+        @Option(
                 names = "--time",
                 paramLabel = "TIME",
                 description =
@@ -89,7 +97,7 @@ public final class OffsetsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Lookup lookup = lookup(options.time);
-        Set<Integer> partitions = partitions(options.partitions);
+        Predicate<TopicPartition> wanted = wanted();
         try (Session session =
                 Session.open(
                         shell, global, OutputFormat.TABLE, OutputFormat.JSON, OutputFormat.JSONL)) {
@@ -99,10 +107,15 @@ public final class OffsetsCommand implements Callable<Integer> {
             Set<TopicPartition> asked = new HashSet<>();
             for (TopicDescription topic : selection.require(session)) {
                 for (PartitionDescription partition : topic.partitions()) {
-                    if (partitions.isEmpty() || partitions.contains(partition.index())) {
-                        asked.add(new TopicPartition(topic.name(), partition.index()));
-                    }
+                    asked.add(new TopicPartition(topic.name(), partition.index()));
                 }
+            }
+            asked.removeIf(wanted.negate());
+            if (asked.isEmpty() && options.topicPartitions != null) {
+                throw CommandFailure.of(
+                                ErrorCode.PARTITION_NOT_FOUND,
+                                "No partition matches '" + options.topicPartitions + "'.")
+                        .next("kq topics --describe");
             }
             Map<TopicPartition, Long> offsets =
                     asked.isEmpty() ? Map.of() : session.await(lookup.find(session.admin(), asked));
@@ -111,6 +124,18 @@ public final class OffsetsCommand implements Callable<Integer> {
             print(session, known);
         }
         return ExitCode.OK;
+    }
+
+    private Predicate<TopicPartition> wanted() {
+        if (options.topicPartitions == null) {
+            Set<Integer> numbers = partitions(options.partitions);
+            return partition -> numbers.isEmpty() || numbers.contains(partition.partition());
+        }
+        if (options.topic != null || options.partitions != null) {
+            throw CommandFailure.usage(
+                    "--topic-partitions cannot be combined with --topic or --partitions");
+        }
+        return TopicPartitionFilter.parse(options.topicPartitions);
     }
 
     private static Lookup lookup(String time) {
@@ -127,7 +152,7 @@ public final class OffsetsCommand implements Callable<Integer> {
         return switch (time) {
             case "latest", "-1" -> Position.LATEST;
             case "earliest", "-2" -> Position.EARLIEST;
-            default -> Position.timestamp(Moment.parse("--time", time));
+            default -> Position.timestamp(Moment.parseMillis("--time", time));
         };
     }
 

@@ -332,7 +332,7 @@ class GroupsCommandTest {
                         "--reset-offsets --group g --topic first_topic --to-latest --dry-run"
                                 + " --execute",
                         "--reset-offsets --group g --to-latest",
-                        "--reset-offsets --group g --group h --topic first_topic --to-latest",
+                        "--reset-offsets --group g --all-groups --topic first_topic --to-latest",
                         "--reset-offsets --group g --topic first_topic --to-offset -1",
                         "--reset-offsets --group g --topic first_topic:x --to-latest",
                         "--reset-offsets --group g --topic first_topic --by-duration PX",

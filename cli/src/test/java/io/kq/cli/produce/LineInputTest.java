@@ -15,9 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class LineInputTest {
 
-    private static List<String> lines(String input, boolean strip) throws IOException {
-        LineInput lines =
-                new LineInput(new ByteArrayInputStream(input.getBytes(ISO_8859_1)), strip);
+    private static List<String> lines(String input) throws IOException {
+        LineInput lines = new LineInput(new ByteArrayInputStream(input.getBytes(ISO_8859_1)));
         List<String> all = new ArrayList<>();
         for (byte[] line = lines.next(); line != null; line = lines.next()) {
             all.add(new String(line, ISO_8859_1));
@@ -27,16 +26,15 @@ class LineInputTest {
 
     @Test
     void endsLinesAtLineFeedsAndTheLastOneAtTheEnd() throws IOException {
-        assertThat(lines("a\nb\n", false)).containsExactly("a", "b");
-        assertThat(lines("a\nb", false)).containsExactly("a", "b");
-        assertThat(lines("", false)).isEmpty();
-        assertThat(lines("\n\n", false)).containsExactly("", "");
+        assertThat(lines("a\nb\n")).containsExactly("a", "b");
+        assertThat(lines("a\nb")).containsExactly("a", "b");
+        assertThat(lines("")).isEmpty();
+        assertThat(lines("\n\n")).containsExactly("", "");
     }
 
     @Test
-    void keepsCarriageReturnsOfPipesAndDropsThoseOfPeople() throws IOException {
-        assertThat(lines("a\r\nb\r", false)).containsExactly("a\r", "b\r");
-        assertThat(lines("a\r\nb\rc\r\n", true)).containsExactly("a", "b\rc");
+    void keepsCarriageReturns() throws IOException {
+        assertThat(lines("a\r\nb\r")).containsExactly("a\r", "b\r");
     }
 
     @Test
@@ -55,7 +53,7 @@ class LineInputTest {
             all.writeBytes(line);
             all.write('\n');
         }
-        LineInput lines = new LineInput(inPieces(all.toByteArray(), random), false);
+        LineInput lines = new LineInput(inPieces(all.toByteArray(), random));
         for (byte[] line : expected) {
             assertThat(lines.next()).as("-Dkq.seed=%d", seed).isEqualTo(line);
         }
@@ -76,7 +74,7 @@ class LineInputTest {
                         return length;
                     }
                 };
-        assertThatThrownBy(() -> new LineInput(endless, false).next())
+        assertThatThrownBy(() -> new LineInput(endless).next())
                 .isInstanceOf(LineInput.LineTooLongException.class);
     }
 

@@ -303,14 +303,7 @@ class ProduceCommandTest {
     @Test
     void refusesJsonThatIsNoRecord() {
         for (String line :
-                List.of(
-                        "",
-                        "hello",
-                        "[1]",
-                        "{\"value\":1} x",
-                        "{\"vlaue\":1}",
-                        "{}",
-                        "{\"value\":")) {
+                List.of("hello", "[1]", "{\"value\":1} x", "{\"vlaue\":1}", "{}", "{\"value\":")) {
             CommandRun run = run(line + "\n", "produce -t first_topic --input-format jsonl");
             assertThat(run.exitCode()).as(line).isEqualTo(1);
             assertThat(run.err())

@@ -3,6 +3,7 @@ package io.kq.protocol.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kq.runtime.io.DurableFile;
+import io.kq.runtime.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -13,6 +14,9 @@ public final class BackupFile {
 
     /** Larger than any backup: what is more is something else, and is not read into memory. */
     private static final long BYTES_MAX = 1L << 30;
+
+    /** Decoding takes several times a file's size in memory. */
+    private static final int CONVERTED_BYTES_MAX = 16 << 20;
 
     private BackupFile() {}
 
@@ -32,11 +36,19 @@ public final class BackupFile {
             if (Files.size(file) > BYTES_MAX) {
                 throw new IllegalArgumentException("it is not a cluster backup");
             }
-            return BackupText.parse(Files.readString(file, UTF_8));
+            return BackupText.parse(text(file));
         } catch (CharacterCodingException e) {
             throw new IOException("it is not a cluster backup", e);
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    /** A copy that went through an editor or a checkout is as good, if its checksum matches. */
+    private static String text(Path file) throws IOException {
+        if (Files.size(file) > CONVERTED_BYTES_MAX) {
+            return Files.readString(file, UTF_8);
+        }
+        return TextFile.read(file, CONVERTED_BYTES_MAX).lenientText().replace("\r\n", "\n");
     }
 }

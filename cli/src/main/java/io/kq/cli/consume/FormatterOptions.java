@@ -1,0 +1,56 @@
+package io.kq.cli.consume;
+
+import io.kq.cli.failure.CommandFailure;
+import io.kq.cli.shell.KafkaProperties;
+import io.kq.cli.shell.Session;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * The options of {@code kafka-console-consumer} that configure its formatter. The help leaves them
+ * out; docs/kafka-users.md lists them.
+ */
+final class FormatterOptions {
+
+    @Option(names = "--formatter", hidden = true)
+    @Nullable String formatter;
+
+    @Option(names = "--formatter-config", hidden = true)
+    @Nullable Path file;
+
+    @Option(names = "--key-deserializer", hidden = true)
+    @Nullable String keyDeserializer;
+
+    @Option(names = "--value-deserializer", hidden = true)
+    @Nullable String valueDeserializer;
+
+    @Option(names = "--skip-message-on-error", hidden = true)
+    boolean skipOnError;
+
+    /** The formatter's properties: those of the file, these options and {@code --property}. */
+    Map<String, String> properties(Session session, List<String> typed) {
+        if (formatter != null && !formatter.endsWith(".DefaultMessageFormatter")) {
+            throw CommandFailure.usage("--formatter: kq cannot load " + formatter)
+                    .next(
+                            "use -f or -o jsonl, --decode for schemas in the registry, or kq groups"
+                                    + " --describe for committed offsets");
+        }
+        Map<String, String> properties = new LinkedHashMap<>();
+        if (file != null) {
+            properties.putAll(
+                    KafkaProperties.load(file, KafkaProperties::isPunctuation, session::warn));
+        }
+        properties.putAll(KafkaProperties.parse("--property", typed));
+        if (keyDeserializer != null) {
+            properties.put("key.deserializer", keyDeserializer);
+        }
+        if (valueDeserializer != null) {
+            properties.put("value.deserializer", valueDeserializer);
+        }
+        return properties;
+    }
+}
