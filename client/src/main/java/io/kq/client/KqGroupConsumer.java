@@ -89,6 +89,8 @@ public interface KqGroupConsumer extends KqReader {
     /**
      * The group's committed offsets, from its coordinator. A partition without one is left out. It
      * waits for a transaction that has an offset for one of them, but not for {@link #commitAsync}.
+     * A group that does not exist has none, and brokers say that of a group that the caller may not
+     * describe.
      *
      * @param partitions any, assigned to this member or not
      * @throws RejectedException TOPIC_NOT_FOUND, PERMISSION_DENIED, or the reason why there was no

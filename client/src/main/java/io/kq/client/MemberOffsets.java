@@ -119,19 +119,22 @@ final class MemberOffsets {
 
     /** See {@link KqGroupConsumer#committed(Set)}. */
     Map<TopicPartition, GroupOffset> fetchCommitted(Set<TopicPartition> partitions) {
-        if (partitions.isEmpty()) {
-            return Map.of(); // an empty request asks for all of the group's
-        }
-        ClusterAccess cluster = reader.cluster();
         try {
-            return cluster.await(
-                    new GroupCalls(cluster.unary()).stableOffsets(groupId, partitions));
+            return fetchStable(partitions);
         } catch (RejectedException e) {
             if (e.code() == ErrorCode.GROUP_NOT_FOUND) {
                 return Map.of();
             }
             throw e;
         }
+    }
+
+    private Map<TopicPartition, GroupOffset> fetchStable(Set<TopicPartition> partitions) {
+        if (partitions.isEmpty()) {
+            return Map.of(); // an empty request asks for all of the group's
+        }
+        ClusterAccess cluster = reader.cluster();
+        return cluster.await(new GroupCalls(cluster.unary()).stableOffsets(groupId, partitions));
     }
 
     /** See {@link KqGroupConsumer#seekToCommitted}. */
@@ -142,7 +145,7 @@ final class MemberOffsets {
         Set<TopicPartition> partitions = new HashSet<>(started.keySet());
         partitions.removeIf(partition -> known.topic(partition.topic()) == null);
         Map<TopicPartition, Long> offsets = new HashMap<>(started);
-        fetchCommitted(partitions).forEach((partition, at) -> offsets.put(partition, at.offset()));
+        fetchStable(partitions).forEach((partition, at) -> offsets.put(partition, at.offset()));
         offsets.keySet().retainAll(partitions);
         offsets.forEach(
                 (partition, offset) -> reader.seek(partition, KqConsumer.Position.offset(offset)));
