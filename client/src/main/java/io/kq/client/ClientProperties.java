@@ -48,7 +48,12 @@ public final class ClientProperties {
      */
     public static ClientProperties read(Path file) throws IOException {
         PropertiesFile read = PropertiesFile.read(file);
-        return new ClientProperties(read.properties(), read.warnings());
+        // What a failed export leaves would silently select the default cluster.
+        return new ClientProperties(
+                read.properties(),
+                read.properties().isEmpty()
+                        ? List.of(file + " has no settings.")
+                        : read.warnings());
     }
 
     /**

@@ -167,7 +167,13 @@ public final class ConfigSources {
                     .forEach(
                             (variable, text) -> {
                                 ConfigKey<?> key = byVariable.get(variable);
-                                if (key != null) {
+                                if (key != null && text.strip().matches("([\"']).*\\1")) {
+                                    // Unlike a shell, a container's file of variables keeps them.
+                                    refuse(
+                                            "INVALID_CONFIG",
+                                            variable + ": the quotes would be part of the value",
+                                            "remove them");
+                                } else if (key != null) {
                                     set(key, text, Origin.ENVIRONMENT, "by " + variable);
                                 } else if (variable.startsWith(VARIABLE_PREFIX)) {
                                     refuse(

@@ -185,6 +185,12 @@ class ConfigSourcesTest {
     }
 
     @Test
+    void quotesInAVariableAreRefused() {
+        assertThat(refusal(() -> read("", Map.of("KQ_CONF_DATA_DIRS", "\"/data\""))))
+                .hasMessageContaining("KQ_CONF_DATA_DIRS: the quotes");
+    }
+
+    @Test
     void allProblemsAreReportedAtOnce() {
         String file =
                 """

@@ -76,6 +76,12 @@ class KafkaTranslationTest {
     }
 
     @Test
+    void advertisedListenerAloneImpliesKafkasDefaultListener() throws IOException {
+        assertThat(settings("advertised.listeners=PLAINTEXT://a:9092"))
+                .containsExactly("advertised.listeners=a:9092", "listeners=0.0.0.0:9092");
+    }
+
+    @Test
     void retentionFollowsKafkasPrecedence() throws IOException {
         assertThat(settings("log.retention.ms=5\nlog.retention.hours=7"))
                 .containsExactly("log.retention=5ms");

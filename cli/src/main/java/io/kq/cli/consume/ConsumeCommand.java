@@ -178,11 +178,9 @@ public final class ConsumeCommand implements Callable<Integer> {
             }
             RecordWriter writer = writer(session);
             ConsumeRun.Source reads =
-                    properties
-                            .group(group.id)
+                    group(session, properties)
                             .map(member -> member(session, properties, member, include))
                             .orElseGet(() -> all(session, properties, include));
-
             if (printing.decodeKeys || printing.decodeValues) {
                 writer =
                         new DecodedRecords(
@@ -191,6 +189,23 @@ public final class ConsumeCommand implements Callable<Integer> {
             new ConsumeRun(session, reads, start, writer).run();
         }
         return ExitCode.OK;
+    }
+
+    /**
+     * A file that serves every command may name a group, though these options choose the start
+     * themselves.
+     */
+    private Optional<GroupConfig> group(Session session, ConsumerProperties properties) {
+        Optional<GroupConfig> member = properties.group(group.id);
+        if (member.isPresent()
+                && group.id == null
+                && (start.partition != null || start.since != null)) {
+            session.warn(
+                    "'group.id' has no effect with --partition or --since: no offsets are"
+                            + " committed.");
+            return Optional.empty();
+        }
+        return member;
     }
 
     private ConsumeRun.Source member(

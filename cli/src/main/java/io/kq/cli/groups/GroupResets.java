@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -67,6 +68,15 @@ final class GroupResets {
             return Map.of(selection.one("a file without a column for the group"), unnamed);
         }
         if (selection.all) {
+            Set<String> existing = Set.copyOf(selection.names(session));
+            read.keySet().stream()
+                    .filter(group -> !existing.contains(group))
+                    .forEach(
+                            group ->
+                                    session.warn(
+                                            "Group '"
+                                                    + group
+                                                    + "' does not exist; the reset creates it."));
             return read;
         }
         for (String group : selection.groups) {

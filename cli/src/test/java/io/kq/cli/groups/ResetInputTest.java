@@ -126,6 +126,8 @@ class ResetInputTest {
         assertThat(fromFile("--all-groups --execute", saved).exitCode()).isZero();
         assertThat(reset(all).out()).isEqualTo(saved);
 
+        assertThat(fromFile("--all-groups", "BILLING,t,0,1").err())
+                .contains("'BILLING' does not exist");
         assertThat(fromFile("--group biling", saved).err()).contains("did you mean: billing");
         assertThat(fromFile("--all-groups", "t,0,1").err())
                 .contains("requires exactly one --group");

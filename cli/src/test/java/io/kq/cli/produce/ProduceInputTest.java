@@ -182,6 +182,14 @@ class ProduceInputTest {
     }
 
     @Test
+    void millisecondsThatLookLikeSecondsAreUsedWithAWarning() {
+        assertThat(run(JSONL, "{\"value\":1,\"timestampMs\":1501545600}").err())
+                .startsWith("WARNING")
+                .contains("looks like seconds");
+        assertThat(cluster.log("t", 0).get(0).timestampMillis()).isEqualTo(1_501_545_600);
+    }
+
+    @Test
     void copyKeepsPartitionsOnRequest() {
         cluster.addTopic("a", 3);
         cluster.addTopic("b", 3);

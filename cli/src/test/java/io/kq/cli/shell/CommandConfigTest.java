@@ -115,6 +115,20 @@ class CommandConfigTest {
     }
 
     @Test
+    void groupOfASharedFileDoesNotPreventReadingOnePartition() throws IOException {
+        shell.input("a").run("produce -t x");
+        CommandRun run =
+                run("consume -t x --partition 0 --offset 0 --until-end", "group.id=billing");
+        assertThat(run.out()).isEqualTo("a\n");
+        assertThat(run.err()).contains("'group.id' has no effect");
+    }
+
+    @Test
+    void emptyFileIsReported() throws IOException {
+        assertThat(run("topics --list", "").err()).endsWith("c has no settings.\n");
+    }
+
+    @Test
     void profileIsReadAndCheckedInTheSameWay() throws IOException {
         Path profile = Files.writeString(directory.resolve("profile"), "\ufeff" + SASL);
         shell.with("KQ_PROFILE", profile.toString()).with("KQ_TLS_CA", "ca.pem");

@@ -1,5 +1,6 @@
 package io.kq.protocol.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -153,5 +154,12 @@ class BackupFileTest {
         CRC32C crc = new CRC32C();
         crc.update(text.getBytes(UTF_8));
         Files.writeString(file, text + "crc " + String.format("%08x", crc.getValue()) + "\n");
+    }
+
+    @Test
+    void copyWithAnotherEncodingOrLineEndingIsRead(@TempDir Path folder) throws IOException {
+        Path copy = folder.resolve("copy");
+        Files.writeString(copy, "\ufeff" + BackupText.of(BACKUP).replace("\n", "\r\n"), UTF_16LE);
+        assertThat(BackupFile.read(copy)).isEqualTo(BACKUP);
     }
 }

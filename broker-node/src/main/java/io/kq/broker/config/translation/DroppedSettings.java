@@ -19,6 +19,9 @@ final class DroppedSettings {
                             "the cluster id is generated at cluster bootstrap; kq cluster id shows"
                                     + " it",
                             "cluster.id"),
+                    group(
+                            "write the address in listeners or advertised.listeners",
+                            "advertised.host.name advertised.port host.name port"),
                     group("the first of data.dirs stores the metadata", "metadata.log.dir"),
                     group(
                             "committed offsets and transactions are stored by the metadata voters,"

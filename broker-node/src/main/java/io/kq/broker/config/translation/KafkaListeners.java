@@ -111,6 +111,10 @@ final class KafkaListeners {
         String main = defaultName(bound.isEmpty() ? advertised : bound);
         advertised.values().removeIf(address -> address.host().isEmpty());
         List<String> settings = clients("advertised.", advertised, main);
+        if (!file.containsKey("listeners")) {
+            // Kafka's default; a node's is reachable only from its own machine.
+            settings.add("listeners=0.0.0.0:9092");
+        }
         return Optional.of(
                 settings.isEmpty()
                         ? Equivalent.none("a node advertises its host name by default")
