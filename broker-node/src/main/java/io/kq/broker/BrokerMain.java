@@ -110,7 +110,7 @@ public final class BrokerMain {
         if (arguments.mode() == Arguments.Mode.CHECK_CONFIG) {
             ConfigSources.ofNode().translate(file.properties()).forEach(out::println);
         }
-        Settings settings = settings(file.properties(), arguments, environment);
+        Settings settings = settings(file.properties(), arguments, environment, err);
         if (arguments.mode() == Arguments.Mode.SHOW_CONFIG) {
             settings.all()
                     .forEach(
@@ -182,9 +182,17 @@ public final class BrokerMain {
      * node for its settings are told where its log is.
      */
     private static Settings settings(
-            List<Property> file, Arguments arguments, Map<String, String> environment) {
+            List<Property> file,
+            Arguments arguments,
+            Map<String, String> environment,
+            PrintStream err) {
         ConfigSources sources = ConfigSources.ofNode();
-        Settings given = sources.resolve(file, environment, arguments.overrides());
+        Settings given =
+                sources.resolve(
+                        file,
+                        environment,
+                        arguments.overrides(),
+                        warning -> err.println("warning: " + warning + " [AMBIGUOUS_CONFIG]"));
         String directory = System.getProperty(LOG_DIRECTORY_PROPERTY, "");
         if (directory.isEmpty() || given.find(NodeKeys.LOGGING_DIRECTORY).isPresent()) {
             return given;

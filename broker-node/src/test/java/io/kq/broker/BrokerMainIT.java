@@ -87,6 +87,24 @@ class BrokerMainIT {
     }
 
     @Test
+    void doubtfulAndRepeatedLinesAreAcceptedWithWarnings() throws IOException {
+        Path file = Files.writeString(directory.resolve("f"), "rack.id=a\nrack.id=b # west\n");
+        Outcome outcome =
+                run(Map.of("KQ_CONF_NODE_ID", "0"), "--check-config", "--config", file.toString());
+        assertThat(outcome.exitCode()).isZero();
+        assertThat(outcome.err())
+                .contains("[DUPLICATE_CONFIG]", "line 2: rack.id is read as 'b # west'");
+    }
+
+    @Test
+    void kafkasFileIsTranslatedOnStandardOutput() throws IOException {
+        Path file = Files.writeString(directory.resolve("f"), "log.retention.hours=720\n");
+        Outcome outcome = run(Map.of(), "--check-config", "--config", file.toString());
+        assertThat(outcome.exitCode()).isEqualTo(2);
+        assertThat(outcome.out().lines()).containsExactly("log.retention=720h");
+    }
+
+    @Test
     void directoriesThatAStartCouldNotUseAreFoundByACheckToo() throws IOException {
         Path file = Files.createFile(directory.resolve("no-directory"));
         Map.of("data.dirs", "DATA_DIRECTORY", "logging.directory", "LOG_DIRECTORY")

@@ -11,12 +11,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What whoever reads the metrics has to send, where that is asked for: they name topics and groups.
  * Blocking: the file is read each time, so that one that was replaced counts at once.
  */
 record ScrapeToken(Path file) {
+
+    private static final Logger log = LoggerFactory.getLogger(ScrapeToken.class);
 
     private static final String SCHEME = "Bearer ";
 
@@ -37,10 +41,10 @@ record ScrapeToken(Path file) {
         try {
             String token = read();
             if (token.lines().count() > 1) {
-                problem = "it has several lines";
-            } else {
-                problem = token.isEmpty() ? "it is empty" : "";
+                // No request can match it, but version 0.1.0 starts with such a file.
+                log.warn("metrics.token.file={} has several lines; every scrape is denied", file);
             }
+            problem = token.isEmpty() ? "it is empty" : "";
         } catch (IOException e) {
             problem = "it cannot be read (" + FileProblem.of(e) + ")";
         }

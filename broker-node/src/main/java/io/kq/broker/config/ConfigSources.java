@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Reads settings: {@code --override k=v}, then environment variables {@code KQ_CONF_...}, then the
@@ -79,7 +80,16 @@ public final class ConfigSources {
     /** {@link #read} for a file that has been loaded. */
     public Settings resolve(
             List<Property> file, Map<String, String> environment, List<String> overrides) {
-        Reading reading = new Reading();
+        return resolve(file, environment, overrides, warning -> {});
+    }
+
+    /** The same, with a warning for each value that may not mean what it looks like. */
+    public Settings resolve(
+            List<Property> file,
+            Map<String, String> environment,
+            List<String> overrides,
+            Consumer<String> warnings) {
+        Reading reading = new Reading(warnings);
         reading.add(file, Origin.FILE);
         reading.addEnvironment(environment);
         reading.addOverrides(overrides);
@@ -103,8 +113,10 @@ public final class ConfigSources {
         private final Map<ConfigKey<?>, Equivalent> equivalents = new HashMap<>();
 
         private final List<StartRefusedException> problems = new ArrayList<>();
+        private final Consumer<String> warnings;
 
-        Reading() {
+        Reading(Consumer<String> warnings) {
+            this.warnings = warnings;
             keys.values().forEach(key -> set(key, key.defaultText(), Origin.DEFAULT, "by default"));
         }
 
@@ -112,6 +124,11 @@ public final class ConfigSources {
             found.put(key, new Setting(text.strip(), origin));
             places.put(key, place);
             equivalents.remove(key);
+        }
+
+        private void warn(String place, ConfigKey<?> key, String text, Optional<String> doubt) {
+            doubt.map(why -> place + ": " + SettingDoubts.warning(key, text, why))
+                    .ifPresent(warnings);
         }
 
         private void refuse(String reason, String what, String next) {
@@ -126,17 +143,10 @@ public final class ConfigSources {
                 ConfigKey<?> key = keys.get(name);
                 if (key == null) {
                     unknown(name, place, translation.of(name));
-                } else if (property.ambiguity().isPresent()) {
-                    refuse(
-                            "INVALID_CONFIG",
-                            property.at(name + ": " + property.ambiguity().get()),
-                            "correct the line");
                 } else {
-                    set(
-                            key,
-                            property.value(),
-                            origin,
-                            (origin == Origin.FILE ? "in " : "by ") + place);
+                    String text = SettingDoubts.text(key, property);
+                    warn(place, key, text, SettingDoubts.ofLine(key, property));
+                    set(key, text, origin, (origin == Origin.FILE ? "in " : "by ") + place);
                     translation.of(name).ifPresent(equivalent -> equivalents.put(key, equivalent));
                 }
             }
@@ -167,13 +177,10 @@ public final class ConfigSources {
                     .forEach(
                             (variable, text) -> {
                                 ConfigKey<?> key = byVariable.get(variable);
-                                if (key != null && text.strip().matches("([\"']).*\\1")) {
-                                    // Unlike a shell, a container's file of variables keeps them.
-                                    refuse(
-                                            "INVALID_CONFIG",
-                                            variable + ": the quotes would be part of the value",
-                                            "remove them");
-                                } else if (key != null) {
+                                if (key != null) {
+                                    String value = text.strip();
+                                    Optional<String> doubt = SettingDoubts.ofVariable(key, value);
+                                    warn(variable, key, value, doubt);
                                     set(key, text, Origin.ENVIRONMENT, "by " + variable);
                                 } else if (variable.startsWith(VARIABLE_PREFIX)) {
                                     refuse(

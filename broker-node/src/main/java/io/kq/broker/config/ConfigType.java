@@ -118,9 +118,6 @@ public record ConfigType<T>(String name, String range, Function<String, T> parse
                 range,
                 text -> {
                     Matcher parts = parts(text, "is not a duration such as 500ms, 10s or 7d");
-                    if (parts.group(2).equals("M") && max.toDays() > 31) {
-                        throw wrong("could be minutes or months; write m or d");
-                    }
                     OptionalLong unit =
                             Quantity.millisPerUnit(parts.group(2).toLowerCase(Locale.ROOT));
                     if (unit.isEmpty()) {

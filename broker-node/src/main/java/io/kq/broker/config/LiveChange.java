@@ -69,7 +69,8 @@ public final class LiveChange {
     }
 
     private static void checkValue(ConfigKey<?> key, String text) {
-        String wrong = "";
+        // Only a new change is refused for its unit: a stored one keeps its meaning.
+        String wrong = SettingDoubts.ofUnit(key, text).map("is ambiguous: "::concat).orElse("");
         try {
             Object ignored = key.type().parser().apply(text);
         } catch (IllegalArgumentException e) {

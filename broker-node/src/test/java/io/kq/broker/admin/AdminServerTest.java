@@ -254,6 +254,16 @@ class AdminServerTest {
                 .hasMessageContaining("has no token: it cannot be read");
     }
 
+    @Test
+    void tokenFileWithSeveralLinesDeniesScrapesButNotTheStart(@TempDir Path directory)
+            throws Exception {
+        Path file = Files.writeString(directory.resolve("token"), "old\nnew\n");
+        close();
+        server = second("admin.listener=127.0.0.1:0", "metrics.token.file=" + file).orElseThrow();
+        show();
+        assertThat(statusOfMetrics("Bearer new")).isEqualTo(401);
+    }
+
     private Optional<AdminServer> second(String... settings) {
         Settings read = ConfigSources.ofNode().read(Optional.empty(), Map.of(), List.of(settings));
         return AdminServer.ofSettings(read, Optional.empty());

@@ -11,16 +11,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.kq.broker.config.Settings.Origin;
+import io.kq.broker.config.Settings.Setting;
+import io.kq.runtime.text.PropertiesFile;
 import io.kq.runtime.text.SavedForms;
+import io.kq.runtime.text.TextFile;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where settings come from, and what happens to those that nobody knows. */
 class ConfigSourcesTest {
+
+    private final List<String> warnings = new ArrayList<>();
 
     @TempDir Path directory;
 
@@ -177,17 +185,52 @@ class ConfigSourcesTest {
                 "data.dirs=kq-data   # fast disk",
                 "data.dirs=\"kq data\"",
                 "data.dirs=D:\\kq",
+                "data.dirs=kq-data\\ ",
+                "data.dirs=kq-data\u00a0",
                 "log.retention=1M"
             })
-    void valueThatIsNotWhatItLooksLikeIsRefusedWithItsLine(String line) {
-        assertThat(refusal(() -> read("node.id=0\n" + line, Map.of())).forPeople())
-                .contains("kq.properties line 2", "[INVALID_CONFIG]");
+    void doubtfulValueIsReadAsByJavaWithAWarning(String line) throws IOException {
+        Properties plain = new Properties();
+        plain.load(new StringReader(line));
+        String name = line.substring(0, line.indexOf('='));
+        String expected = plain.getProperty(name).strip();
+
+        Settings settings = readWithWarnings("node.id=0\n" + line, Map.of());
+
+        assertThat(settings.all().values()).contains(new Setting(expected, Origin.FILE));
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .startsWith("f line 2: " + name + " is read as '" + expected + "': ");
     }
 
     @Test
-    void quotesInAVariableAreRefused() {
-        assertThat(refusal(() -> read("", Map.of("KQ_CONF_DATA_DIRS", "\"/data\""))))
-                .hasMessageContaining("KQ_CONF_DATA_DIRS: the quotes");
+    void doubtfulVariablesAreKeptWithAWarning() throws IOException {
+        Settings settings =
+                readWithWarnings(
+                        "", Map.of("KQ_CONF_RACK_ID", "\"a\"", "KQ_CONF_LOG_RETENTION", "1M"));
+        assertThat(settings.find(RACK_ID)).contains("\"a\"");
+        assertThat(warnings).hasSize(2).allMatch(warning -> warning.startsWith("KQ_CONF_"));
+    }
+
+    @Test
+    void valuesWithOneMeaningCauseNoWarning() throws IOException {
+        Settings settings = readWithWarnings("rack.id=1M\nnum.partitions=3\u00a0", Map.of());
+        assertThat(settings.get(NUM_PARTITIONS)).isEqualTo(3);
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void newLiveChangeThatMayMeanMonthsIsRefused() {
+        assertThatThrownBy(() -> LiveChange.check("log.retention", Optional.of("1M")))
+                .hasMessageContaining("M means minutes, not months");
+    }
+
+    private Settings readWithWarnings(String file, Map<String, String> environment)
+            throws IOException {
+        PropertiesFile read = PropertiesFile.parse(TextFile.of("f", file.getBytes(UTF_8)));
+        return ConfigSources.ofNode()
+                .resolve(read.properties(), environment, List.of(), warnings::add);
     }
 
     @Test

@@ -51,7 +51,7 @@ public record PropertiesFile(List<Property> properties, List<String> warnings) {
             }
             int number = lines.get(i).number();
             StringBuilder joined = new StringBuilder(withoutIndent(file.textOf(lines.get(i))));
-            while (takeContinuation(joined, file, lines, i) && i + 1 < lines.size()) {
+            while (takeContinuation(joined, lines, i) && i + 1 < lines.size()) {
                 joined.append(withoutIndent(file.textOf(lines.get(++i))));
             }
             if (joined.isEmpty()) {
@@ -106,32 +106,39 @@ public record PropertiesFile(List<Property> properties, List<String> warnings) {
     }
 
     /** Removes the backslash that continues line {@code index}, if it ends with one. */
-    private static boolean takeContinuation(
-            StringBuilder joined, TextFile file, List<Line> lines, int index)
-            throws InputException {
+    private static boolean takeContinuation(StringBuilder joined, List<Line> lines, int index) {
         int end = joined.length();
         while (end > 0 && TextFile.isBlank(joined.charAt(end - 1))) {
             end--;
         }
-        int backslashes = 0;
-        while (backslashes < end && joined.charAt(end - 1 - backslashes) == '\\') {
-            backslashes++;
-        }
-        if (backslashes % 2 == 0) {
+        if (!endsWithinEscape(joined, end)) {
             return false;
         }
         if (end < joined.length()) {
-            // To Java this is an escaped space. Only an indented next line shows the intent.
+            // To Java this is an escaped space. Only a next line with more indentation shows that
+            // a continuation was meant.
             String next = index + 1 < lines.size() ? lines.get(index + 1).text() : "";
-            if (next.isEmpty() || !TextFile.isBlank(next.charAt(0))) {
-                throw file.problem(
-                        lines.get(index).number(),
-                        "spaces follow the backslash at its end; remove them to continue the"
-                                + " line, or write \\u0020 for a space");
+            int indent = indent(lines.get(index).text());
+            boolean continuing = index > 0 && lines.get(index - 1).text().strip().endsWith("\\");
+            if (indent(next) <= (continuing ? 0 : indent)) {
+                return false;
             }
         }
         joined.setLength(end - 1);
         return true;
+    }
+
+    private static int indent(String text) {
+        return text.length() - withoutIndent(text).length();
+    }
+
+    /** Whether an odd number of backslashes comes before {@code end}. */
+    private static boolean endsWithinEscape(CharSequence text, int end) {
+        int backslashes = 0;
+        while (backslashes < end && text.charAt(end - 1 - backslashes) == '\\') {
+            backslashes++;
+        }
+        return backslashes % 2 == 1;
     }
 
     private static Property property(TextFile file, int line, String text) throws InputException {
@@ -142,7 +149,11 @@ public record PropertiesFile(List<Property> properties, List<String> warnings) {
         keyEnd = Math.min(keyEnd, text.length());
         String rest = withoutIndent(text.substring(keyEnd));
         boolean separated = rest.startsWith("=") || rest.startsWith(":");
-        String raw = TextFile.trim(separated ? rest.substring(1) : rest);
+        String untrimmed = separated ? rest.substring(1) : rest;
+        String raw = TextFile.trim(untrimmed);
+        if (endsWithinEscape(raw, raw.length())) {
+            raw += " ";
+        }
         String key = unescape(file, line, text.substring(0, keyEnd)).toLowerCase(Locale.ROOT);
         if (key.isEmpty()) {
             throw file.problem(line, "it has no key; write KEY=VALUE");
@@ -151,7 +162,8 @@ public record PropertiesFile(List<Property> properties, List<String> warnings) {
                 key,
                 unescape(file, line, raw),
                 InputException.place(file.name(), line),
-                ambiguity(raw));
+                ambiguity(raw),
+                unescape(file, line, untrimmed));
     }
 
     private static boolean endsKey(char c) {
@@ -184,17 +196,21 @@ public record PropertiesFile(List<Property> properties, List<String> warnings) {
     private static Optional<String> ambiguity(String raw) {
         if (TRAILING_COMMENT.matcher(raw).find()) {
             return Optional.of(
-                    "the comment would be part of the value; put it on a line of its own, or"
-                            + " write \\# to keep a # in the value");
+                    "the comment is part of the value; put it on a line of its own, or write"
+                            + " \\# to keep a # in the value");
         }
         if (!raw.isEmpty() && QUOTES.indexOf(raw.charAt(0)) >= 0) {
             return Optional.of(
-                    "the quotes would be part of the value; remove them, or put \\ before the"
-                            + " first to keep them");
+                    "the quotes are part of the value; remove them, or put \\ before the first to"
+                            + " keep them");
+        }
+        if (raw.endsWith(" ")) {
+            return Optional.of(
+                    "spaces follow the backslash at its end, so the line is not continued; remove"
+                            + " them, or write \\u0020 for a space");
         }
         if (DRIVE_PATH.matcher(raw).find() || dropsBackslash(raw)) {
-            return Optional.of(
-                    "a single backslash starts an escape and would be lost; write / or \\\\");
+            return Optional.of("a single backslash starts an escape and is lost; write / or \\\\");
         }
         return Optional.empty();
     }

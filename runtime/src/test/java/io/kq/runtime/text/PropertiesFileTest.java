@@ -83,12 +83,18 @@ class PropertiesFileTest {
         assertThat(file.warnings()).containsExactly("f line 4: 'a' overrides f line 1.");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"a=1\\ \nb=2", "  a=1\\ \n  b=2"})
+    void spaceAfterABackslashIsKeptUnlessAContinuationFollows(String text) throws InputException {
+        List<Property> read = parse(text).properties();
+        assertThat(read).extracting(Property::value).containsExactly("1 ", "2");
+        assertThat(read.get(0).ambiguity().orElseThrow()).startsWith("spaces follow");
+    }
+
     @Test
     void syntaxErrorsNameTheirLine() {
         assertThatThrownBy(() -> parse("a=1\nb=C:\\users"))
                 .hasMessageStartingWith("f line 2: \\u must");
-        assertThatThrownBy(() -> parse("a=1\\ \nb=2"))
-                .hasMessageStartingWith("f line 1: spaces follow");
         assertThatThrownBy(() -> parse("\n====="))
                 .hasMessageStartingWith("f line 2: it has no key");
     }
