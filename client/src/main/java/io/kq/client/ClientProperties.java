@@ -115,17 +115,24 @@ public final class ClientProperties {
     public void requireKnownKeys() {
         for (Property property : values.all()) {
             if (!KnownKeys.isKnown(property.key())) {
-                // A line that lost its key or its continuation may start with a secret.
-                boolean printable = property.key().matches("[\\p{L}\\d._\\[\\]-]{1,80}");
+                Optional<String> meant = KnownKeys.meant(property.key());
+                boolean printable = meant.isPresent() || !mayBeSecret(property);
                 throw new PropertyException(
                         PropertyException.Kind.UNKNOWN,
                         property.at(
                                 printable
                                         ? "unknown property '" + property.key() + "'"
                                         : "unknown property; write KEY=VALUE, or # for a comment"),
-                        KnownKeys.meant(property.key()).orElse(""));
+                        meant.orElse(""));
             }
         }
+    }
+
+    /** A password on a line of its own is read as a key without a value, or with its padding. */
+    private static boolean mayBeSecret(Property property) {
+        String key = property.key();
+        boolean alone = !property.place().isEmpty() && property.value().matches("=*");
+        return !key.matches("[\\p{L}\\d._\\[\\]-]{1,80}") || (alone && !key.matches("\\[.*]"));
     }
 
     /**
@@ -145,6 +152,7 @@ public final class ClientProperties {
                 warnings.add("'" + key + "' has no effect in kq.");
             }
         }
+        warnings.addAll(values.warnings());
         warnings.addAll(TlsProperties.warnings(values));
         warnings.addAll(LoginProperties.warnings(values));
         if (role == ClientRole.CONSUMER) {

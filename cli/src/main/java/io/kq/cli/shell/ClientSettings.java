@@ -63,7 +63,14 @@ public record ClientSettings(ClientConfig client, String origin, ClientPropertie
         return new ClientSettings(
                 traceParent(environment).map(config::withTraceParent).orElse(config),
                 servers.name(),
-                own);
+                withWarningsOf(profile, own));
+    }
+
+    /** A line that the profile overrides is reported too. An empty profile is as good as none. */
+    private static ClientProperties withWarningsOf(ClientProperties profile, ClientProperties own) {
+        return profile.values().all().isEmpty()
+                ? own
+                : profile.only(key -> false).overriddenBy(own);
     }
 
     private static ClientProperties read(Path file) {

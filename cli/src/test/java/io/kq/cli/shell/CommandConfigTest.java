@@ -64,8 +64,8 @@ class CommandConfigTest {
         "BOOTSTRAP_SERVERS=a:1, did you mean: bootstrap.servers",
         "spring.kafka.bootstrap-servers=a:1, did you mean: bootstrap.servers",
         "bootstrap.servers=, bootstrap.servers is empty",
-        "bootstrap.servers=a:1 # test, the comment would be part of the value",
-        "bootstrap.servers=\"a:1\", the quotes would be part of the value",
+        "bootstrap.servers=a:1 # test, the comment is part of the value",
+        "bootstrap.servers=\"a:1\", the quotes are part of the value",
         "bootstrap.servers=a:b, is not HOST:PORT",
         "[kafka], unknown property '[kafka]'"
     })
@@ -121,6 +121,31 @@ class CommandConfigTest {
                 run("consume -t x --partition 0 --offset 0 --until-end", "group.id=billing");
         assertThat(run.out()).isEqualTo("a\n");
         assertThat(run.err()).contains("'group.id' has no effect");
+    }
+
+    @Test
+    void nameOrExistingPathThatLooksLikeACommentIsKept() throws IOException {
+        Path authority = Files.createFile(directory.resolve("ca #2.pem"));
+        String path = authority.toString().replace('\\', '/');
+        CommandRun run = run("topics --list", "client.id=job #1\ntls.ca=" + path);
+        assertThat(run.exitCode()).isZero();
+        assertThat(run.err()).contains("line 1: client.id: the comment is part of the value");
+        assertThat(cluster.lastClient().clientId()).isEqualTo("job #1");
+        assertThat(cluster.lastClient().tls().map(TlsFiles::authorities)).contains(authority);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hunter2hunter2", "hunter2hunter2=="})
+    void passwordOnALineOfItsOwnIsNotPrinted(String password) throws IOException {
+        CommandRun run = run("topics --list", "ssl.keystore.password=\n" + password);
+        assertThat(run.err()).contains("line 2: unknown property").doesNotContain("hunter2");
+    }
+
+    @Test
+    void overriddenLineOfTheProfileIsReported() throws IOException {
+        String text = "bootstrap.servers=test:1\nbootstrap.servers=production:1";
+        shell.with("KQ_PROFILE", Files.writeString(directory.resolve("p"), text).toString());
+        assertThat(shell.run("topics --list").err()).contains("'bootstrap.servers' overrides");
     }
 
     @Test

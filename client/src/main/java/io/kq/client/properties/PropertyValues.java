@@ -4,6 +4,7 @@ import io.kq.client.properties.PropertyException.Kind;
 import io.kq.protocol.config.Quantity;
 import io.kq.runtime.text.Property;
 import io.kq.runtime.text.TextFile;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 
@@ -24,6 +26,10 @@ public final class PropertyValues {
 
     /** A reference for one of Kafka's config providers: {@code ${file:/path:key}}. */
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{[^}:]+:[^}]*}");
+
+    /** Any text is valid for these. A group's offsets belong to its name, quotes included. */
+    private static final Set<String> NAMES =
+            Set.of("client.id", "group.id", "group.instance.id", "auth.user");
 
     private final Map<String, Property> byKey = new LinkedHashMap<>();
 
@@ -50,14 +56,28 @@ public final class PropertyValues {
         return property != null && !property.value().isBlank();
     }
 
-    /** A value, unless a comment, quotes or a backslash make it ambiguous. */
+    /** A value. Unless it is a name, a comment, quotes or a lost backslash in it are an error. */
     public Optional<String> text(String key) {
+        if (!NAMES.contains(key)) {
+            requireUnambiguous(key);
+        }
+        return secret(key);
+    }
+
+    private void requireUnambiguous(String key) {
         Optional<String> ambiguity =
                 Optional.ofNullable(byKey.get(key)).flatMap(Property::ambiguity);
         if (ambiguity.isPresent()) {
             throw invalid(key, key + ": " + ambiguity.get(), "");
         }
-        return secret(key);
+    }
+
+    /** One sentence for each name that may not be what it looks like. */
+    public List<String> warnings() {
+        return byKey.values().stream()
+                .filter(name -> NAMES.contains(name.key()) && name.ambiguity().isPresent())
+                .map(name -> name.at(name.key() + ": " + name.ambiguity().orElseThrow() + "."))
+                .toList();
     }
 
     /** A value exactly as Kafka's clients read it. */
@@ -121,10 +141,18 @@ public final class PropertyValues {
         return number;
     }
 
-    /** A path; Spring's and OAuth settings write it as a {@code file:} URL. */
+    /**
+     * A path; Spring's and OAuth settings write it as a {@code file:} URL. One that exists is not
+     * ambiguous, whatever its characters.
+     */
     Optional<Path> path(String key) {
         try {
-            return text(key).map(text -> Path.of(text.replaceFirst("^file:(//)?", "")));
+            Optional<Path> path =
+                    secret(key).map(text -> Path.of(text.replaceFirst("^file:(//)?", "")));
+            if (path.isPresent() && !Files.exists(path.get())) {
+                requireUnambiguous(key);
+            }
+            return path;
         } catch (InvalidPathException e) {
             throw invalid(key, key + " is not a path: " + e.getReason(), "");
         }
