@@ -123,10 +123,7 @@ public final class InProcessNode {
             }
         } catch (RuntimeException | Error failure) {
             steps.skip(Stage.DRAIN);
-            started.completeExceptionally(
-                    failure instanceof StartRefusedException refused
-                            ? new IllegalStateException(describe(refused), refused)
-                            : failure);
+            started.completeExceptionally(reasonFor(failure));
         }
         try {
             steps.run();
@@ -135,6 +132,14 @@ public final class InProcessNode {
         } catch (RuntimeException | Error failure) {
             stopped.completeExceptionally(failure);
         }
+    }
+
+    /** After a fault, the start itself only reports that it was abandoned. */
+    private Throwable reasonFor(Throwable failedStart) {
+        if (failedStart instanceof StartRefusedException refused) {
+            return new IllegalStateException(describe(refused), refused);
+        }
+        return faults.isEmpty() ? failedStart : faults.get(0);
     }
 
     private void releaseGlobals() {

@@ -120,6 +120,7 @@ public final class EmbeddedKq implements AutoCloseable {
     public synchronized void createTopic(String name, int partitions, Map<String, String> configs) {
         requirePartitions(partitions);
         requireOpen();
+        removeFailed();
         String action = "create topic " + name;
         requireQuorum(action, running.keySet());
         NodeRun run = Objects.requireNonNull(running.get(running.firstKey()));
@@ -133,6 +134,7 @@ public final class EmbeddedKq implements AutoCloseable {
      */
     public synchronized void stopNode(int node) {
         requireOpen();
+        removeFailed();
         stop(Set.of(requireNode(node)), hasQuorum(running.keySet()));
     }
 
@@ -142,6 +144,7 @@ public final class EmbeddedKq implements AutoCloseable {
      */
     public synchronized void startNodes(int... nodes) {
         requireOpen();
+        removeFailed();
         Set<Integer> ids = new TreeSet<>();
         Arrays.stream(nodes).forEach(node -> ids.add(requireNode(node)));
         ids.removeAll(running.keySet());
@@ -193,6 +196,15 @@ public final class EmbeddedKq implements AutoCloseable {
                     new IllegalStateException(faults.get(0).getMessage(), faults.get(0).getCause());
             faults.stream().skip(1).forEach(failure::addSuppressed);
             throw failure;
+        }
+    }
+
+    /** A node that has failed stops by itself. It counts for no quorum, and can start again. */
+    private void removeFailed() {
+        Set<Integer> failed = new TreeSet<>(running.keySet());
+        failed.removeIf(this::isRunning);
+        if (!failed.isEmpty()) {
+            stop(failed, false);
         }
     }
 
