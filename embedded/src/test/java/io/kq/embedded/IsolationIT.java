@@ -69,7 +69,7 @@ class IsolationIT {
             ProcessState.awaitNoMore("threads", threads, ProcessState::threads);
             ProcessState.awaitNoMore("open files", files, ProcessState::openFiles);
             assertThat(Path.of(System.getProperty("java.io.tmpdir"))).isEmptyDirectory();
-            assertThat(ProcessState.globals()).isEqualTo(globals);
+            assertThat(ProcessState.globals()).containsExactlyInAnyOrderEntriesOf(globals);
             assertThat(own.getLevel()).isEqualTo(Level.FINE);
             System.out.println(DONE);
         }
