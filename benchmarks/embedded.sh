@@ -21,7 +21,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 mvn -B -ntp -q -f "$project/pom.xml" dependency:build-classpath "-Dmdep.outputFile=$work/classpath" </dev/null >&2
-class_path=$work/classes:${jars[0]}:$(<"$work/classpath")
+class_path=$work/classes:$project/src/main/resources:${jars[0]}:$(<"$work/classpath")
 javac -proc:none -cp "$class_path" -d "$work/classes" "$project"/src/main/java/io/kq/benchmark/embedded/*.java
 
 for ((round = 0; round <= rounds; round++)); do
