@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import org.jspecify.annotations.Nullable;
@@ -26,26 +28,58 @@ final class JarsClassLoader extends ClassLoader {
 
     private final List<JarFile> jars;
 
+    /** The jar to try first. A package may span jars, but no class is in two of them. */
+    private final Map<String, JarFile> jarOfPackage = new ConcurrentHashMap<>();
+
     JarsClassLoader(String name, List<JarFile> jars) {
         super(name, getPlatformClassLoader());
         this.jars = List.copyOf(jars);
     }
 
+    /** The JDK has none of the jars' packages, and would throw an exception for each class. */
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        if (!jarOfPackage.containsKey(packageOf(name))) {
+            return super.loadClass(name, resolve);
+        }
+        synchronized (getClassLoadingLock(name)) {
+            Class<?> loaded = findLoadedClass(name);
+            return loaded == null ? findClass(name) : loaded;
+        }
+    }
+
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         String path = name.replace('.', '/') + ".class";
+        JarFile usual = jarOfPackage.get(packageOf(name));
+        if (usual != null) {
+            JarEntry entry = usual.getJarEntry(path);
+            if (entry != null) {
+                return define(name, usual, entry);
+            }
+        }
         for (JarFile jar : jars) {
             JarEntry entry = jar.getJarEntry(path);
             if (entry != null) {
-                try (InputStream in = jar.getInputStream(entry)) {
-                    byte[] code = in.readNBytes(Math.toIntExact(entry.getSize()));
-                    return defineClass(name, code, 0, code.length);
-                } catch (IOException e) {
-                    throw new ClassNotFoundException(name, e);
-                }
+                jarOfPackage.put(packageOf(name), jar);
+                return define(name, jar, entry);
             }
         }
         throw new ClassNotFoundException(name);
+    }
+
+    private Class<?> define(String name, JarFile jar, JarEntry entry)
+            throws ClassNotFoundException {
+        try (InputStream in = jar.getInputStream(entry)) {
+            byte[] code = in.readNBytes(Math.toIntExact(entry.getSize()));
+            return defineClass(name, code, 0, code.length);
+        } catch (IOException e) {
+            throw new ClassNotFoundException(name, e);
+        }
+    }
+
+    private static String packageOf(String className) {
+        return className.substring(0, className.lastIndexOf('.') + 1);
     }
 
     @Override

@@ -55,6 +55,22 @@ class NodeClassesTest {
     }
 
     @Test
+    void findsAPackageThatSpansTwoJars() throws Exception {
+        String other = "io/kq/embedded/ReservedPorts.class";
+        try (InputStream code = Futures.class.getResourceAsStream("/" + other)) {
+            jar("a.jar", Map.of(other, requireNonNull(code).readAllBytes()));
+        }
+        ClassLoader loader = load();
+
+        Class<?> first = loader.loadClass(Futures.class.getName());
+        assertThat(loader.loadClass(ReservedPorts.class.getName()).getClassLoader())
+                .isSameAs(loader);
+        assertThat(loader.loadClass(Futures.class.getName())).isSameAs(first);
+        assertThatThrownBy(() -> loader.loadClass(NodeRun.class.getName()))
+                .isInstanceOf(ClassNotFoundException.class);
+    }
+
+    @Test
     void findsResourcesInClassPathOrder() throws IOException {
         ClassLoader loader = load();
 
