@@ -38,6 +38,9 @@ public final class InProcessNode {
     private static final Executor NEW_THREAD =
             task -> Threads.named("kq-embedded").newThread(task).start();
 
+    private static final CompletableFuture<Void> PRELOADED =
+            CompletableFuture.runAsync(Preload::run, NEW_THREAD);
+
     private static final RatisGlobals RATIS = new RatisGlobals();
 
     /** The nodes that may be using {@link #RATIS}. Guarded by itself. */
@@ -117,7 +120,10 @@ public final class InProcessNode {
     /** The whole life of the node, on one thread, so that it never stops while it starts. */
     private void run() {
         try {
-            started.complete(Node.start(config, environment, steps));
+            Node node = Node.start(config, environment, steps);
+            // Otherwise a client could have Kafka's classes initialized by two threads at once.
+            steps.await(PRELOADED);
+            started.complete(node);
             if (!stopRequested.join()) {
                 steps.skip(Stage.DRAIN);
             }

@@ -4,6 +4,7 @@ import io.kq.broker.kafka.ApiHandler;
 import io.kq.broker.kafka.Authenticator;
 import io.kq.broker.net.KafkaAcceptor;
 import io.kq.broker.net.KafkaTraffic;
+import io.kq.kafka.shaded.common.protocol.ApiKeys;
 import io.kq.runtime.Clock;
 import io.kq.runtime.Threads;
 import io.netty.channel.Channel;
@@ -74,6 +75,11 @@ public final class KafkaServer implements KafkaAcceptor, AutoCloseable {
                             loader, task -> Threads.named("kq-kafka-init").newThread(task).start());
         }
         return apis;
+    }
+
+    /** Does most of the class loading that the first client would wait for. Blocking. */
+    public static void loadProtocol() {
+        var unused = ApiKeys.values();
     }
 
     /** Applies a changed {@link ConnectionLimits#inflightBytesMax}. */
