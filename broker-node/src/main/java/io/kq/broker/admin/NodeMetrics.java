@@ -67,6 +67,6 @@ public final class NodeMetrics {
 
     /** To be closed when no more is to be counted. */
     public List<AutoCloseable> subscriptions() {
-        return List.of(replication.subscription(), quorum.subscription());
+        return List.of(replication.subscription(), quorum.subscription(), garbage);
     }
 }

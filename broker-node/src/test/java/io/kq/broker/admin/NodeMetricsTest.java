@@ -1,5 +1,6 @@
 package io.kq.broker.admin;
 
+import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.broker.admin.ExpositionText.Family;
@@ -7,6 +8,7 @@ import io.kq.metadata.group.ClassicGroup;
 import io.kq.metadata.group.ClassicMember;
 import io.kq.metadata.group.MemberInfo.Timeouts;
 import io.kq.metadata.shard.ShardRecord;
+import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -123,6 +125,27 @@ class NodeMetricsTest {
         assertThat(samples())
                 .containsEntry("kq_certificate_left_seconds", 90.0)
                 .containsEntry("kq_certificate_unusable", 1.0);
+    }
+
+    /** The JVM keeps its listeners for garbage collections, and may outlive many nodes. */
+    @Test
+    void closedMetricsDoNotKeepTheirNodeInMemory() throws Exception {
+        WeakReference<Object> traffic = trafficOfAStoppedNode();
+
+        eventually(
+                "the node is collected",
+                () -> {
+                    System.gc();
+                    return traffic.get() == null;
+                });
+    }
+
+    private static WeakReference<Object> trafficOfAStoppedNode() throws Exception {
+        SampleNode stopped = new SampleNode(SampleNode.ID);
+        for (AutoCloseable one : new NodeMetrics(stopped.sources(), 10).subscriptions()) {
+            one.close();
+        }
+        return new WeakReference<>(stopped.traffic);
     }
 
     @Test
