@@ -60,7 +60,8 @@ public final class Preallocation {
 
     /** Whether blocks can be had. The first call has that found out, and does not wait for it. */
     boolean isReady() {
-        if (wanted.compareAndSet(false, true)) {
+        // There is never room while preallocation is off, and then its library must not be loaded.
+        if (!wanted.get() && hasRoom.test(1) && wanted.compareAndSet(false, true)) {
             background.submit(this::findOnce);
         }
         return allocator.isPresent();

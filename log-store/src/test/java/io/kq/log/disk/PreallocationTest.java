@@ -121,6 +121,13 @@ class PreallocationTest {
     }
 
     @Test
+    void theAllocatorIsNotLoadedWithoutAnyRoom() {
+        room = 0;
+        growTo(30 * MIB, SLOW);
+        assertThat(finds).isZero();
+    }
+
+    @Test
     void aDiskThatIsNearlyFullGivesNothingAhead() {
         room = 500 * MIB;
         growTo(50 * MIB, FAST);
