@@ -22,6 +22,17 @@ class LargeRecordsIT {
         return ran.out();
     }
 
+    private static void errorsNameTheLimitThatApplies(Shell shell) {
+        assertThat(shell.run("kq produce --topic large < sent").err())
+                .contains("the producer's buffer (buffer.memory)");
+        output(shell, "kq topics --create --topic usual --partitions 1");
+        Ran compressed =
+                shell.run(
+                        "head -c 6000000 sent | kq produce --topic usual --compression-codec zstd");
+        assertThat(compressed.err())
+                .contains("a request to topic 'usual', before compression", "at most 50MiB");
+    }
+
     @Test
     void recordNearTheLimitIsProducedReplicatedAndConsumed() {
         try (Cluster cluster = Cluster.start(directory.resolve("cluster"), 3)) {
@@ -43,6 +54,7 @@ class LargeRecordsIT {
             output(
                     shell,
                     "kq consume --topic large --from-beginning --max-messages 2 | cmp - sent");
+            errorsNameTheLimitThatApplies(shell);
             cluster.node(0).kill();
 
             output(

@@ -53,6 +53,7 @@ class TopicConfigTest {
         "unclean.leader.election.enable, true, true",
         "flush.ms, 1s, 1000",
         "compression.type, zstd, zstd",
+        "compression.type, lz4, lz4",
         "max.message.bytes, 50MiB, 52428800",
         "message.timestamp.after.max.ms, 9223372036854775807, 9223372036854775807",
         "leader.replication.throttled.replicas, '0:1,1:2', '0:1,1:2'",
@@ -98,6 +99,14 @@ class TopicConfigTest {
         assertThat(refusal.definite()).isTrue();
         assertThat(refusal.metadata()).isEqualTo(Map.of("name", key, "value", value));
         assertThat(refusal.getMessage()).contains(key).contains(value);
+    }
+
+    @Test
+    void valueOutOfAWideRangeIsRefusedWithTheLimitThatItBreaks() {
+        assertThat(refusal(Map.of("segment.bytes", "5GiB")))
+                .hasMessageContaining("more than the maximum of 2147483647");
+        assertThat(refusal(Map.of("segment.bytes", "10")))
+                .hasMessageContaining("less than the minimum of 4096");
     }
 
     @Test
