@@ -25,10 +25,14 @@ import java.util.stream.Stream;
 /** What a library could change in, or leave behind in, the JVM that it is a guest of. */
 final class ProcessState {
 
-    /** The JDK starts these for whoever needs them first, and shares them. */
+    /**
+     * The JDK starts these for whoever needs them first, and shares them. RocksDB runs {@code ldd}
+     * once, which leaves an idle process reaper for a minute.
+     */
     private static final Pattern JDK_THREAD =
             Pattern.compile(
-                    "ForkJoinPool\\.commonPool.*|CompletableFutureDelayScheduler|Keep-Alive-Timer");
+                    "ForkJoinPool\\.commonPool.*|CompletableFutureDelayScheduler|Keep-Alive-Timer"
+                            + "|process reaper.*");
 
     private ProcessState() {}
 
