@@ -37,7 +37,7 @@ final class DroppedSettings {
                             "kq has only some of Kafka's group settings; consumers choose with"
                                 + " settings such as session.timeout.ms and group.remote.assignor",
                             """
-                            group.consumer.assign* group.consumer.max.* group.consumer.migration.*
+                            group.consumer.assignor* group.consumer.max.* group.consumer.migration.*
                             group.consumer.min.* group.consumer.regex.* group.coordinator.*
                             """),
                     group(
