@@ -3,7 +3,6 @@ package io.kq.system;
 import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.client.KqAdmin;
@@ -154,7 +153,9 @@ class JavaApiIT {
                             RejectedException.class,
                             e -> assertThat(e.code()).isEqualTo(ErrorCode.TOPIC_NOT_FOUND));
         }
-        assertThatIllegalStateException().isThrownBy(outsider::committed);
+        assertThatThrownBy(outsider::committed)
+                .isInstanceOf(RejectedException.class)
+                .hasMessageContaining("the consumer is closed");
     }
 
     @Test
