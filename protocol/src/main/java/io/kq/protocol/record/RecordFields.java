@@ -163,7 +163,7 @@ public final class RecordFields {
     }
 
     private long remaining() {
-        long bytes = limit - position;
+        long bytes = (long) limit - position;
         for (int i = part + 1; i < parts.length; i++) {
             bytes += parts[i].remaining();
         }
