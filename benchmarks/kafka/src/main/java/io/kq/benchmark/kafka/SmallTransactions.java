@@ -53,7 +53,7 @@ final class SmallTransactions implements AutoCloseable {
                         new ProducerRecord<>(topic, (int) (number % partitions), null, value));
             }
             long beganNanos = System.nanoTime();
-            // Otherwise the client's EndTxn can overtake its records; see docs/transactions.md.
+            // Otherwise EndTxn can overtake the records, which with Kafka ends the producer.
             producer.flush();
             producer.commitTransaction();
             long nanos = System.nanoTime() - beganNanos;

@@ -12,6 +12,7 @@ import io.kq.kafka.shaded.common.message.EndTxnResponseData;
 import io.kq.kafka.shaded.common.protocol.ApiKeys;
 import io.kq.metadata.transaction.ProducerEpoch;
 import io.kq.protocol.RejectedException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** EndTxn: commits or aborts. */
@@ -35,20 +36,22 @@ final class EndTxnHandler implements ApiHandler<EndTxnRequestData> {
     @Override
     public CompletionStage<Reply> handle(KafkaRequest<EndTxnRequestData> request) {
         EndTxnRequestData body = request.body();
-
+        ProducerEpoch sender = new ProducerEpoch(body.producerId(), body.producerEpoch());
+        boolean bumpsEpoch = request.version() >= FIRST_VERSION_WITH_EPOCH_BUMP;
         TransactionalProducer producer =
-                new TransactionalProducer(
-                        body.transactionalId(),
-                        new ProducerEpoch(body.producerId(), body.producerEpoch()),
-                        request.version() >= FIRST_VERSION_WITH_EPOCH_BUMP);
-        return transactions
-                .end(request.context(), producer, body.committed())
-                .thenApply(
-                        next ->
-                                Reply.of(
-                                        new EndTxnResponseData()
-                                                .setProducerId(next.id())
-                                                .setProducerEpoch(next.epoch())));
+                new TransactionalProducer(body.transactionalId(), sender, bumpsEpoch);
+        CompletableFuture<ProducerEpoch> ended =
+                transactions.end(request.context(), producer, body.committed());
+        if (body.committed() && bumpsEpoch) {
+            EarlyCommits early = request.connection().state(EarlyCommits.class, EarlyCommits::new);
+            ended = ended.exceptionallyCompose(failure -> early.fail(sender, failure));
+        }
+        return ended.thenApply(
+                next ->
+                        Reply.of(
+                                new EndTxnResponseData()
+                                        .setProducerId(next.id())
+                                        .setProducerEpoch(next.epoch())));
     }
 
     @Override

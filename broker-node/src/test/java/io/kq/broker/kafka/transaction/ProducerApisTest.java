@@ -1,6 +1,7 @@
 package io.kq.broker.kafka.transaction;
 
 import static io.kq.kafka.shaded.common.protocol.Errors.CLUSTER_AUTHORIZATION_FAILED;
+import static io.kq.kafka.shaded.common.protocol.Errors.CONCURRENT_TRANSACTIONS;
 import static io.kq.kafka.shaded.common.protocol.Errors.COORDINATOR_LOAD_IN_PROGRESS;
 import static io.kq.kafka.shaded.common.protocol.Errors.COORDINATOR_NOT_AVAILABLE;
 import static io.kq.kafka.shaded.common.protocol.Errors.GROUP_AUTHORIZATION_FAILED;
@@ -21,6 +22,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kq.broker.kafka.testing.HandlerDriver;
 import io.kq.broker.kafka.testing.TransactionMessages;
 import io.kq.broker.request.Resource;
 import io.kq.broker.request.group.InMemoryGroups;
@@ -231,7 +233,8 @@ class ProducerApisTest {
         return wire.everyVersion(
                 ApiKeys.END_TXN,
                 (version, id) -> {
-                    wire.fail(wire.init(id).end(true), version, INVALID_TXN_STATE);
+                    Errors notOpen = version >= 5 ? CONCURRENT_TRANSACTIONS : INVALID_TXN_STATE;
+                    wire.fail(wire.init(id).end(true), version, notOpen);
                     TransactionMessages producer = wire.open(id);
                     assertGuarded(producer.end(true), version);
 
@@ -255,6 +258,25 @@ class ProducerApisTest {
                     wire.init(id);
                     wire.fail(producer.end(true), version, fenced(version, 2));
                 });
+    }
+
+    @Test
+    void aCommitThatOvertakesItsRecordsMayBeRepeatedOnce() {
+        HandlerDriver connection = wire.driver(ApiKeys.END_TXN.id);
+        Function<TransactionMessages, Errors> commit =
+                producer ->
+                        Errors.forCode(
+                                connection
+                                        .call(producer.end(true), 5, EndTxnResponseData.class)
+                                        .errorCode());
+        TransactionMessages overtaking = wire.init("overtaking");
+        assertThat(commit.apply(overtaking)).isEqualTo(CONCURRENT_TRANSACTIONS);
+        wire.succeed(overtaking.addPartitions("a"), 3);
+        assertThat(commit.apply(overtaking)).isEqualTo(Errors.NONE);
+
+        TransactionMessages empty = wire.init("overtaking");
+        assertThat(commit.apply(empty)).isEqualTo(CONCURRENT_TRANSACTIONS);
+        assertThat(commit.apply(empty)).isEqualTo(INVALID_TXN_STATE);
     }
 
     @Test

@@ -27,7 +27,8 @@ record TransactionWire(List<ApiHandler<?>> handlers, RequestContext context) {
         void run(short version, String name);
     }
 
-    private HandlerDriver driver(short apiKey) {
+    /** A new connection. */
+    HandlerDriver driver(short apiKey) {
         return new HandlerDriver(
                 handlers.stream()
                         .filter(one -> one.api().key().id == apiKey)
