@@ -12,6 +12,9 @@ public final class RecordFields {
     /** The length of a null key or value. */
     public static final int NULL = -1;
 
+    /** In a big-endian long, of the six bytes after the attributes. */
+    private static final long DELTA_HIGH_BITS = 0x0080_8080_8080_8000L;
+
     private final ByteBuffer[] parts;
     private final int recordCount;
     private int part;
@@ -67,9 +70,26 @@ public final class RecordFields {
             return false;
         }
         recordLeft = readLength(0);
-        skip(1); // attributes
-        long unusedTimestamp = readUnsigned(Varint.LONG_BYTES_MAX);
-        long unusedOffset = readUnsigned(Varint.INT_BYTES_MAX);
+        if (!skipShortDeltas()) {
+            skip(1); // attributes
+            long unusedTimestamp = readUnsigned(Varint.LONG_BYTES_MAX);
+            long unusedOffset = readUnsigned(Varint.INT_BYTES_MAX);
+        }
+        return true;
+    }
+
+    /** Skips the attributes and both deltas with one read, if the deltas have up to six bytes. */
+    private boolean skipShortDeltas() {
+        if (Math.min(recordLeft, limit - position) < Long.BYTES) {
+            return false;
+        }
+        // A varint ends with its first byte that lacks the high bit.
+        long ends = ~buffer.getLong(position) & DELTA_HIGH_BITS;
+        long afterFirst = ends ^ Long.highestOneBit(ends);
+        if (afterFirst == 0) {
+            return false;
+        }
+        skip(Long.numberOfLeadingZeros(afterFirst) / Byte.SIZE + 1);
         return true;
     }
 
@@ -90,6 +110,21 @@ public final class RecordFields {
     public byte readByte() {
         fieldLeft--;
         return next();
+    }
+
+    /** The next four bytes of the current key or value, which must have them. */
+    public int readInt() {
+        if (limit - position < Integer.BYTES) {
+            int value = 0;
+            for (int i = 0; i < Integer.BYTES; i++) {
+                value = (value << Byte.SIZE) | (readByte() & 0xff);
+            }
+            return value;
+        }
+        int value = buffer.getInt(position);
+        fieldLeft -= Integer.BYTES;
+        skip(Integer.BYTES);
+        return value;
     }
 
     /** The rest of the current key or value; a copy only if it spans buffers. */

@@ -74,6 +74,30 @@ class RecordFieldsTest {
     }
 
     @Test
+    void readsAnIntAfterDeltasOfAnyLengthWhereverTheBatchIsCut() {
+        byte[] value = {1, 2, 3, (byte) 0xf4, 5};
+        RecordBatchBuilder builder = new RecordBatchBuilder(0);
+        for (int bits = 0; bits < Long.SIZE - 2; bits += 4) {
+            builder.append(1L << bits, null, value);
+        }
+        ByteBuffer batch = builder.build(CompressionCodec.NONE);
+        for (int cut = 0; cut <= batch.remaining(); cut++) {
+            RecordFields records =
+                    RecordFields.of(
+                            BatchBytes.of(
+                                    batch.slice(0, cut),
+                                    batch.slice(cut, batch.remaining() - cut)));
+            while (records.nextRecord()) {
+                assertThat(records.nextField()).isEqualTo(RecordFields.NULL);
+                assertThat(records.nextField()).isEqualTo(value.length);
+                assertThat(records.readInt()).as("cut at %d", cut).isEqualTo(0x010203f4);
+                assertThat(records.readRest()).isEqualTo(ByteBuffer.wrap(value, 4, 1));
+            }
+            assertThat(records.index()).isEqualTo(16);
+        }
+    }
+
+    @Test
     void aDamagedBatchIsRejectedOrReadAsAConsumerReadsIt() {
         int rejected = 0;
         for (int seed = 0; seed < 3_000; seed++) {

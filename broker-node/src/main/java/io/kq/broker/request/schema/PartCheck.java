@@ -81,11 +81,7 @@ final class PartCheck {
         if (length < WireFormat.HEADER_BYTES || records.readByte() != 0) {
             return WireFormat.NO_ID;
         }
-        int id = 0;
-        for (int i = 0; i < Integer.BYTES; i++) {
-            id = (id << Byte.SIZE) | (records.readByte() & 0xff);
-        }
-        return id;
+        return records.readInt();
     }
 
     private boolean checkWithSchema(int id, ByteBuffer payload) {
