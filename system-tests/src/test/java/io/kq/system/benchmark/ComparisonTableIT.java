@@ -76,10 +76,15 @@ class ComparisonTableIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"kafka-client.txt, kafka-client.txt, kafka", "grpc.txt, baseline.txt, baseline"})
-    void kafkaClientPageShowsTheStoredSamples(String samples, String rows, String other)
+    @CsvSource({
+        "kafka-client, kafka-client.txt,      kafka-client.txt, kafka",
+        "kafka-client, grpc.txt,              baseline.txt,     baseline",
+        "transactions, transactions.txt,      transactions.txt, kafka",
+        "transactions, non-transactional.txt, baseline.txt,     baseline",
+    })
+    void otherPagesShowTheStoredSamples(String page, String samples, String rows, String other)
             throws IOException {
-        assertThat(tableLines(ROOT.resolve("docs/benchmarks-kafka-client.md")))
+        assertThat(tableLines(ROOT.resolve("docs/benchmarks-" + page + ".md")))
                 .containsSequence(
                         table(
                                 PARTS.resolve(rows),
