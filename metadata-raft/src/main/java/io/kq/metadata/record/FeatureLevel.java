@@ -10,7 +10,7 @@ public final class FeatureLevel {
     public static final String METADATA = "metadata.version";
 
     /** The level a new cluster is born with, and the highest that this version knows. */
-    public static final int METADATA_LATEST = 5;
+    public static final int METADATA_LATEST = 6;
 
     /** The first one: of a cluster that says nothing of it, and of nodes that do not. */
     public static final int METADATA_FIRST = 1;
@@ -26,6 +26,9 @@ public final class FeatureLevel {
 
     /** Adds the schema registry: its topic, ACLs on subjects, and validation by topic config. */
     public static final int METADATA_SCHEMAS = 5;
+
+    /** Adds the balancer's records and nodes that are only controllers. */
+    public static final int METADATA_SCALE = 6;
 
     private FeatureLevel() {}
 
