@@ -7,7 +7,6 @@ import io.kq.broker.config.HostPort.Peer;
 import io.kq.broker.config.LiveSettings;
 import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.Settings;
-import io.kq.broker.config.StartRefusedException;
 import io.kq.broker.config.TransactionKeys;
 import io.kq.broker.logging.Logging;
 import io.kq.broker.membership.BrokerLifecycle;
@@ -30,7 +29,6 @@ import io.kq.metadata.completion.TransactionEnvironment;
 import io.kq.metadata.decision.Registration;
 import io.kq.metadata.image.BrokerConfigsImage;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
-import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.Clock;
 import io.kq.runtime.FaultHandler;
@@ -119,7 +117,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         NodeServices.Served served = services.serve(storage, partitions, lifecycle, stop);
         stop.await(knowledge.follow(config, channels, environment, stop));
         services.watch(served, storage, partitions, health, stop);
-        awaitActive(lifecycle.start(), config, stop);
+        awaitActive(lifecycle.start(), config, metadata, stop);
         Node node =
                 new Node(addresses, clusterId, born.identity().lostItsVote(), served.requests());
         running.put(node.facts(nodeId));
@@ -225,25 +223,15 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
     }
 
     private static void awaitActive(
-            CompletableFuture<Void> active, NodeConfig config, StopSequence stop) {
+            CompletableFuture<Void> active,
+            NodeConfig config,
+            MetadataSource metadata,
+            StopSequence stop) {
         try {
             stop.await(active);
         } catch (CompletionException e) {
             if (e.getCause() instanceof RejectedException refusal) {
-                if (refusal.code() == ErrorCode.CLUSTER_MISMATCH) {
-                    throw StartRefusedException.failed(
-                            refusal.code().name(),
-                            "the data directory "
-                                    + config.dataDirectory()
-                                    + " belongs to another cluster: "
-                                    + refusal.getMessage(),
-                            "correct data.dirs or metadata.peers; to add this disk to the cluster,"
-                                    + " empty it");
-                }
-                throw StartRefusedException.failed(
-                        "NODE_ID_IN_USE",
-                        refusal.getMessage(),
-                        "give each node its own node.id and data directory");
+                throw RegistrationRefusal.explain(refusal, config, metadata.image());
             }
             throw e;
         }
@@ -273,7 +261,8 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
                         born.directories().usableIds(),
                         previousBrokerEpoch != CleanShutdown.NO_EPOCH,
                         OptionalLong.of(previousBrokerEpoch),
-                        Version.text()),
+                        Version.text(),
+                        config.controllerOnly()),
                 config.sessions().heartbeatInterval(),
                 config.sessions().sessionTimeout(),
                 config.quorum().electionTimeout().multipliedBy(2));

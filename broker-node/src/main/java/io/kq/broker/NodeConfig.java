@@ -48,6 +48,11 @@ public record NodeConfig(
         return dataDirectories.get(0);
     }
 
+    /** Whether this node must never host a partition replica. */
+    public boolean controllerOnly() {
+        return settings.get(NodeKeys.PROCESS_ROLES).equals("controller");
+    }
+
     /**
      * Where the node listens and what it tells others.
      *
@@ -258,7 +263,8 @@ public record NodeConfig(
                         .orElseGet(() -> List.of(new Peer(nodeId, listeners.node())));
         boolean isVoter = peers.stream().anyMatch(peer -> peer.nodeId() == nodeId);
         String roles = settings.get(NodeKeys.PROCESS_ROLES);
-        if (!roles.equals("auto") && isVoter != roles.contains("metadata")) {
+        // A controller that joins a running cluster starts as a non-voter.
+        if (roles.startsWith("broker") && isVoter != roles.contains("metadata")) {
             throw config(
                     "INVALID_CONFIG",
                     "process.roles="

@@ -224,7 +224,8 @@ final class TestQuorum implements AutoCloseable {
                                         List.of(new UUID(7, brokerId)),
                                         true,
                                         OptionalLong.empty(),
-                                        "test"))
+                                        "test",
+                                        false))
                         .get(20, TimeUnit.SECONDS);
         controller
                 .sessions()

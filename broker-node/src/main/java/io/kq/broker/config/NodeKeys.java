@@ -30,10 +30,12 @@ public final class NodeKeys {
     public static final ConfigKey<String> PROCESS_ROLES =
             ConfigKey.of(
                     "process.roles",
-                    ConfigType.oneOf("auto", "broker", "broker,metadata"),
+                    ConfigType.oneOf("auto", "broker", "broker,metadata", "controller"),
                     "auto",
                     "The roles of this node. `auto`: broker, and also metadata quorum voter if"
-                            + " `metadata.peers` lists it.");
+                        + " `metadata.peers` lists it. `controller`: never hosts partition"
+                        + " replicas; it votes if `metadata.peers` lists it, or after `kq cluster"
+                        + " add-voter`.");
 
     public static final ConfigKey<String> DATA_DIRS =
             ConfigKey.of(

@@ -294,7 +294,7 @@ final class PartitionFindings {
                         .filter(topic -> topic.replicationFactor() == 1)
                         .map(TopicImage::name)
                         .toList();
-        if (topics.isEmpty() || facts.image().brokers().size() < 2) {
+        if (topics.isEmpty() || facts.image().replicaHosts().size() < 2) {
             return Optional.empty();
         }
         List<String> visible = topics.stream().filter(facts.topicVisible()).toList();
@@ -310,6 +310,6 @@ final class PartitionFindings {
                                 Locale.ROOT,
                                 "kq reassign --execute --topic %s --replication-factor %s --wait",
                                 visible.isEmpty() ? "T" : visible.get(0),
-                                Math.min(3, facts.image().brokers().size()))));
+                                Math.min(3, facts.image().replicaHosts().size()))));
     }
 }

@@ -136,7 +136,8 @@ public final class BrokerLifecycle {
 
     /**
      * Starts to follow the controller. The future completes when it is first active, and fails if
-     * another process has this broker's id, or if the controller is of another cluster.
+     * another process has this broker's id, if the controller is of another cluster, or if the node
+     * may not be controller-only.
      */
     public CompletableFuture<Void> start() {
         loop.submit(() -> answeredNanos = clock.nanoTime());
@@ -291,6 +292,11 @@ public final class BrokerLifecycle {
             if (!active.completeExceptionally(why)) {
                 faults.onFault("membership", why);
             }
+            return;
+        }
+        boolean roleRefused =
+                why.code() == ErrorCode.BROKER_IN_USE || why.code() == ErrorCode.UPGRADE_NEEDED;
+        if (roleRefused && active.completeExceptionally(why)) {
             return;
         }
         if (!draining) {

@@ -88,7 +88,8 @@ public final class HandMadeMetadata implements MetadataSource {
                         false,
                         true,
                         "test",
-                        0);
+                        0,
+                        false);
         change(i -> with(i, i.brokers().plus(id, broker), i.topics()));
     }
 

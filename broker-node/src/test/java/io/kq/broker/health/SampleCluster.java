@@ -209,7 +209,8 @@ final class SampleCluster {
                                         true,
                                         true,
                                         "test",
-                                        0)));
+                                        0,
+                                        false)));
         return new MetadataImage(
                 base.index(),
                 base.term(),

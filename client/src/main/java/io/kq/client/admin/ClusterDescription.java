@@ -7,6 +7,8 @@ import java.util.List;
  *
  * @param answeredBy the node that was asked
  * @param version grows with each change of the metadata
+ * @param brokers all registered nodes, including controller-only ones
+ * @param controllerOnlyIds the nodes that never host replicas
  */
 public record ClusterDescription(
         String clusterId,
@@ -14,11 +16,34 @@ public record ClusterDescription(
         long version,
         List<BrokerDescription> brokers,
         Quorum quorum,
-        int topicCount) {
+        int topicCount,
+        List<Integer> controllerOnlyIds) {
+
+    /** A cluster without controller-only nodes. */
+    public ClusterDescription(
+            String clusterId,
+            int answeredBy,
+            long version,
+            List<BrokerDescription> brokers,
+            Quorum quorum,
+            int topicCount) {
+        this(clusterId, answeredBy, version, brokers, quorum, topicCount, List.of());
+    }
+
+    /** Whether the node has {@code process.roles=controller}. */
+    public boolean isControllerOnly(int nodeId) {
+        return controllerOnlyIds.contains(nodeId);
+    }
+
+    /** The nodes that can host replicas, up or not. */
+    public List<BrokerDescription> replicaHosts() {
+        return brokers.stream().filter(broker -> !isControllerOnly(broker.id())).toList();
+    }
 
     /** The same with the quorum as another node sees it. */
     public ClusterDescription with(Quorum other) {
-        return new ClusterDescription(clusterId, answeredBy, version, brokers, other, topicCount);
+        return new ClusterDescription(
+                clusterId, answeredBy, version, brokers, other, topicCount, controllerOnlyIds);
     }
 
     /**

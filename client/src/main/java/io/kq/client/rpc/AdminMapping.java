@@ -111,7 +111,12 @@ final class AdminMapping {
                 metadata.getVersion(),
                 List.copyOf(described),
                 quorum(metadata.getCluster().getQuorum()),
-                metadata.getCluster().getTopicsCount());
+                metadata.getCluster().getTopicsCount(),
+                brokers.getBrokersList().stream()
+                        .map(BrokerDetail::getBroker)
+                        .filter(Broker::getControllerOnly)
+                        .map(Broker::getId)
+                        .toList());
     }
 
     private static ClusterDescription.BrokerDescription broker(BrokerDetail detail) {

@@ -165,7 +165,8 @@ final class FromProto {
                 record.getDirectoryIdsList().stream().map(FromProto::uuid).toList(),
                 record.getCleanShutdown(),
                 record.getVersion(),
-                record.getRegisteredAtMs());
+                record.getRegisteredAtMs(),
+                record.getControllerOnly());
     }
 
     private static MetadataRecord votersChanged(VotersChangedRecord record) {

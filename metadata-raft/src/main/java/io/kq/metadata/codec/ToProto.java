@@ -109,7 +109,8 @@ enum ToProto implements Visitor<MetadataRecord> {
                         .setRack(record.rack())
                         .setCleanShutdown(record.cleanShutdown())
                         .setVersion(record.version())
-                        .setRegisteredAtMs(record.registeredAtMillis());
+                        .setRegisteredAtMs(record.registeredAtMillis())
+                        .setControllerOnly(record.controllerOnly());
         for (Endpoint endpoint : record.endpoints()) {
             broker.addEndpoints(
                     EndpointRecord.newBuilder()

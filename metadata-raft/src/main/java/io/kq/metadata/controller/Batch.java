@@ -99,7 +99,7 @@ final class Batch {
         answers.forEach(Runnable::run);
     }
 
-    /** No decision breaks M2 and M3, whatever its code does. */
+    /** No decision breaks M2, M3 and M10, whatever its code does. */
     private void checkPartitions(MetadataDelta delta) {
         for (String name : delta.changedTopics()) {
             List<PartitionImage> before =
@@ -115,6 +115,13 @@ final class Batch {
                 Optional<String> problem = partition.problem();
                 Invariant.check(
                         problem.isEmpty(), "a partition of %s: %s", name, problem.orElse(""));
+                for (int replica : partition.replicas()) {
+                    Invariant.check(
+                            !delta.after().isControllerOnly(replica),
+                            "a partition of %s has a replica on controller-only node %s",
+                            name,
+                            replica);
+                }
             }
         }
     }

@@ -40,10 +40,11 @@ final class Assignments {
             Shape shape,
             PartitionLimits limits) {
         int replicationFactor = shape.replicationFactor();
-        checkReplicationFactor(replicationFactor, image);
+        List<BrokerImage> hosts = image.replicaHosts();
+        checkReplicationFactor(replicationFactor, hosts.size(), image);
         List<BrokerImage> active = new ArrayList<>();
         List<BrokerImage> spare = new ArrayList<>();
-        for (BrokerImage broker : image.allBrokers()) {
+        for (BrokerImage broker : hosts) {
             (image.isActive(broker.id()) ? active : spare).add(broker);
         }
         if (active.size() < Math.min(replicationFactor, Math.max(1, shape.minIsr()))) {
@@ -54,7 +55,7 @@ final class Assignments {
                             + " time(s): only "
                             + active.size()
                             + " of "
-                            + image.brokers().size()
+                            + hosts.size()
                             + " registered broker(s) are up and not drained.");
         }
         limits.checkCluster(shape.partitionCount(), loads, image);
@@ -176,9 +177,22 @@ final class Assignments {
                         "names broker "
                                 + id
                                 + ", which is not registered; registered are "
-                                + new ArrayList<>(image.brokers().keySet()));
+                                + hostIds(image));
+            }
+            if (image.isControllerOnly(id)) {
+                throw bad(
+                        partition,
+                        "names node "
+                                + id
+                                + ", which is controller-only and hosts no replicas; the brokers"
+                                + " are "
+                                + hostIds(image));
             }
         }
+    }
+
+    private static List<Integer> hostIds(MetadataImage image) {
+        return image.replicaHosts().stream().map(BrokerImage::id).toList();
     }
 
     /** Brokers that are not active do not join the first ISR, unless no other is up. */
@@ -190,7 +204,8 @@ final class Assignments {
         return new PartitionState(replicas, isr, List.of(), isr.get(0), 0, 0);
     }
 
-    private static void checkReplicationFactor(int replicationFactor, MetadataImage image) {
+    private static void checkReplicationFactor(
+            int replicationFactor, int registered, MetadataImage image) {
         if (replicationFactor < 1 || replicationFactor > REPLICATION_FACTOR_MAX) {
             throw new RejectedException(
                     ErrorCode.INVALID_REPLICATION_FACTOR,
@@ -200,7 +215,6 @@ final class Assignments {
                             + replicationFactor
                             + ".");
         }
-        int registered = image.brokers().size();
         if (replicationFactor > registered) {
             throw new RejectedException(
                     ErrorCode.INSUFFICIENT_BROKERS,
@@ -208,7 +222,10 @@ final class Assignments {
                             + replicationFactor
                             + " time(s): only "
                             + registered
-                            + " broker(s) are registered.");
+                            + " broker(s) are registered."
+                            + (registered < image.brokers().size()
+                                    ? " Controller-only nodes host no replicas."
+                                    : ""));
         }
     }
 

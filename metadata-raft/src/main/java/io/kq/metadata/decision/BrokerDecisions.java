@@ -68,6 +68,9 @@ public final class BrokerDecisions {
             }
             brokerEpoch = Math.max(brokerEpoch, known.brokerEpoch() + 1);
         }
+        if (registration.controllerOnly()) {
+            ControllerRole.checkRegistration(registration.brokerId(), image);
+        }
         boolean clean =
                 registration.cleanShutdown()
                         && !lostDirectory(known, registration)
@@ -99,8 +102,9 @@ public final class BrokerDecisions {
                         registration.directoryIds(),
                         clean,
                         registration.version(),
-                        turn.nowMillis()));
-        if (known == null) {
+                        turn.nowMillis(),
+                        registration.controllerOnly()));
+        if (!registration.controllerOnly() && (known == null || known.controllerOnly())) {
             records.addAll(SchemaTopic.grown(registration.brokerId(), image));
         }
         return Decision.of(records, brokerEpoch);

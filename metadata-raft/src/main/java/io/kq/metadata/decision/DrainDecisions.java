@@ -107,7 +107,7 @@ public final class DrainDecisions {
         return count;
     }
 
-    private static int replicasOn(int brokerId, MetadataImage image) {
+    static int replicasOn(int brokerId, MetadataImage image) {
         int count = 0;
         for (TopicImage topic : image.topics().values()) {
             for (PartitionImage partition : topic.partitions()) {

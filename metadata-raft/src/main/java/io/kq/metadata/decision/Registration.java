@@ -11,6 +11,7 @@ import java.util.UUID;
  * @param cleanShutdown all its data directories were closed in good order
  * @param previousBrokerEpoch of the incarnation that closed them (KIP-966); empty if the broker
  *     does not report one, as 0.1.0 does not
+ * @param controllerOnly it must never get a partition replica
  */
 public record Registration(
         int brokerId,
@@ -21,7 +22,8 @@ public record Registration(
         List<UUID> directoryIds,
         boolean cleanShutdown,
         OptionalLong previousBrokerEpoch,
-        String version) {
+        String version,
+        boolean controllerOnly) {
     public Registration {
         endpoints = List.copyOf(endpoints);
         directoryIds = List.copyOf(directoryIds);

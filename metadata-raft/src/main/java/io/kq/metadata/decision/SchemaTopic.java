@@ -57,7 +57,7 @@ final class SchemaTopic {
         boolean placed = asked.assignments().isEmpty();
         int replicas =
                 placed && asked.replicationFactor() == 0
-                        ? Math.max(1, Math.min(REPLICAS_MAX, image.brokers().size()))
+                        ? Math.max(1, Math.min(REPLICAS_MAX, image.replicaHosts().size()))
                         : asked.replicationFactor();
         return new CreateTopic(
                 asked.name(),

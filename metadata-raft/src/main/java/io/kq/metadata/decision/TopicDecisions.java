@@ -224,7 +224,7 @@ public final class TopicDecisions {
         checkPartitionCount(partitionCount);
         int replicationFactor =
                 operation.replicationFactor() == 0
-                        ? defaults.replicationFactor(image.brokers().size())
+                        ? defaults.replicationFactor(image.replicaHosts().size())
                         : operation.replicationFactor();
         return Assignments.place(
                 image,

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A registered broker.
+ * A registered node: a broker, or a controller-only node.
  *
  * @param incarnationId made anew by each process
  * @param brokerEpoch given at registration; only this one's words count
@@ -17,6 +17,7 @@ import java.util.UUID;
  *     joins no ISR until it registers anew or is resumed
  * @param cleanShutdown its last stop before this registration was in good order
  * @param stateSinceMillis when one of these last changed
+ * @param controllerOnly it never hosts a partition replica; see {@link MetadataImage#replicaHosts}
  */
 public record BrokerImage(
         int id,
@@ -29,7 +30,8 @@ public record BrokerImage(
         boolean shuttingDown,
         boolean cleanShutdown,
         String version,
-        long stateSinceMillis) {
+        long stateSinceMillis,
+        boolean controllerOnly) {
 
     public BrokerImage {
         endpoints = List.copyOf(endpoints);
@@ -64,7 +66,8 @@ public record BrokerImage(
                 nowShuttingDown,
                 cleanShutdown,
                 version,
-                atMillis);
+                atMillis,
+                controllerOnly);
     }
 
     /** The endpoint of a listener, if the broker has it. */

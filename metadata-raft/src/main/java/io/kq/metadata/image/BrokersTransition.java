@@ -43,7 +43,8 @@ final class BrokersTransition {
                                 false,
                                 record.cleanShutdown(),
                                 record.version(),
-                                record.registeredAtMillis()));
+                                record.registeredAtMillis(),
+                                record.controllerOnly()));
         return true;
     }
 

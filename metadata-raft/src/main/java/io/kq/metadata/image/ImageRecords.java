@@ -107,7 +107,8 @@ public final class ImageRecords {
                         broker.directoryIds(),
                         broker.cleanShutdown(),
                         broker.version(),
-                        broker.stateSinceMillis());
+                        broker.stateSinceMillis(),
+                        broker.controllerOnly());
         Stream.Builder<MetadataRecord> records = Stream.builder();
         records.add(registered);
         if (broker.shuttingDown()) {

@@ -5,6 +5,7 @@ import io.kq.metadata.record.VoterSet;
 import io.kq.protocol.acl.AclRules;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.pcollections.HashTreePMap;
@@ -100,9 +101,23 @@ public record MetadataImage(
         return Optional.ofNullable(brokers.get(id));
     }
 
-    /** All brokers that ever registered and were not unregistered, by id. */
+    /**
+     * All nodes that ever registered and were not unregistered, by id. This includes
+     * controller-only nodes: use {@link #replicaHosts} to place or count replicas.
+     */
     public Collection<BrokerImage> allBrokers() {
         return brokers.values();
+    }
+
+    /** The registered nodes that can host replicas, up or not, by id. */
+    public List<BrokerImage> replicaHosts() {
+        return brokers.values().stream().filter(broker -> !broker.controllerOnly()).toList();
+    }
+
+    /** Whether the node is registered as one that must never get a replica. */
+    public boolean isControllerOnly(int nodeId) {
+        BrokerImage node = brokers.get(nodeId);
+        return node != null && node.controllerOnly();
     }
 
     /** Whether the broker is registered and has a session. */

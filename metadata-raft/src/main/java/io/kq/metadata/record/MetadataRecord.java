@@ -111,7 +111,11 @@ public sealed interface MetadataRecord {
     /** Where one listener of a broker can be reached. */
     record Endpoint(String listener, String host, int port, String protocol) {}
 
-    /** A process said that it is this broker. It is fenced until it has caught up. */
+    /**
+     * A process said that it is this broker. It is fenced until it has caught up.
+     *
+     * @param controllerOnly it never hosts a partition replica
+     */
     record BrokerRegistered(
             int brokerId,
             UUID incarnationId,
@@ -121,11 +125,17 @@ public sealed interface MetadataRecord {
             List<UUID> directoryIds,
             boolean cleanShutdown,
             String version,
-            long registeredAtMillis)
+            long registeredAtMillis,
+            boolean controllerOnly)
             implements MetadataRecord {
         public BrokerRegistered {
             endpoints = List.copyOf(endpoints);
             directoryIds = List.copyOf(directoryIds);
+        }
+
+        @Override
+        public int readableFrom() {
+            return controllerOnly ? FeatureLevel.METADATA_SCALE : FeatureLevel.METADATA_FIRST;
         }
 
         @Override

@@ -100,7 +100,7 @@ public final class RecordSize {
 
         @Override
         public Integer onBrokerRegistered(BrokerRegistered record) {
-            int bytes = 5 * NUMBER + ID * (1 + record.directoryIds().size());
+            int bytes = 6 * NUMBER + ID * (1 + record.directoryIds().size());
             bytes += text(record.rack()) + text(record.version());
             for (Endpoint endpoint : record.endpoints()) {
                 bytes += FRAME + text(endpoint.listener()) + text(endpoint.host());

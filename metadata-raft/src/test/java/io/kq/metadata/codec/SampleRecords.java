@@ -151,7 +151,8 @@ final class SampleRecords {
                 List.of(ID, ID),
                 endpoints > 0,
                 "0.1.0",
-                HUGE);
+                HUGE,
+                endpoints > 0);
     }
 
     private static MetadataRecord topic(int partitions) {

@@ -79,7 +79,8 @@ class BrokerSessionsTest {
                                         List.of(),
                                         true,
                                         OptionalLong.empty(),
-                                        "test"));
+                                        "test",
+                                        false));
         quorum.settle();
         assertThat(refusal(reply).code()).isEqualTo(ErrorCode.CLUSTER_MISMATCH);
     }

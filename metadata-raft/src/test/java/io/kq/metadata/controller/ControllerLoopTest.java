@@ -75,7 +75,8 @@ class ControllerLoopTest {
                 List.of(),
                 true,
                 OptionalLong.empty(),
-                "test");
+                "test",
+                false);
     }
 
     private void heartbeat() {

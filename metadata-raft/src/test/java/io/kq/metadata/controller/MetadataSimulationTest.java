@@ -267,7 +267,8 @@ class MetadataSimulationTest {
                     List.of(),
                     random.nextInt(3) > 0,
                     OptionalLong.empty(),
-                    "test");
+                    "test",
+                    false);
         }
 
         private void restartBroker(int id) {

@@ -65,7 +65,8 @@ final class SimulatedBrokers {
                 List.of(directoryId),
                 clean,
                 OptionalLong.empty(),
-                "test");
+                "test",
+                false);
     }
 
     HeartbeatAnswer heartbeat(int id, boolean wantsShutdown) {

@@ -63,7 +63,8 @@ class SchemaTopicTest {
                         List.of(),
                         false,
                         OptionalLong.empty(),
-                        "test");
+                        "test",
+                        false);
         Decision<Long> decision =
                 new BrokerDecisions(100, ReplicaRules.STRICT)
                         .register(

@@ -43,7 +43,8 @@ public final class Images {
                 List.of(),
                 true,
                 "test",
-                1);
+                1,
+                false);
     }
 
     /** A topic whose partitions all have these replicas, all in sync, the first leads. */

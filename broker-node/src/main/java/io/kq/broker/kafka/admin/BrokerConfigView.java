@@ -84,7 +84,8 @@ final class BrokerConfigView {
         if (key.equals(NodeKeys.DEFAULT_REPLICATION_FACTOR)) {
             // Tools such as Debezium parse it as a number, so `auto` is resolved.
             TopicDefaults defaults = new TopicDefaults(1, (Integer) value);
-            return Integer.toString(defaults.replicationFactor(metadata.image().brokers().size()));
+            return Integer.toString(
+                    defaults.replicationFactor(metadata.image().replicaHosts().size()));
         }
         if (value instanceof Duration duration) {
             return Long.toString(duration.toMillis());

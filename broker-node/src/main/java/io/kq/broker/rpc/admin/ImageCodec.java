@@ -44,7 +44,8 @@ final class ImageCodec {
                         .setState(state(broker))
                         .setBrokerEpoch(broker.brokerEpoch())
                         .setVersion(broker.version())
-                        .setStateSinceMs(broker.stateSinceMillis());
+                        .setStateSinceMs(broker.stateSinceMillis())
+                        .setControllerOnly(broker.controllerOnly());
         for (BrokerImage.Endpoint endpoint : broker.endpoints()) {
             int position = endpoint.listener().equals(listener) ? 0 : proto.getEndpointsCount();
             proto.addEndpoints(

@@ -191,8 +191,12 @@ public final class PartitionService extends PartitionServiceImplBase {
                 throw new RejectedException(
                         ErrorCode.BROKER_NOT_FOUND, "No broker has the id " + id + ".");
             }
+            if (image.isControllerOnly(id)) {
+                throw invalid(
+                        "broker_ids", "node " + id + " is controller-only and hosts no replicas");
+            }
         }
-        return image.allBrokers().stream()
+        return image.replicaHosts().stream()
                 .filter(
                         broker ->
                                 request.getBrokerIdsList().isEmpty()

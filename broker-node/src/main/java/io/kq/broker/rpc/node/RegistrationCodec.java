@@ -30,12 +30,17 @@ final class RegistrationCodec {
                         .setCleanShutdown(registration.cleanShutdown())
                         .setVersion(registration.version());
         for (Endpoint endpoint : registration.endpoints()) {
-            proto.addEndpoints(
+            EndpointRecord.Builder record =
                     EndpointRecord.newBuilder()
                             .setListener(endpoint.listener())
                             .setHost(endpoint.host())
                             .setPort(endpoint.port())
-                            .setProtocol(endpoint.protocol()));
+                            .setProtocol(endpoint.protocol());
+            if (registration.controllerOnly()) {
+                proto.addControllerOnlyEndpoints(record);
+            } else {
+                proto.addEndpoints(record);
+            }
         }
         registration.directoryIds().forEach(id -> proto.addDirectoryIds(UuidBytes.of(id)));
         registration.previousBrokerEpoch().ifPresent(proto::setPreviousBrokerEpoch);
@@ -53,7 +58,7 @@ final class RegistrationCodec {
                 proto.getBrokerId(),
                 UuidBytes.parse(proto.getIncarnationId(), "incarnation_id"),
                 proto.getClusterId(),
-                proto.getEndpointsList().stream()
+                endpoints(proto).stream()
                         .map(
                                 e ->
                                         new Endpoint(
@@ -70,7 +75,18 @@ final class RegistrationCodec {
                 proto.hasPreviousBrokerEpoch()
                         ? OptionalLong.of(proto.getPreviousBrokerEpoch())
                         : OptionalLong.empty(),
-                proto.getVersion());
+                proto.getVersion(),
+                isControllerOnly(proto));
+    }
+
+    private static boolean isControllerOnly(BrokerRegistration proto) {
+        return proto.getControllerOnlyEndpointsCount() > 0;
+    }
+
+    private static List<EndpointRecord> endpoints(BrokerRegistration proto) {
+        return isControllerOnly(proto)
+                ? proto.getControllerOnlyEndpointsList()
+                : proto.getEndpointsList();
     }
 
     private static void requireReachable(BrokerRegistration proto) {
@@ -78,7 +94,7 @@ final class RegistrationCodec {
             throw invalid("broker_id " + proto.getBrokerId() + " is negative");
         }
         Set<String> listeners = new HashSet<>();
-        for (EndpointRecord endpoint : proto.getEndpointsList()) {
+        for (EndpointRecord endpoint : endpoints(proto)) {
             listeners.add(endpoint.getListener());
             if (endpoint.getHost().isBlank()
                     || endpoint.getPort() < 1

@@ -173,7 +173,8 @@ final class SimulatedProcess extends CheckedPorts {
                         List.of(node.directoryId()),
                         cleanShutdown,
                         previousEpoch,
-                        "simulated");
+                        "simulated",
+                        false);
         call(
                 0,
                 to -> to.controller.register(registration),

@@ -117,7 +117,8 @@ final class SmallQuorum {
                         List.of(new UUID(3, id)),
                         !unclean,
                         OptionalLong.empty(),
-                        "small");
+                        "small",
+                        false);
         commit(brokers.register(registration, gone, newest(), TURN));
     }
 

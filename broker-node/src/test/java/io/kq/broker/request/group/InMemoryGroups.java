@@ -102,7 +102,8 @@ public final class InMemoryGroups implements LocalShards, AutoCloseable {
                         List.of(),
                         false,
                         "",
-                        0));
+                        0,
+                        false));
         apply(new MetadataRecord.BrokerUnfenced(id, id + 1, 0));
     }
 

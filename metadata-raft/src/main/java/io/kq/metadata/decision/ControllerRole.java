@@ -1,0 +1,37 @@
+package io.kq.metadata.decision;
+
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+
+/** When a node may register as controller-only (ADR 79). Pure. */
+final class ControllerRole {
+
+    private ControllerRole() {}
+
+    /**
+     * Replicas are counted also for a node that is not registered, because a restored cluster has
+     * assignments before it has brokers.
+     *
+     * @throws RejectedException UPGRADE_NEEDED, or BROKER_IN_USE if replicas are assigned to it
+     */
+    static void checkRegistration(int nodeId, MetadataImage image) {
+        FeatureLevel.require(
+                FeatureLevel.METADATA_SCALE,
+                image.cluster().metadataVersion(),
+                "A controller-only node");
+        int replicas =
+                image.isControllerOnly(nodeId) ? 0 : DrainDecisions.replicasOn(nodeId, image);
+        if (replicas > 0) {
+            throw new RejectedException(
+                            ErrorCode.BROKER_IN_USE,
+                            "Node "
+                                    + nodeId
+                                    + " cannot be controller-only: it has "
+                                    + replicas
+                                    + " partition replica(s).")
+                    .with("replicas", Integer.toString(replicas));
+        }
+    }
+}
