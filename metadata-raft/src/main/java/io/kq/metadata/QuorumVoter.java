@@ -1,5 +1,6 @@
 package io.kq.metadata;
 
+import io.kq.metadata.codec.FeedCodec;
 import io.kq.metadata.controller.BrokerSessions;
 import io.kq.metadata.controller.ControllerLoop;
 import io.kq.metadata.controller.ControllerPorts;
@@ -87,7 +88,7 @@ final class QuorumVoter implements MetadataQuorum {
         this.publishLoop = EventLoop.start("kq-metadata-publish", environment.faults());
         this.feedLoop = EventLoop.start("kq-metadata-feed", environment.faults());
         this.publisher = new ImagePublisher(publishLoop);
-        this.feed = new FeedServer(feedLoop);
+        this.feed = new FeedServer(feedLoop, FeedCodec.ENCODER);
         this.controller =
                 new ControllerLoop(
                         config.clusterId(),

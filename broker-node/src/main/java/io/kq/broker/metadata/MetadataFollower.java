@@ -165,13 +165,14 @@ public final class MetadataFollower {
         if (number != feedNumber || stopped) {
             return;
         }
-        heardNanos = clock.nanoTime();
         try {
             metadata.onItem(item);
         } catch (RejectedException behind) {
             ended(number, behind);
             return;
         }
+        // After applying: the time that a large image takes here is not silence of the voter.
+        heardNanos = clock.nanoTime();
         if (metadata.image().index() >= 0) {
             caughtUp.complete(null);
         }

@@ -1,45 +1,59 @@
 package io.kq.metadata.codec;
 
-import io.kq.internal.v1.FeedHeartbeat;
+import com.google.protobuf.UnknownFieldSet;
+import com.google.protobuf.UnsafeByteOperations;
 import io.kq.internal.v1.FollowResponse;
 import io.kq.internal.v1.ImagePart;
+import io.kq.metadata.publish.FeedEncoder;
+import io.kq.metadata.publish.FeedFrame;
 import io.kq.metadata.publish.FeedItem;
+import io.kq.metadata.record.MetadataBatch;
 import io.kq.metadata.record.MetadataRecord;
+import java.util.List;
 
 /** Items of a feed to protobuf and back. Any thread. */
 public final class FeedCodec {
 
+    /** Encodes the messages of the {@code item} field of a {@link FollowResponse}. */
+    public static final FeedEncoder ENCODER =
+            new FeedEncoder() {
+                @Override
+                public byte[] batch(MetadataBatch batch) {
+                    return BatchCodec.encode(batch);
+                }
+
+                @Override
+                public byte[] imagePart(List<MetadataRecord> records, boolean last) {
+                    ImagePart.Builder part = ImagePart.newBuilder().setLast(last);
+                    records.forEach(record -> part.addRecords(record.accept(ToProto.INSTANCE)));
+                    return part.build().toByteArray();
+                }
+            };
+
     private FeedCodec() {}
 
-    /** For the sender. */
-    public static FollowResponse toProto(FeedItem item) {
-        FollowResponse.Builder response =
-                FollowResponse.newBuilder()
-                        .setIndex(item.index())
-                        .setTerm(item.term())
-                        .setControllerId(item.controllerId())
-                        .setControllerTerm(item.controllerTerm());
-        return item.accept(
-                new FeedItem.Visitor<>() {
-                    @Override
-                    public FollowResponse onImage(FeedItem.ImagePart part) {
-                        ImagePart.Builder image = ImagePart.newBuilder().setLast(part.last());
-                        for (MetadataRecord record : part.records()) {
-                            image.addRecords(record.accept(ToProto.INSTANCE));
-                        }
-                        return response.setImage(image).build();
-                    }
-
-                    @Override
-                    public FollowResponse onBatch(FeedItem.Batch batch) {
-                        return response.setBatch(BatchCodec.toProto(batch.batch())).build();
-                    }
-
-                    @Override
-                    public FollowResponse onHeartbeat(FeedItem.Heartbeat heartbeat) {
-                        return response.setHeartbeat(FeedHeartbeat.getDefaultInstance()).build();
-                    }
-                });
+    /**
+     * For the sender, which only serializes the result. The payload is attached as an unknown field
+     * with the item's number: the bytes on the wire are the same, and it is not encoded again.
+     */
+    public static FollowResponse toProto(FeedFrame frame) {
+        int field =
+                switch (frame.kind()) {
+                    case IMAGE_PART -> FollowResponse.IMAGE_FIELD_NUMBER;
+                    case BATCH -> FollowResponse.BATCH_FIELD_NUMBER;
+                    case HEARTBEAT -> FollowResponse.HEARTBEAT_FIELD_NUMBER;
+                };
+        UnknownFieldSet.Field item =
+                UnknownFieldSet.Field.newBuilder()
+                        .addLengthDelimited(UnsafeByteOperations.unsafeWrap(frame.payload()))
+                        .build();
+        return FollowResponse.newBuilder()
+                .setIndex(frame.index())
+                .setTerm(frame.term())
+                .setControllerId(frame.controllerId())
+                .setControllerTerm(frame.controllerTerm())
+                .setUnknownFields(UnknownFieldSet.newBuilder().addField(field, item).build())
+                .build();
     }
 
     /**

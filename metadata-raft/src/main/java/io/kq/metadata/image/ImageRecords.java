@@ -13,8 +13,10 @@ import io.kq.metadata.record.MetadataRecord.ProducerIdsAllocated;
 import io.kq.metadata.record.MetadataRecord.RequestAnswered;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.MetadataRecord.VotersChanged;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.stream.Stream;
 
 /**
@@ -40,7 +42,8 @@ public final class ImageRecords {
                                                 e.getKey(),
                                                 e.getValue().result(),
                                                 e.getValue().atMillis()));
-        return Stream.of(
+        return concatenate(
+                List.of(
                         head,
                         brokers,
                         image.brokerConfigs().toRecords(),
@@ -49,9 +52,32 @@ public final class ImageRecords {
                         acls,
                         image.quotas().toRecords(),
                         image.users().toRecords(),
-                        requests)
-                .<MetadataRecord>flatMap(records -> records)
-                .iterator();
+                        requests));
+    }
+
+    /** The iterator of a {@code flatMap} would buffer each section whole: all topics at once. */
+    private static Iterator<MetadataRecord> concatenate(
+            List<Stream<? extends MetadataRecord>> sections) {
+        Iterator<Stream<? extends MetadataRecord>> remaining = sections.iterator();
+        return new Iterator<>() {
+            private Iterator<? extends MetadataRecord> section = Collections.emptyIterator();
+
+            @Override
+            public boolean hasNext() {
+                while (!section.hasNext() && remaining.hasNext()) {
+                    section = remaining.next().iterator();
+                }
+                return section.hasNext();
+            }
+
+            @Override
+            public MetadataRecord next() {
+                if (!hasNext()) {
+                    throw new NoSuchElementException();
+                }
+                return section.next();
+            }
+        };
     }
 
     /**

@@ -11,7 +11,7 @@ public interface FeedListener {
     boolean isReady();
 
     /** The next item. Never blocks. */
-    void onItem(FeedItem item);
+    void onFrame(FeedFrame frame);
 
     /** The node stops: nothing follows. */
     void onEnd();

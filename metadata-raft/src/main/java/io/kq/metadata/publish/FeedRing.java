@@ -7,12 +7,44 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The newest batches, for followers that are only a little behind. Bounded. Any thread. */
 final class FeedRing {
 
     /** A batch at its place in the log. */
-    record Entry(long index, long term, MetadataBatch batch) {}
+    static final class Entry {
+        private final long index;
+        private final long term;
+        private final MetadataBatch batch;
+        private byte @Nullable [] encoded;
+
+        Entry(long index, long term, MetadataBatch batch) {
+            this.index = index;
+            this.term = term;
+            this.batch = batch;
+        }
+
+        long index() {
+            return index;
+        }
+
+        long term() {
+            return term;
+        }
+
+        MetadataBatch batch() {
+            return batch;
+        }
+
+        /** Encoded when the first follower needs it. Feed loop only. */
+        byte[] encoded(FeedEncoder encoder) {
+            if (encoded == null) {
+                encoded = encoder.batch(batch);
+            }
+            return encoded;
+        }
+    }
 
     private static final int PER_READ_MAX = 64;
 
@@ -49,9 +81,14 @@ final class FeedRing {
         completeAfter = index;
     }
 
+    /** Whether all batches after {@code index} are here. */
+    synchronized boolean continues(long index) {
+        return index >= completeAfter;
+    }
+
     /** The next batches after {@code index}; empty: they are gone, the image must be sent. */
     synchronized Optional<List<Entry>> after(long index) {
-        if (index < completeAfter) {
+        if (!continues(index)) {
             return Optional.empty();
         }
         // From the newest back: who reads is seldom far behind.

@@ -1,31 +1,30 @@
 package io.kq.metadata.publish;
 
-import io.kq.metadata.image.ImageRecords;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.record.MetadataBatch;
-import io.kq.metadata.record.MetadataRecord;
-import io.kq.metadata.record.RecordSize;
 import io.kq.runtime.EventLoop;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A voter's feed. Followers pull: each has a place in the ring, and is sent to only while its
- * transport is ready, so that a slow one costs no memory. Items are sent on one loop.
+ * transport is ready, so that a slow one costs no memory. Items are sent on one loop. Each batch
+ * and image is encoded once, however many followers get it.
  */
 public final class FeedServer implements MetadataFeed, AutoCloseable {
 
     private static final Duration HEARTBEAT = Duration.ofMillis(500);
     private static final int RING_COUNT_MAX = 10_000;
     private static final long RING_BYTES_MAX = 16L << 20;
-    private static final int IMAGE_PART_BYTES = 256 << 10;
+    private static final byte[] NO_PAYLOAD = {};
 
     private final EventLoop loop;
+    private final FeedEncoder encoder;
     private final FeedRing ring;
 
     /** With all batches that are in the ring. Written by whoever applies. */
@@ -34,17 +33,21 @@ public final class FeedServer implements MetadataFeed, AutoCloseable {
     private final AtomicBoolean woken = new AtomicBoolean();
 
     /** Loop only, like all that follows. */
-    private final List<Follower> followers = new ArrayList<>();
+    private final Set<Follower> followers = new LinkedHashSet<>();
+
+    /** The image that followers most recently began to load, until none is loading it. */
+    private @Nullable EncodedImage sharedImage;
 
     private int controllerId = -1;
     private long controllerTerm;
 
-    public FeedServer(EventLoop loop) {
-        this(loop, RING_COUNT_MAX, RING_BYTES_MAX);
+    public FeedServer(EventLoop loop, FeedEncoder encoder) {
+        this(loop, encoder, RING_COUNT_MAX, RING_BYTES_MAX);
     }
 
-    FeedServer(EventLoop loop, int ringCountMax, long ringBytesMax) {
+    FeedServer(EventLoop loop, FeedEncoder encoder, int ringCountMax, long ringBytesMax) {
         this.loop = loop;
+        this.encoder = encoder;
         this.ring = new FeedRing(ringCountMax, ringBytesMax);
         scheduleHeartbeat();
     }
@@ -121,6 +124,23 @@ public final class FeedServer implements MetadataFeed, AutoCloseable {
         List.copyOf(followers).forEach(Follower::heartbeat);
     }
 
+    /** An image that the ring continues. */
+    private EncodedImage imageToSend() {
+        EncodedImage shared = sharedImage;
+        if (shared == null || !ring.continues(shared.index())) {
+            shared = new EncodedImage(image, encoder);
+            sharedImage = shared;
+        }
+        return shared;
+    }
+
+    private void releaseUnusedImage() {
+        if (sharedImage != null
+                && followers.stream().noneMatch(follower -> follower.loading == sharedImage)) {
+            sharedImage = null;
+        }
+    }
+
     /** One follower's place. Loop only but for its handle's two methods. */
     private final class Follower implements FeedSubscription {
 
@@ -130,7 +150,12 @@ public final class FeedServer implements MetadataFeed, AutoCloseable {
         private long lastIndex;
 
         /** The image that is being sent in parts, or null. */
-        private @Nullable ImageParts parts;
+        private @Nullable EncodedImage loading;
+
+        private int nextPart;
+
+        /** Whether {@link #pump} is in the loop's queue to send more. */
+        private boolean yielded;
 
         Follower(FeedListener listener, long lastIndex) {
             this.listener = listener;
@@ -144,44 +169,64 @@ public final class FeedServer implements MetadataFeed, AutoCloseable {
 
         @Override
         public void close() {
-            loop.submit(() -> followers.remove(this));
+            loop.submit(
+                    () -> {
+                        followers.remove(this);
+                        releaseUnusedImage();
+                    });
         }
 
         private void heartbeat() {
             if (listener.isReady()) {
                 MetadataImage applied = image;
-                listener.onItem(
-                        new FeedItem.Heartbeat(
-                                applied.index(), applied.term(), controllerId, controllerTerm));
+                send(FeedFrame.Kind.HEARTBEAT, applied.index(), applied.term(), NO_PAYLOAD);
             }
         }
 
-        /** Sends while there is something to send and the transport takes it. */
+        /**
+         * Sends one image part or one read of the ring, and then lets other tasks run: followers
+         * leave a voter whose heartbeats wait behind another follower's whole image.
+         */
         private void pump() {
-            while (followers.contains(this) && listener.isReady()) {
-                ImageParts sending = parts;
-                if (sending != null) {
-                    sendPart(sending);
-                    continue;
-                }
-                Optional<List<FeedRing.Entry>> batches = ring.after(lastIndex);
-                if (batches.isEmpty()) {
-                    parts = new ImageParts(image);
-                } else if (batches.get().isEmpty()) {
-                    return;
-                } else {
-                    sendBatches(batches.get());
-                }
+            if (!yielded && followers.contains(this) && listener.isReady() && sendNext()) {
+                yielded = true;
+                loop.submit(
+                        () -> {
+                            yielded = false;
+                            pump();
+                        });
             }
         }
 
-        private void sendPart(ImageParts sending) {
-            FeedItem.ImagePart part = sending.next(controllerId, controllerTerm);
-            if (part.last()) {
-                lastIndex = part.index();
-                parts = null;
+        /** Whether there may be more to send. */
+        private boolean sendNext() {
+            EncodedImage sending = loading;
+            if (sending != null) {
+                sendPart(sending);
+                return true;
             }
-            listener.onItem(part);
+            Optional<List<FeedRing.Entry>> batches = ring.after(lastIndex);
+            if (batches.isEmpty()) {
+                loading = imageToSend();
+                nextPart = 0;
+                return true;
+            }
+            sendBatches(batches.get());
+            // Batches that are applied from here on wake all followers.
+            return !batches.get().isEmpty() && lastIndex < image.index();
+        }
+
+        private void sendPart(EncodedImage sending) {
+            send(
+                    FeedFrame.Kind.IMAGE_PART,
+                    sending.index(),
+                    sending.term(),
+                    sending.part(nextPart));
+            if (sending.isLast(nextPart++)) {
+                lastIndex = sending.index();
+                loading = null;
+                releaseUnusedImage();
+            }
         }
 
         private void sendBatches(List<FeedRing.Entry> batches) {
@@ -190,43 +235,13 @@ public final class FeedServer implements MetadataFeed, AutoCloseable {
                     return;
                 }
                 lastIndex = entry.index();
-                listener.onItem(
-                        new FeedItem.Batch(
-                                entry.index(),
-                                entry.term(),
-                                controllerId,
-                                controllerTerm,
-                                entry.batch()));
+                send(FeedFrame.Kind.BATCH, entry.index(), entry.term(), entry.encoded(encoder));
             }
         }
-    }
 
-    /** An image on its way. */
-    private static final class ImageParts {
-
-        private final MetadataImage sent;
-        private final Iterator<MetadataRecord> records;
-
-        ImageParts(MetadataImage sent) {
-            this.sent = sent;
-            this.records = ImageRecords.of(sent);
-        }
-
-        FeedItem.ImagePart next(int controllerId, long controllerTerm) {
-            List<MetadataRecord> part = new ArrayList<>();
-            int bytes = 0;
-            while (records.hasNext() && bytes < IMAGE_PART_BYTES) {
-                MetadataRecord record = records.next();
-                bytes += RecordSize.boundBytes(List.of(record));
-                part.add(record);
-            }
-            return new FeedItem.ImagePart(
-                    sent.index(),
-                    sent.term(),
-                    controllerId,
-                    controllerTerm,
-                    part,
-                    !records.hasNext());
+        private void send(FeedFrame.Kind kind, long index, long term, byte[] payload) {
+            listener.onFrame(
+                    new FeedFrame(kind, index, term, controllerId, controllerTerm, payload));
         }
     }
 }

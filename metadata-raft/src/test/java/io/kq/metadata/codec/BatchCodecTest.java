@@ -1,5 +1,6 @@
 package io.kq.metadata.codec;
 
+import static io.kq.metadata.codec.FeedWire.transmit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,6 +8,9 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import io.kq.internal.v1.FeatureLevelRecord;
 import io.kq.internal.v1.TopicDeletedRecord;
+import io.kq.metadata.publish.FeedEncoder;
+import io.kq.metadata.publish.FeedFrame;
+import io.kq.metadata.publish.FeedFrame.Kind;
 import io.kq.metadata.publish.FeedItem;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataBatch;
@@ -136,15 +140,17 @@ class BatchCodecTest {
     @Test
     void feedItemsComeBackAsTheyWere() {
         MetadataBatch batch = new MetadataBatch(7, 8, 9, SampleRecords.all());
-        List<FeedItem> items =
-                List.of(
-                        new FeedItem.Batch(5, 2, -1, 3, batch),
-                        new FeedItem.ImagePart(5, 2, 1, 3, SampleRecords.all(), true),
-                        new FeedItem.ImagePart(5, 2, 1, 3, List.of(), false),
-                        new FeedItem.Heartbeat(-1, 0, -1, 0));
-        for (FeedItem item : items) {
-            assertThat(FeedCodec.fromProto(FeedCodec.toProto(item))).isEqualTo(item);
-        }
+        FeedEncoder encoder = FeedCodec.ENCODER;
+        assertThat(transmit(new FeedFrame(Kind.BATCH, 5, 2, -1, 3, encoder.batch(batch))))
+                .isEqualTo(new FeedItem.Batch(5, 2, -1, 3, batch));
+        byte[] last = encoder.imagePart(SampleRecords.all(), true);
+        assertThat(transmit(new FeedFrame(Kind.IMAGE_PART, 5, 2, 1, 3, last)))
+                .isEqualTo(new FeedItem.ImagePart(5, 2, 1, 3, SampleRecords.all(), true));
+        byte[] empty = encoder.imagePart(List.of(), false);
+        assertThat(transmit(new FeedFrame(Kind.IMAGE_PART, 5, 2, 1, 3, empty)))
+                .isEqualTo(new FeedItem.ImagePart(5, 2, 1, 3, List.of(), false));
+        assertThat(transmit(new FeedFrame(Kind.HEARTBEAT, -1, 0, -1, 0, new byte[0])))
+                .isEqualTo(new FeedItem.Heartbeat(-1, 0, -1, 0));
     }
 
     private static void assertRefused(io.kq.internal.v1.MetadataRecord record) {

@@ -6,6 +6,8 @@ import static io.kq.metadata.image.Images.withBrokers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.kq.metadata.codec.FeedCodec;
+import io.kq.metadata.codec.FeedWire;
 import io.kq.metadata.image.ImageRecords;
 import io.kq.metadata.image.ImageTransition;
 import io.kq.metadata.image.MetadataDelta;
@@ -27,7 +29,7 @@ class FeedServerTest {
 
     private final ManualClock clock = new ManualClock();
     private final ManualEventLoop loop = new ManualEventLoop(clock);
-    private final FeedServer server = new FeedServer(loop, 5, 1 << 20);
+    private final FeedServer server = new FeedServer(loop, FeedCodec.ENCODER, 5, 1 << 20);
     private MetadataImage image = MetadataImage.EMPTY;
 
     /** A follower whose transport takes so many items. */
@@ -43,7 +45,8 @@ class FeedServerTest {
         }
 
         @Override
-        public void onItem(FeedItem item) {
+        public void onFrame(FeedFrame frame) {
+            FeedItem item = FeedWire.transmit(frame);
             room--;
             items.add(item);
             followed.apply(item);
@@ -124,7 +127,7 @@ class FeedServerTest {
     /** More than it is given at once. */
     @Test
     void followerThatIsHundredsOfBatchesBehindGetsEachOfThemInOrder() {
-        FeedServer large = new FeedServer(loop, 500, 1 << 20);
+        FeedServer large = new FeedServer(loop, FeedCodec.ENCODER, 500, 1 << 20);
         image = withBrokers(0).at(10, 2);
         large.onImageReplaced(image);
         Listener listener = new Listener();

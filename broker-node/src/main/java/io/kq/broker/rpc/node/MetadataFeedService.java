@@ -6,7 +6,7 @@ import io.kq.internal.v1.FollowRequest;
 import io.kq.internal.v1.FollowResponse;
 import io.kq.internal.v1.MetadataFeedServiceGrpc.MetadataFeedServiceImplBase;
 import io.kq.metadata.codec.FeedCodec;
-import io.kq.metadata.publish.FeedItem;
+import io.kq.metadata.publish.FeedFrame;
 import io.kq.metadata.publish.FeedListener;
 import io.kq.metadata.publish.FeedSubscription;
 import io.kq.metadata.publish.MetadataFeed;
@@ -51,9 +51,9 @@ public final class MetadataFeedService extends MetadataFeedServiceImplBase {
         }
 
         @Override
-        public void onItem(FeedItem item) {
+        public void onFrame(FeedFrame frame) {
             if (!stream.isCancelled()) {
-                stream.onNext(FeedCodec.toProto(item));
+                stream.onNext(FeedCodec.toProto(frame));
             }
         }
 

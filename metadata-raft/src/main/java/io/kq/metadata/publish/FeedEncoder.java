@@ -1,0 +1,18 @@
+package io.kq.metadata.publish;
+
+import io.kq.metadata.record.MetadataBatch;
+import io.kq.metadata.record.MetadataRecord;
+import java.util.List;
+
+/** Encodes the payloads of {@link FeedFrame}s. Called on the feed's thread. */
+public interface FeedEncoder {
+
+    byte[] batch(MetadataBatch batch);
+
+    /**
+     * Encodes records of an image.
+     *
+     * @param last whether they complete it
+     */
+    byte[] imagePart(List<MetadataRecord> records, boolean last);
+}
