@@ -74,6 +74,9 @@ public final class BrokerLifecycle {
     private boolean draining;
     private boolean unreachableLogged;
 
+    /** Whether a heartbeat before the next regular one is scheduled. */
+    private boolean earlyBeatScheduled;
+
     /**
      * Given by the newest registration; {@link #NO_EPOCH} before the first. Written on the loop.
      */
@@ -266,14 +269,14 @@ public final class BrokerLifecycle {
             if (answer.mayShutDown()) {
                 drained.complete(null);
             } else {
-                loop.schedule(IMPATIENT_INTERVAL, () -> beatIfStillDraining(number));
+                scheduleEarlyBeat();
             }
             return;
         }
         become(answer.fenced() ? BrokerState.FENCED : BrokerState.ACTIVE);
         if (answer.fenced()) {
             // The controller unfences on a heartbeat: a start should not wait for the next regular.
-            loop.schedule(IMPATIENT_INTERVAL, () -> beatIfStillFenced(number));
+            scheduleEarlyBeat();
         } else {
             active.complete(null);
         }
@@ -360,14 +363,17 @@ public final class BrokerLifecycle {
         }
     }
 
-    private void beatIfStillFenced(int number) {
-        if (number == sessionNumber && state == BrokerState.FENCED) {
-            beatNow();
+    /** One at a time: otherwise each regular heartbeat would start another chain of early ones. */
+    private void scheduleEarlyBeat() {
+        if (!earlyBeatScheduled) {
+            earlyBeatScheduled = true;
+            loop.schedule(IMPATIENT_INTERVAL, this::beatIfStillWaiting);
         }
     }
 
-    private void beatIfStillDraining(int number) {
-        if (number == sessionNumber && state == BrokerState.DRAINING && !drained.isDone()) {
+    private void beatIfStillWaiting() {
+        earlyBeatScheduled = false;
+        if (state == BrokerState.FENCED || (state == BrokerState.DRAINING && !drained.isDone())) {
             beatNow();
         }
     }

@@ -347,4 +347,22 @@ class BrokerLifecycleTest {
         loop.runDue();
         assertThat(faults).hasSize(1);
     }
+
+    @Test
+    void heartbeatRateDoesNotGrowWhileItStaysFenced() {
+        var unused = lifecycle.start();
+        loop.runDue();
+        metadata.elect(0, 1);
+        loop.runDue();
+        answer(1, 7, true, false);
+        int answered = 0;
+        for (int step = 0; step < 200; step++) {
+            for (; answered < newest().heartbeats.size(); answered++) {
+                answer(1, 7, true, false);
+            }
+            pass(Duration.ofMillis(50));
+        }
+        // In ten seconds: one after the registration, one every 50 ms, and the regular ones.
+        assertThat(newest().heartbeats).hasSize(1 + 200 + 20);
+    }
 }

@@ -99,12 +99,26 @@ final class SessionKeeper {
         if (known == null) {
             admit(registration, BrokerDecisions.NONE_GONE, reply);
         } else if (known.incarnationId().equals(registration.incarnationId())) {
-            heardIfOpen(known.id(), known.brokerEpoch());
-            admit(registration, BrokerDecisions.NONE_GONE, reply);
+            resume(known, registration, reply);
         } else if (known.fenced() && !sessions.containsKey(known.id())) {
             admit(registration, known.brokerEpoch(), reply);
         } else {
             registerInPlaceOf(known, registration, reply);
+        }
+    }
+
+    /**
+     * A registered incarnation opens a new session, as all do after a controller failover. There is
+     * nothing to decide, and it sends no heartbeat until it has the response: behind a long queue
+     * of operations its session would expire.
+     */
+    private void resume(
+            BrokerImage known, Registration registration, CompletableFuture<Long> reply) {
+        if (tenure.isStalled()) {
+            heardIfOpen(known.id(), known.brokerEpoch());
+            reply.completeExceptionally(Refusals.stalled());
+        } else {
+            admitted(registration, known.brokerEpoch(), reply);
         }
     }
 
@@ -221,12 +235,15 @@ final class SessionKeeper {
         if (broker.fenced()) {
             return true;
         }
+        if (session.isInTransition()) {
+            return false;
+        }
         boolean handedOver =
                 broker.shuttingDown() && decisions.hasHandedOver(broker.id(), tenure.image());
         if (!handedOver) {
             shutDown(session);
         }
-        return handedOver && !session.isInTransition();
+        return handedOver;
     }
 
     /** The broker ended its session after it was let go. */

@@ -342,4 +342,18 @@ class BrokerSessionsTest {
         quorum.settle();
         assertThat(refusal(reply).code()).isEqualTo(ErrorCode.FENCED_BROKER_EPOCH);
     }
+
+    @Test
+    void registeredBrokerResumesItsSessionWithoutWaitingForQueuedOperations() {
+        long epoch = up(1);
+        quorum.elect(1, false);
+        quorum.settle();
+        var other = controller().register(SimulatedBrokers.registration(2, 1));
+        quorum.runLoops();
+        assertThat(quorum.hasSubmitted()).isTrue();
+        var resumed = controller().register(SimulatedBrokers.registration(1, 1));
+        quorum.runLoops();
+        assertThat(other).isNotDone();
+        assertThat(resumed).isCompletedWithValue(epoch);
+    }
 }
