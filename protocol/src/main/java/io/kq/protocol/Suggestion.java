@@ -12,6 +12,9 @@ public final class Suggestion {
      */
     private static final long COMPARISONS_MAX = 2_000_000;
 
+    /** Names of another length cost no comparison, but still a visit each. */
+    private static final int CANDIDATES_MAX = 50_000;
+
     private Suggestion() {}
 
     /**
@@ -20,6 +23,9 @@ public final class Suggestion {
      * distance). Nothing where there are too many to compare.
      */
     public static Optional<String> nearest(String typed, Collection<String> known) {
+        if (known.size() > CANDIDATES_MAX) {
+            return Optional.empty();
+        }
         String best = null;
         int bestDistance = Math.min(Math.max(1, typed.length() / 3) + 1, typed.length());
         long comparisons = 0;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -61,5 +62,11 @@ class SuggestionTest {
     @Test
     void findsNothingAmongNothing() {
         assertThat(Suggestion.nearest("a", List.of())).isEmpty();
+    }
+
+    @Test
+    void doesNotVisitAMillionNames() {
+        assertThat(Suggestion.nearest("ab", Collections.nCopies(50_000, "ba"))).contains("ba");
+        assertThat(Suggestion.nearest("ab", Collections.nCopies(50_001, "ba"))).isEmpty();
     }
 }
