@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kq.metadata.image.MetadataDelta;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
+import io.kq.metadata.image.PartitionSummary;
 import io.kq.metadata.image.TopicImage;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,7 @@ class LeadershipChangesTest {
                 empty.brokers(),
                 TreePMap.singleton("t", topic),
                 HashTreePMap.singleton(id, "t"),
+                PartitionSummary.of(Map.of("t", topic)),
                 0,
                 empty.voters(),
                 empty.coordination(),

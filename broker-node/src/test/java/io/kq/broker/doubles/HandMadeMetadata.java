@@ -6,6 +6,7 @@ import io.kq.metadata.image.ImageTransition;
 import io.kq.metadata.image.MetadataDelta;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
+import io.kq.metadata.image.PartitionSummary;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord;
@@ -160,6 +161,7 @@ public final class HandMadeMetadata implements MetadataSource {
                 brokers,
                 topics,
                 names,
+                PartitionSummary.of(topics),
                 old.nextProducerId(),
                 old.voters(),
                 old.coordination(),

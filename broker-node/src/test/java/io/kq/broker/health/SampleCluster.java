@@ -9,6 +9,7 @@ import io.kq.log.disk.DiskHealth;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
+import io.kq.metadata.image.PartitionSummary;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.record.VoterSet;
 import io.kq.metadata.record.VoterSet.Voter;
@@ -218,6 +219,7 @@ final class SampleCluster {
                 TreePMap.from(all),
                 TreePMap.from(topics),
                 base.topicNames(),
+                PartitionSummary.of(topics),
                 0,
                 votersWritten ? new VoterSet(1, voters) : VoterSet.EMPTY,
                 base.coordination(),

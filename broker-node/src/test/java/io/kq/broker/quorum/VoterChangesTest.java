@@ -289,6 +289,7 @@ class VoterChangesTest {
                     image.brokers(),
                     image.topics(),
                     image.topicNames(),
+                    image.summary(),
                     image.nextProducerId(),
                     new VoterSet(version, agreed.orElse(List.of())),
                     image.coordination(),

@@ -12,6 +12,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.runtime.Invariant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -34,7 +35,6 @@ final class Batch {
     private final List<PendingOperation<?>> waiting = new ArrayList<>();
     private final List<UUID> answeredRequests = new ArrayList<>();
     private int bytes;
-    private boolean placesOnlyAdded = true;
 
     Batch(MetadataImage committed) {
         this.scratch = committed;
@@ -58,11 +58,6 @@ final class Batch {
         return answeredRequests;
     }
 
-    /** Whether no replica went from its place: loads that were counted on go on being right. */
-    boolean placesOnlyAdded() {
-        return placesOnlyAdded;
-    }
-
     boolean hasRoomFor(Decision<?> decision) {
         int more = RecordSize.boundBytes(decision.records());
         return bytes + more <= (records.isEmpty() ? BYTES_ALONE_MAX : BYTES_MAX);
@@ -77,7 +72,7 @@ final class Batch {
             scratch = delta.after();
             records.addAll(decision.records());
             bytes += RecordSize.boundBytes(decision.records());
-            placesOnlyAdded &= delta.removedTopics().isEmpty();
+
             if (decision.finished()) {
                 decided.operation().requestId().ifPresent(answeredRequests::add);
             }
@@ -100,18 +95,16 @@ final class Batch {
     }
 
     /** No decision breaks M2, M3 and M10, whatever its code does. */
-    private void checkPartitions(MetadataDelta delta) {
+    private static void checkPartitions(MetadataDelta delta) {
         for (String name : delta.changedTopics()) {
             List<PartitionImage> before =
                     delta.before().topic(name).map(TopicImage::partitions).orElseGet(List::of);
             List<PartitionImage> after = delta.after().topic(name).orElseThrow().partitions();
             for (int i = 0; i < after.size(); i++) {
                 PartitionImage partition = after.get(i);
-                if (i < before.size() && before.get(i).equals(partition)) {
+                if (i < before.size() && Objects.equals(before.get(i), partition)) {
                     continue;
                 }
-                placesOnlyAdded &=
-                        i >= before.size() || before.get(i).replicas().equals(partition.replicas());
                 Optional<String> problem = partition.problem();
                 Invariant.check(
                         problem.isEmpty(), "a partition of %s: %s", name, problem.orElse(""));

@@ -4,7 +4,6 @@ import io.kq.metadata.decision.ClusterDecisions;
 import io.kq.metadata.decision.Turn;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.MetadataImage.RequestResult;
-import io.kq.metadata.placement.BrokerLoads;
 import io.kq.metadata.record.AppliedEntry;
 import io.kq.metadata.record.MetadataBatch;
 import io.kq.protocol.ErrorCode;
@@ -58,7 +57,6 @@ final class ControllerTenure {
     /** Never goes back within a tenure. */
     private long nowMillis;
 
-    private @Nullable BrokerLoads loads;
     private boolean turnScheduled;
     private boolean expiring;
     private boolean over;
@@ -177,14 +175,9 @@ final class ControllerTenure {
         MetadataImage committed = image();
         nowMillis = Math.max(nowMillis, ports.clock().epochMillis());
         Turn turn =
-                new Turn(
-                        nowMillis,
-                        committed.cluster().lastBatchSequence() + 1,
-                        ports.random(),
-                        loads);
+                new Turn(nowMillis, committed.cluster().lastBatchSequence() + 1, ports.random());
         Batch batch = new Batch(committed);
         decideAll(batch, turn);
-        loads = batch.placesOnlyAdded() ? turn.loadsSoFar() : null;
         if (batch.records().isEmpty()) {
             batch.answerAll();
             scheduleTurn();
@@ -219,8 +212,7 @@ final class ControllerTenure {
             return true;
         }
         if (!batch.hasRoomFor(decided.decision())) {
-            // Decided again on the next image; what it counted is counted anew.
-            turn.forgetLoads();
+            // Decided again on the next image.
             if (batch.records().isEmpty()) {
                 queue.remove();
                 batch.add(operation, Refusals.tooLarge());

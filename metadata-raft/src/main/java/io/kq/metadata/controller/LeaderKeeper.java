@@ -6,7 +6,7 @@ import io.kq.metadata.decision.LogSurvey;
 import io.kq.metadata.decision.MetadataOperation.ElectLeaders;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
-import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.image.PartitionRef;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.TopicPartition;
 import java.time.Duration;
@@ -77,16 +77,11 @@ final class LeaderKeeper {
         MetadataImage image = tenure.image();
         List<TopicIdPartition> waiting = new ArrayList<>();
         Map<TopicIdPartition, Long> seen = new LinkedHashMap<>();
-        for (TopicImage topic : image.topics().values()) {
-            List<PartitionImage> partitions = topic.partitions();
-            for (int i = 0; i < partitions.size(); i++) {
-                PartitionImage partition = partitions.get(i);
-                if (isDecidable(partition, image)) {
-                    waiting.add(new TopicIdPartition(topic.id(), i));
-                } else if (isMisled(partition, image)) {
-                    TopicIdPartition id = new TopicIdPartition(topic.id(), i);
-                    seen.put(id, misled.getOrDefault(id, nowNanos));
-                }
+        for (PartitionRef ref : image.displacedPartitions().toList()) {
+            if (isDecidable(ref.state(), image)) {
+                waiting.add(ref.id());
+            } else if (isMisled(ref.state(), image)) {
+                seen.put(ref.id(), misled.getOrDefault(ref.id(), nowNanos));
             }
         }
         misled = seen;
@@ -125,7 +120,9 @@ final class LeaderKeeper {
         MetadataImage image = tenure.image();
         List<TopicIdPartition> leaderless = new ArrayList<>();
         if (operation.partitions().isEmpty()) {
-            image.topics().values().forEach(topic -> addLeaderless(topic, leaderless));
+            image.displacedPartitions()
+                    .filter(ref -> !ref.state().hasLeader())
+                    .forEach(ref -> leaderless.add(ref.id()));
         } else {
             for (TopicPartition id : operation.partitions()) {
                 image.topic(id.topic())
@@ -134,14 +131,6 @@ final class LeaderKeeper {
             }
         }
         surveys.make(leaderless, image, made -> then.accept(operation.with(made)));
-    }
-
-    private static void addLeaderless(TopicImage topic, List<TopicIdPartition> leaderless) {
-        for (int i = 0; i < topic.partitions().size(); i++) {
-            if (!topic.partitions().get(i).hasLeader()) {
-                leaderless.add(new TopicIdPartition(topic.id(), i));
-            }
-        }
     }
 
     private void surveyed(List<LogSurvey> found) {

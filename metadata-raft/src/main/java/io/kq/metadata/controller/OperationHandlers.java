@@ -110,7 +110,7 @@ final class OperationHandlers {
         public Handler<UUID> onDeleteTopic(DeleteTopic operation) {
             return new Handler<>(
                     RequestReplies.TOPIC_DELETION,
-                    (image, turn) -> topics.delete(operation, image, turn));
+                    (image, turn) -> topics.delete(operation, image));
         }
 
         @Override
@@ -136,7 +136,7 @@ final class OperationHandlers {
         public Handler<TopicCreation> onAddPartitions(AddPartitions operation) {
             return new Handler<>(
                     RequestReplies.PARTITIONS_ADDED,
-                    (image, turn) -> topics.addPartitions(operation, image, turn));
+                    (image, turn) -> topics.addPartitions(operation, image));
         }
 
         @Override
@@ -164,7 +164,7 @@ final class OperationHandlers {
         public Handler<Integer> onAlterReplicas(AlterReplicas operation) {
             return new Handler<>(
                     RequestReplies.REPLICAS_ALTERED,
-                    (image, turn) -> reassignments.alter(operation, image, turn));
+                    (image, turn) -> reassignments.alter(operation, image));
         }
 
         @Override

@@ -4,14 +4,13 @@ import io.kq.metadata.decision.ElectionResult;
 import io.kq.metadata.decision.LogSurvey;
 import io.kq.metadata.decision.UncleanElectionPolicy;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.image.PartitionImage;
-import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.TopicIdPartition;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,21 +70,11 @@ final class UncleanElector {
     }
 
     private Set<Outage> outages(MetadataImage image) {
-        Set<Outage> outages = new LinkedHashSet<>();
-        for (TopicImage topic : image.topics().values()) {
-            if (!policy.isEnabled(topic, image)) {
-                continue;
-            }
-            for (int i = 0; i < topic.partitions().size(); i++) {
-                PartitionImage partition = topic.partitions().get(i);
-                if (UncleanElectionPolicy.hasOnlyUncleanCandidates(partition, image)) {
-                    outages.add(
-                            new Outage(
-                                    new TopicIdPartition(topic.id(), i), partition.leaderEpoch()));
-                }
-            }
-        }
-        return outages;
+        return image.displacedPartitions()
+                .filter(ref -> UncleanElectionPolicy.hasOnlyUncleanCandidates(ref.state(), image))
+                .filter(ref -> policy.isEnabled(ref.topic(), image))
+                .map(ref -> new Outage(ref.id(), ref.state().leaderEpoch()))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     private void elect(List<LogSurvey> surveyed) {

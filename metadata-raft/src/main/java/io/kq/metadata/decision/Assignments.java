@@ -3,7 +3,7 @@ package io.kq.metadata.decision;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.placement.BrokerLoads;
-import io.kq.metadata.placement.ReplicaPlacementPolicy;
+import io.kq.metadata.placement.TopicPlacer;
 import io.kq.metadata.record.PartitionState;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -62,24 +62,29 @@ final class Assignments {
         // A broker that is down or drained never stands in for an active one that is full.
         int onActive = Math.min(replicationFactor, active.size());
         BrokerLoads placed = loads.copy();
+        Candidates first = new Candidates(active, placed, limits);
+        Candidates second = new Candidates(spare, placed, limits);
+        if (!first.canHost(shape.partitionCount(), onActive)) {
+            throw first.noCapacity(shape, loads);
+        }
+        TopicPlacer placer =
+                new TopicPlacer(
+                        active,
+                        spare,
+                        ofTopic,
+                        placed,
+                        replicationFactor,
+                        id -> limits.freeReplicas(id, placed) > 0);
         List<List<Integer>> assignments = new ArrayList<>(shape.partitionCount());
         for (int left = shape.partitionCount(); left > 0; left--) {
-            Candidates first = new Candidates(active, placed, limits);
-            Candidates second = new Candidates(spare, placed, limits);
-            if (!first.canHost(left, onActive)) {
+            if (placer.activeWithRoom() < onActive) {
                 throw first.noCapacity(shape, loads);
             }
-            if (!second.canHost(left, replicationFactor - onActive)) {
+            if (onActive < replicationFactor
+                    && !second.canHost(left, replicationFactor - onActive)) {
                 throw second.noCapacity(shape, loads);
             }
-            assignments.addAll(
-                    ReplicaPlacementPolicy.place(
-                            first.notFull(),
-                            second.notFull(),
-                            ofTopic,
-                            placed,
-                            1,
-                            replicationFactor));
+            assignments.add(placer.next());
         }
         return assignments;
     }
@@ -99,10 +104,6 @@ final class Assignments {
                 free += Math.min(partitionCount, free(broker));
             }
             return free >= (long) partitionCount * replicasEach;
-        }
-
-        List<BrokerImage> notFull() {
-            return brokers.stream().filter(broker -> free(broker) > 0).toList();
         }
 
         RejectedException noCapacity(Shape shape, BrokerLoads present) {

@@ -6,6 +6,7 @@ import io.kq.metadata.decision.MetadataOperation.ProducerIdBlock;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
+import io.kq.metadata.image.PartitionRef;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.placement.BrokerStates;
 import io.kq.metadata.placement.LeaderElectionPolicy;
@@ -20,9 +21,11 @@ import io.kq.metadata.record.MetadataRecord.ProducerIdsAllocated;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,7 +82,7 @@ public final class BrokerDecisions {
         if (!clean) {
             boolean all =
                     changePartitions(
-                            image,
+                            image.partitionsOn(registration.brokerId()).stream(),
                             records,
                             (topic, partition) ->
                                     elections.withoutUncleanBroker(
@@ -136,7 +139,7 @@ public final class BrokerDecisions {
         List<MetadataRecord> records = new ArrayList<>();
         boolean all =
                 changePartitions(
-                        image,
+                        image.partitionsOn(brokerId).stream(),
                         records,
                         (topic, partition) ->
                                 elections.withoutBroker(
@@ -170,7 +173,7 @@ public final class BrokerDecisions {
         }
         boolean all =
                 changePartitions(
-                        image,
+                        image.partitionsOn(brokerId).stream(),
                         records,
                         (topic, partition) -> handedOver(topic, partition, brokerId, image));
         return new Decision<>(records, true, all);
@@ -178,30 +181,24 @@ public final class BrokerDecisions {
 
     /** Whether the broker leads or holds up nothing that others could do without it. */
     public boolean hasHandedOver(int brokerId, MetadataImage image) {
-        for (TopicImage topic : image.topics().values()) {
-            for (PartitionImage partition : topic.partitions()) {
-                if (handedOver(topic, partition, brokerId, image).isPresent()) {
-                    return false;
-                }
-            }
-        }
-        return true;
+        return image.partitionsOn(brokerId).stream()
+                .allMatch(ref -> handedOver(ref.topic(), ref.state(), brokerId, image).isEmpty());
     }
 
     /** How many partitions take writes now, and would not once the broker handed over. */
     int readOnlyWithout(int brokerId, MetadataImage image) {
         int count = 0;
-        for (TopicImage topic : image.topics().values()) {
-            for (PartitionImage partition : topic.partitions()) {
-                int needed = topic.minIsr(partition);
-                boolean stops =
-                        partition.hasLeader()
-                                && partition.isr().size() >= needed
-                                && handedOver(topic, partition, brokerId, image)
-                                        .filter(next -> next.isr().size() < needed)
-                                        .isPresent();
-                count += stops ? 1 : 0;
-            }
+        for (PartitionRef ref : image.partitionsOn(brokerId)) {
+            TopicImage topic = ref.topic();
+            PartitionImage partition = ref.state();
+            int needed = topic.minIsr(partition);
+            boolean stops =
+                    partition.hasLeader()
+                            && partition.isr().size() >= needed
+                            && handedOver(topic, partition, brokerId, image)
+                                    .filter(next -> next.isr().size() < needed)
+                                    .isPresent();
+            count += stops ? 1 : 0;
         }
         return count;
     }
@@ -232,7 +229,8 @@ public final class BrokerDecisions {
         BrokerStates brokers = BrokerStates.of(image).with(brokerId, !broker.shuttingDown());
         boolean all =
                 changePartitions(
-                        image,
+                        image.displacedPartitions()
+                                .filter(ref -> ref.state().replicas().contains(brokerId)),
                         records,
                         (topic, partition) -> elections.withLeader(partition, brokers));
         return new Decision<>(records, true, all);
@@ -246,7 +244,7 @@ public final class BrokerDecisions {
         List<MetadataRecord> records = new ArrayList<>();
         boolean all =
                 changePartitions(
-                        image,
+                        image.displacedPartitions(),
                         records,
                         (topic, partition) ->
                                 elections.withLeader(partition, BrokerStates.of(image)));
@@ -284,21 +282,20 @@ public final class BrokerDecisions {
      * Adds the changes that {@code change} makes; false: there are more than one batch may have.
      */
     private boolean changePartitions(
-            MetadataImage image,
+            Stream<PartitionRef> candidates,
             List<MetadataRecord> records,
             BiFunction<TopicImage, PartitionImage, Optional<PartitionImage>> change) {
         int changed = 0;
-        for (TopicImage topic : image.topics().values()) {
-            List<PartitionImage> partitions = topic.partitions();
-            for (int i = 0; i < partitions.size(); i++) {
-                Optional<PartitionImage> next = change.apply(topic, partitions.get(i));
-                if (next.isPresent()) {
-                    if (changed == partitionsPerBatchMax) {
-                        return false;
-                    }
-                    records.add(new PartitionChanged(topic.id(), i, next.get().toState()));
-                    changed++;
+        for (Iterator<PartitionRef> refs = candidates.iterator(); refs.hasNext(); ) {
+            PartitionRef ref = refs.next();
+            Optional<PartitionImage> next = change.apply(ref.topic(), ref.state());
+            if (next.isPresent()) {
+                if (changed == partitionsPerBatchMax) {
+                    return false;
                 }
+                records.add(
+                        new PartitionChanged(ref.topic().id(), ref.index(), next.get().toState()));
+                changed++;
             }
         }
         return true;

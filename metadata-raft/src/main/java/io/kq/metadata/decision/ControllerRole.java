@@ -21,8 +21,7 @@ final class ControllerRole {
                 FeatureLevel.METADATA_SCALE,
                 image.cluster().metadataVersion(),
                 "A controller-only node");
-        int replicas =
-                image.isControllerOnly(nodeId) ? 0 : DrainDecisions.replicasOn(nodeId, image);
+        int replicas = image.summary().load(nodeId).replicas();
         if (replicas > 0) {
             throw new RejectedException(
                             ErrorCode.BROKER_IN_USE,

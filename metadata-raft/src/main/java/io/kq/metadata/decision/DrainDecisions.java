@@ -4,8 +4,6 @@ import io.kq.metadata.decision.MetadataOperation.DrainBroker;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.ImageTransition;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.image.PartitionImage;
-import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.record.MetadataRecord.BrokerResumed;
 import io.kq.metadata.record.MetadataRecord.BrokerUnregistered;
 import io.kq.protocol.ErrorCode;
@@ -76,7 +74,7 @@ public final class DrainDecisions {
                             + brokerId
                             + " is running and would register again immediately: stop it first.");
         }
-        int replicas = replicasOn(brokerId, image);
+        int replicas = image.summary().load(brokerId).replicas();
         if (replicas > 0) {
             throw new RejectedException(
                             ErrorCode.BROKER_IN_USE,
@@ -98,22 +96,9 @@ public final class DrainDecisions {
 
     /** How many partitions the broker leads. */
     public static int ledBy(int brokerId, MetadataImage image) {
-        int count = 0;
-        for (TopicImage topic : image.topics().values()) {
-            for (PartitionImage partition : topic.partitions()) {
-                count += partition.leader() == brokerId ? 1 : 0;
-            }
-        }
-        return count;
-    }
-
-    static int replicasOn(int brokerId, MetadataImage image) {
-        int count = 0;
-        for (TopicImage topic : image.topics().values()) {
-            for (PartitionImage partition : topic.partitions()) {
-                count += partition.replicas().contains(brokerId) ? 1 : 0;
-            }
-        }
-        return count;
+        return (int)
+                image.partitionsOn(brokerId).stream()
+                        .filter(ref -> ref.state().leader() == brokerId)
+                        .count();
     }
 }

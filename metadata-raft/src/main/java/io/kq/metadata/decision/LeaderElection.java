@@ -47,7 +47,7 @@ public final class LeaderElection implements Decision.Decider<List<ElectionResul
         PartitionEdits edits = new PartitionEdits(image);
         boolean all = operation.partitions().isEmpty();
         int changed = 0;
-        for (TopicPartition id : all ? everyPartition(image) : operation.partitions()) {
+        for (TopicPartition id : all ? displaced(image) : operation.partitions()) {
             Optional<TopicImage> topic = image.topic(id.topic());
             PartitionImage partition =
                     topic.filter(t -> id.partition() < t.partitions().size())
@@ -152,13 +152,10 @@ public final class LeaderElection implements Decision.Decider<List<ElectionResul
                         ErrorCode.TOPIC_NOT_FOUND, "Topic '" + id.topic() + "' does not exist.");
     }
 
-    private static List<TopicPartition> everyPartition(MetadataImage image) {
-        List<TopicPartition> all = new ArrayList<>();
-        for (TopicImage topic : image.topics().values()) {
-            for (int i = 0; i < topic.partitions().size(); i++) {
-                all.add(new TopicPartition(topic.name(), i));
-            }
-        }
-        return all;
+    /** No other partition needs an election of either kind. */
+    private static List<TopicPartition> displaced(MetadataImage image) {
+        return image.displacedPartitions()
+                .map(ref -> new TopicPartition(ref.topic().name(), ref.index()))
+                .toList();
     }
 }

@@ -30,9 +30,10 @@ public final class ReassignmentDecisions {
      *
      * @return how many partitions are different by it
      */
-    public Decision<Integer> alter(AlterReplicas operation, MetadataImage image, Turn turn) {
+    public Decision<Integer> alter(AlterReplicas operation, MetadataImage image) {
         PartitionEdits edits = new PartitionEdits(image);
-        BrokerLoads after = turn.loads(image).copy();
+        BrokerLoads before = BrokerLoads.of(image);
+        BrokerLoads after = before.copy();
         int changed = 0;
         for (Reassignment reassignment : operation.reassignments()) {
             TopicPartition id = reassignment.partition();
@@ -66,11 +67,11 @@ public final class ReassignmentDecisions {
                 changed++;
             }
         }
-        limits.checkBrokers(turn.loads(image), after, image);
+        limits.checkBrokers(before, after, image);
         if (operation.validateOnly()) {
             return Decision.nothing(changed);
         }
-        turn.forgetLoads();
+
         return Decision.of(edits.records(), changed);
     }
 

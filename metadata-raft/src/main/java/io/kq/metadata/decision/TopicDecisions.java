@@ -61,8 +61,8 @@ public final class TopicDecisions {
         configs.forEach((key, value) -> ConfigLevels.requireForTopic(key, value, image));
         BrokerLoads loads =
                 operation.validateOnly()
-                        ? turn.loads(image).plus(validated.loadsWithout(name))
-                        : turn.loads(image);
+                        ? BrokerLoads.of(image).plus(validated.loadsWithout(name))
+                        : BrokerLoads.of(image);
         List<List<Integer>> assignments =
                 operation.assignments().isEmpty()
                         ? placed(operation, configs, image, loads)
@@ -71,7 +71,7 @@ public final class TopicDecisions {
             validated.add(name, assignments);
             return Decision.nothing(new TopicCreation(NO_TOPIC, name, false, assignments));
         }
-        assignments.forEach(loads::add);
+
         UUID id = unusedId(image, turn);
         return Decision.of(
                 List.of(
@@ -88,8 +88,7 @@ public final class TopicDecisions {
     }
 
     /** Adds partitions to a topic; those that it has stay where they are. */
-    public Decision<TopicCreation> addPartitions(
-            AddPartitions operation, MetadataImage image, Turn turn) {
+    public Decision<TopicCreation> addPartitions(AddPartitions operation, MetadataImage image) {
         TopicImage topic =
                 image.topic(operation.name()).orElseThrow(() -> notFound(operation.name(), image));
         SchemaTopic.protect(topic, "it has one partition");
@@ -98,7 +97,7 @@ public final class TopicDecisions {
         int added = operation.partitionCount() - present;
         int replicationFactor = topic.replicationFactor();
         List<List<Integer>> assignments = operation.assignments();
-        BrokerLoads loads = turn.loads(image);
+        BrokerLoads loads = BrokerLoads.of(image);
         if (assignments.isEmpty()) {
             assignments =
                     Assignments.place(
@@ -119,9 +118,7 @@ public final class TopicDecisions {
             Assignments.check(assignments, present, replicationFactor, image);
             Assignments.checkCapacity(assignments, image, loads, limits);
         }
-        if (!operation.validateOnly()) {
-            assignments.forEach(loads::add);
-        }
+
         TopicCreation reply =
                 new TopicCreation(topic.id(), topic.name(), !operation.validateOnly(), assignments);
         return operation.validateOnly()
@@ -154,7 +151,7 @@ public final class TopicDecisions {
         }
     }
 
-    public Decision<UUID> delete(DeleteTopic operation, MetadataImage image, Turn turn) {
+    public Decision<UUID> delete(DeleteTopic operation, MetadataImage image) {
         TopicImage topic =
                 image.topic(operation.name()).orElseThrow(() -> notFound(operation.name(), image));
         SchemaTopic.protect(topic, "it cannot be deleted");
@@ -166,7 +163,7 @@ public final class TopicDecisions {
         if (operation.validateOnly()) {
             return Decision.nothing(topic.id());
         }
-        turn.forgetLoads();
+
         return Decision.of(List.of(new TopicDeleted(topic.id())), topic.id());
     }
 

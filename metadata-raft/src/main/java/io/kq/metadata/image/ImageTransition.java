@@ -146,6 +146,7 @@ public final class ImageTransition {
                         brokers.brokers(),
                         topics.topics(),
                         topics.names(),
+                        topics.summary(),
                         nextProducerId,
                         voters,
                         coordination,

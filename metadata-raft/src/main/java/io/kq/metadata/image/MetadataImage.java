@@ -3,11 +3,14 @@ package io.kq.metadata.image;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.VoterSet;
 import io.kq.protocol.acl.AclRules;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 import org.pcollections.PSortedMap;
@@ -22,6 +25,7 @@ import org.pcollections.TreePMap;
  * @param brokers by id
  * @param topics by name
  * @param topicNames name by topic id
+ * @param summary derived from {@code topics}
  * @param nextProducerId all smaller ids were given away
  * @param voters of the quorum that agrees on all this
  * @param coordination shards of consumer groups
@@ -39,6 +43,7 @@ public record MetadataImage(
         PSortedMap<Integer, BrokerImage> brokers,
         PSortedMap<String, TopicImage> topics,
         PMap<UUID, String> topicNames,
+        PartitionSummary summary,
         long nextProducerId,
         VoterSet voters,
         CoordinationImage coordination,
@@ -58,6 +63,7 @@ public record MetadataImage(
                     TreePMap.empty(),
                     TreePMap.empty(),
                     HashTreePMap.empty(),
+                    PartitionSummary.EMPTY,
                     0,
                     VoterSet.EMPTY,
                     CoordinationImage.EMPTY,
@@ -77,6 +83,7 @@ public record MetadataImage(
                 brokers,
                 topics,
                 topicNames,
+                summary,
                 nextProducerId,
                 voters,
                 coordination,
@@ -95,6 +102,40 @@ public record MetadataImage(
     public Optional<TopicImage> topic(UUID id) {
         String name = topicNames.get(id);
         return name == null ? Optional.empty() : topic(name);
+    }
+
+    /**
+     * The partitions that their preferred leader does not lead, including those without a leader,
+     * by topic name and index. The cost follows their number.
+     */
+    public Stream<PartitionRef> displacedPartitions() {
+        return summary.displaced().entrySet().stream()
+                .flatMap(
+                        entry -> {
+                            TopicImage topic = topic(entry.getKey()).orElseThrow();
+                            return entry.getValue().stream().map(i -> new PartitionRef(topic, i));
+                        });
+    }
+
+    /**
+     * The partitions with a replica on this broker, by topic name and index. Unless there are none,
+     * this scans the replica lists of the cluster: it is not for periodic work (ADR 81).
+     */
+    public List<PartitionRef> partitionsOn(int brokerId) {
+        int count = summary.load(brokerId).replicas();
+        Integer boxedId = brokerId;
+        List<PartitionRef> found = new ArrayList<>(count);
+        Iterator<TopicImage> remaining = topics.values().iterator();
+        while (found.size() < count && remaining.hasNext()) {
+            TopicImage topic = remaining.next();
+            List<PartitionImage> partitions = topic.partitions();
+            for (int i = 0; i < partitions.size(); i++) {
+                if (partitions.get(i).replicas().contains(boxedId)) {
+                    found.add(new PartitionRef(topic, i));
+                }
+            }
+        }
+        return found;
     }
 
     public Optional<BrokerImage> broker(int id) {

@@ -95,6 +95,7 @@ final class TopicsTransition {
         if (topic == null) {
             return false;
         }
+        touched.add(topic.name());
         openPartitions.remove(topic.name());
         topics = topics.minus(topic.name());
         names = names.minus(id);
@@ -134,6 +135,10 @@ final class TopicsTransition {
 
     PMap<UUID, String> names() {
         return names;
+    }
+
+    PartitionSummary summary() {
+        return before.summary().updated(touched, before.topics(), topics);
     }
 
     Set<String> changed() {

@@ -3,9 +3,9 @@ package io.kq.metadata.placement;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * How many replicas and preferred leaders each broker has. Preferred ones, not present ones: a
@@ -16,12 +16,17 @@ public final class BrokerLoads {
     private static final int REPLICAS = 0;
     private static final int LEADERS = 1;
 
-    private final Map<Integer, int[]> counts = new TreeMap<>();
+    private final Map<Integer, int[]> counts = new HashMap<>();
 
-    /** Counts all partitions of the image. */
+    /** The loads of all partitions of the image, at the cost of its brokers. */
     public static BrokerLoads of(MetadataImage image) {
         BrokerLoads loads = new BrokerLoads();
-        image.topics().values().forEach(loads::add);
+        image.summary()
+                .loads()
+                .forEach(
+                        (id, load) ->
+                                loads.counts.put(
+                                        id, new int[] {load.replicas(), load.preferredLeaders()}));
         return loads;
     }
 

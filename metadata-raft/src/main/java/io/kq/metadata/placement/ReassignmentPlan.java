@@ -70,17 +70,23 @@ public final class ReassignmentPlan {
         Map<TopicPartition, List<Integer>> plan = new TreeMap<>();
         for (TopicImage topic : topics) {
             BrokerLoads ofTopic = new BrokerLoads();
+            TopicPlacer placer = null;
+            int placerReplicas = 0;
             for (int i = 0; i < topic.partitions().size(); i++) {
                 List<Integer> now = topic.partitions().get(i).targetReplicas();
-                List<Integer> next =
-                        ReplicaPlacementPolicy.place(
-                                        active.isEmpty() ? spare : active,
-                                        active.isEmpty() ? List.of() : spare,
-                                        ofTopic,
-                                        loads,
-                                        1,
-                                        wanted(replicationFactor, now))
-                                .get(0);
+                int replicas = wanted(replicationFactor, now);
+                if (placer == null || replicas != placerReplicas) {
+                    placerReplicas = replicas;
+                    placer =
+                            new TopicPlacer(
+                                    active.isEmpty() ? spare : active,
+                                    active.isEmpty() ? List.of() : spare,
+                                    ofTopic,
+                                    loads,
+                                    replicas,
+                                    id -> true);
+                }
+                List<Integer> next = placer.next();
                 if (!next.equals(now)) {
                     plan.put(new TopicPartition(topic.name(), i), next);
                 }

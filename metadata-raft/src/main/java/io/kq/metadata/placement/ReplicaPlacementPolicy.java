@@ -3,9 +3,7 @@ package io.kq.metadata.placement;
 import io.kq.metadata.image.BrokerImage;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,54 +33,13 @@ public final class ReplicaPlacementPolicy {
             BrokerLoads ofAll,
             int partitionCount,
             int replicationFactor) {
-        if (active.isEmpty() || active.size() + spare.size() < replicationFactor) {
-            throw new IllegalArgumentException(
-                    replicationFactor
-                            + " replicas on "
-                            + active.size()
-                            + " brokers and "
-                            + spare.size()
-                            + " that are not active");
-        }
+        TopicPlacer placer =
+                new TopicPlacer(active, spare, ofTopic, ofAll, replicationFactor, id -> true);
         List<List<Integer>> assignments = new ArrayList<>(partitionCount);
         for (int i = 0; i < partitionCount; i++) {
-            List<Integer> replicas = placeOne(active, spare, ofTopic, ofAll, replicationFactor);
-            ofTopic.add(replicas);
-            ofAll.add(replicas);
-            assignments.add(replicas);
+            assignments.add(placer.next());
         }
         return assignments;
-    }
-
-    private static List<Integer> placeOne(
-            Collection<BrokerImage> active,
-            Collection<BrokerImage> spare,
-            BrokerLoads ofTopic,
-            BrokerLoads ofAll,
-            int replicationFactor) {
-        Comparator<Integer> byLeaders =
-                Comparator.comparingInt(ofTopic::leaders).thenComparingInt(ofAll::leaders);
-        Comparator<Integer> byReplicas =
-                Comparator.comparingInt(ofTopic::replicas).thenComparingInt(ofAll::replicas);
-        List<Integer> chosen = new ArrayList<>(replicationFactor);
-        Map<String, Integer> rackUse = new HashMap<>();
-        // With more replicas the choice of the leader evens leaders out, and that works best when
-        // replicas go round in the order of ids.
-        Comparator<Integer> byLoad =
-                replicationFactor == 1 ? byReplicas.thenComparing(byLeaders) : byReplicas;
-        while (chosen.size() < replicationFactor) {
-            BrokerImage best =
-                    next(chosen.size() < active.size() ? active : spare, chosen, rackUse, byLoad);
-            chosen.add(best.id());
-            rackUse.merge(rack(best), 1, Integer::sum);
-        }
-        // The one with the fewest leaders leads; among equals the order of choice stays.
-        int leader =
-                Collections.min(
-                        chosen.subList(0, Math.min(chosen.size(), active.size())), byLeaders);
-        chosen.remove((Integer) leader);
-        chosen.add(0, leader);
-        return List.copyOf(chosen);
     }
 
     /** The best of those that were not chosen yet. */

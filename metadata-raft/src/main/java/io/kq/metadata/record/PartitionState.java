@@ -28,7 +28,8 @@ public record PartitionState(
         int uncleanElectionEpoch) {
     public PartitionState {
         replicas = List.copyOf(replicas);
-        isr = List.copyOf(isr);
+        // Usually equal, and these two lists are most of the heap that a partition takes.
+        isr = isr.equals(replicas) ? replicas : List.copyOf(isr);
         elr = List.copyOf(elr);
         adding = List.copyOf(adding);
         removing = List.copyOf(removing);

@@ -6,6 +6,7 @@ import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataDelta;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
+import io.kq.metadata.image.PartitionSummary;
 import io.kq.metadata.image.TopicImage;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,6 +34,7 @@ final class InvariantChecker {
         assertThat(image.index()).isGreaterThan(last.index());
         assertThat(image.term()).isGreaterThanOrEqualTo(last.term());
         assertThat(image.nextProducerId()).isGreaterThanOrEqualTo(last.nextProducerId());
+        assertThat(image.summary()).isEqualTo(PartitionSummary.of(image.topics()));
         removed.addAll(delta.removedTopics());
         image.topics().values().forEach(topic -> checkTopic(topic, image));
         image.allBrokers().forEach(this::checkBroker);

@@ -48,7 +48,7 @@ class ControllerRoleTest {
     }
 
     private Turn turn() {
-        return new Turn(1_000, ++sequence, random, null);
+        return new Turn(1_000, ++sequence, random);
     }
 
     private <T> T apply(Decision<T> decision) {
@@ -100,7 +100,7 @@ class ControllerRoleTest {
     void placementAndTheDefaultReplicationFactorCountOnlyBrokers() {
         startControllers();
         create("t", 0, List.of());
-        apply(topics.addPartitions(new AddPartitions("t", 9, List.of(), false), image, turn()));
+        apply(topics.addPartitions(new AddPartitions("t", 9, List.of(), false), image));
 
         assertThat(partitions("t"))
                 .hasSize(9)
@@ -131,9 +131,8 @@ class ControllerRoleTest {
                                         () ->
                                                 topics.addPartitions(
                                                         new AddPartitions("t", 2, wrong, false),
-                                                        image,
-                                                        turn())),
-                                refusal(() -> reassignments.alter(move, image, turn()))))
+                                                        image)),
+                                refusal(() -> reassignments.alter(move, image))))
                 .allSatisfy(
                         refusal -> {
                             assertThat(refusal.code())

@@ -25,7 +25,7 @@ class DrainDecisionsTest {
 
     private final DrainDecisions decisions =
             new DrainDecisions(new BrokerDecisions(3, ReplicaRules.STRICT));
-    private final Turn turn = new Turn(5_000, 7, RandomSource.seeded(1), null);
+    private final Turn turn = new Turn(5_000, 7, RandomSource.seeded(1));
     private final MetadataImage image =
             with(
                     Images.withBrokers(0, 1, 2),

@@ -18,7 +18,6 @@ import io.kq.metadata.record.PartitionState;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
-import io.kq.runtime.RandomSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,7 @@ class ReassignmentDecisionsTest {
                     ReplicaRules.STRICT, new PartitionLimits(BrokerCapacity.UNLIMITED));
 
     private Decision<Integer> alter(AlterReplicas operation, MetadataImage image) {
-        return decisions.alter(operation, image, new Turn(0, 0, RandomSource.seeded(1), null));
+        return decisions.alter(operation, image);
     }
 
     private static MetadataImage image(List<Integer> replicas, List<Integer> isr, int leader) {

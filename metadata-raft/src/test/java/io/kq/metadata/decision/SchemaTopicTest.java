@@ -71,7 +71,7 @@ class SchemaTopicTest {
                                 registration,
                                 100 + brokerId,
                                 image,
-                                new Turn(1_000, 1_000, RandomSource.seeded(1), null));
+                                new Turn(1_000, 1_000, RandomSource.seeded(1)));
         return Images.with(image, decision.records().toArray(MetadataRecord[]::new));
     }
 

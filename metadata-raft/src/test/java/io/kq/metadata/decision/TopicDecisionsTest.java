@@ -39,7 +39,7 @@ class TopicDecisionsTest {
     private final MetadataImage one = withBrokers(0);
     private final MetadataImage three = withBrokers(0, 1, 2);
     private final TopicDecisions decisions = new TopicDecisions(new TopicDefaults(1, 1), NO_LIMITS);
-    private final Turn turn = new Turn(5_000, 7, RandomSource.seeded(1), null);
+    private final Turn turn = new Turn(5_000, 7, RandomSource.seeded(1));
 
     private static CreateTopic create(String name, int partitions, int replicas) {
         return new CreateTopic(name, partitions, replicas, List.of(), Map.of(), false, false);
@@ -294,10 +294,10 @@ class TopicDecisionsTest {
     @Test
     void deletionNamesTheTopicById() {
         MetadataImage image = with(one, (MetadataRecord) topic(ID, "t", 2, 0));
-        Decision<UUID> decision = decisions.delete(new DeleteTopic("t", false), image, turn);
+        Decision<UUID> decision = decisions.delete(new DeleteTopic("t", false), image);
         assertThat(decision.records()).containsExactly(new TopicDeleted(ID));
         assertThat(decision.reply()).isEqualTo(ID);
-        assertThat(decisions.delete(new DeleteTopic("t", true), image, turn).records()).isEmpty();
+        assertThat(decisions.delete(new DeleteTopic("t", true), image).records()).isEmpty();
     }
 
     @Test
@@ -305,13 +305,9 @@ class TopicDecisionsTest {
         MetadataImage image = with(one, (MetadataRecord) topic(ID, "t", 1, 0));
         DeleteTopic stale = new DeleteTopic("t", Optional.of(new UUID(9, 9)), false);
         RejectedException refusal =
-                catchThrowableOfType(
-                        RejectedException.class, () -> decisions.delete(stale, image, turn));
+                catchThrowableOfType(RejectedException.class, () -> decisions.delete(stale, image));
         assertThat(refusal.code()).isEqualTo(ErrorCode.TOPIC_NOT_FOUND);
-        assertThat(
-                        decisions
-                                .delete(new DeleteTopic("t", Optional.of(ID), false), image, turn)
-                                .records())
+        assertThat(decisions.delete(new DeleteTopic("t", Optional.of(ID), false), image).records())
                 .containsExactly(new TopicDeleted(ID));
     }
 
@@ -321,7 +317,7 @@ class TopicDecisionsTest {
         RejectedException refusal =
                 catchThrowableOfType(
                         RejectedException.class,
-                        () -> decisions.delete(new DeleteTopic("frist_topic", false), image, turn));
+                        () -> decisions.delete(new DeleteTopic("frist_topic", false), image));
         assertThat(refusal.code()).isEqualTo(ErrorCode.TOPIC_NOT_FOUND);
         assertThat(refusal).hasMessage("Topic 'frist_topic' does not exist.");
         assertThat(refusal.metadata()).containsEntry("suggestion", "first_topic");
@@ -330,7 +326,7 @@ class TopicDecisionsTest {
     @Test
     void partitionsAreAddedBehindTheOnesThatAreThere() {
         MetadataImage image = with(three, (MetadataRecord) topic(ID, "t", 2, 0, 1));
-        Decision<TopicCreation> decision = decisions.addPartitions(more(5), image, turn);
+        Decision<TopicCreation> decision = decisions.addPartitions(more(5), image);
         assertThat(decision.records()).hasSize(1);
         PartitionsAdded record = (PartitionsAdded) decision.records().get(0);
         assertThat(record.firstPartition()).isEqualTo(2);
@@ -340,7 +336,7 @@ class TopicDecisionsTest {
         assertThat(decision.reply().assignments()).hasSize(3);
         assertThat(with(image, record).topic("t").orElseThrow().partitions()).hasSize(5);
         AddPartitions trial = new AddPartitions("t", 5, List.of(), true);
-        assertThat(decisions.addPartitions(trial, image, turn).records()).isEmpty();
+        assertThat(decisions.addPartitions(trial, image).records()).isEmpty();
     }
 
     @Test
@@ -349,7 +345,7 @@ class TopicDecisionsTest {
         AddPartitions named =
                 new AddPartitions("t", 4, List.of(List.of(2, 1), List.of(1, 2)), false);
         PartitionsAdded record =
-                (PartitionsAdded) decisions.addPartitions(named, image, turn).records().get(0);
+                (PartitionsAdded) decisions.addPartitions(named, image).records().get(0);
         assertThat(record.partitions()).extracting(PartitionState::leader).containsExactly(2, 1);
         for (List<List<Integer>> wrong :
                 List.of(
@@ -381,7 +377,7 @@ class TopicDecisionsTest {
         assertThat(
                         catchThrowableOfType(
                                         RejectedException.class,
-                                        () -> decisions.addPartitions(operation, image, turn))
+                                        () -> decisions.addPartitions(operation, image))
                                 .code())
                 .isEqualTo(code);
     }

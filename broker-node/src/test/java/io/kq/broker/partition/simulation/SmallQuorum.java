@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 final class SmallQuorum {
 
     private static final UUID TOPIC_ID = new UUID(1, 1);
-    private static final Turn TURN = new Turn(0, 0, RandomSource.seeded(1), null);
+    private static final Turn TURN = new Turn(0, 0, RandomSource.seeded(1));
 
     private final BrokerDecisions brokers;
     private final IsrDecisions isrs;
