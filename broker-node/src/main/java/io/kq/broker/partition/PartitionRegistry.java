@@ -251,24 +251,18 @@ public final class PartitionRegistry implements AutoCloseable {
     }
 
     private void apply(MetadataDelta delta) {
-        MetadataImage image = delta.after();
-        applied = image;
+        applied = delta.after();
         begin();
-        for (UUID id : begun ? delta.removedTopics() : Set.<UUID>of()) {
-            RejectedException gone = Routing.topicGone(delta.before(), id);
-            hosted.keySet().stream()
-                    .filter(p -> p.topicId().equals(id))
-                    .toList()
-                    .forEach(p -> remove(p, gone));
+        ReplicaChanges changes = new ReplicaChanges(delta, nodeId);
+        if (begun) {
+            changes.deleted()
+                    .forEach(id -> remove(id, Routing.topicGone(delta.before(), id.topicId())));
         }
-        for (String name : delta.changedTopics()) {
-            TopicImage topic = image.topics().get(name);
-            if (topic != null) {
-                applyTopic(topic);
-            }
-        }
-        if (!delta.changedBrokers().isEmpty() || !delta.removedBrokers().isEmpty()) {
-            hosted.forEach(this::reapply);
+        changes.changed().forEach(changed -> applyPartition(changed.topic(), changed.index()));
+        if (changes.changesBrokers()) {
+            hosted.entrySet().stream()
+                    .filter(entry -> changes.changesBrokerOf(entry.getKey()))
+                    .forEach(entry -> reapply(entry.getKey(), entry.getValue()));
             memories.brokersChanged(around.clock().nanoTime());
         }
         deleteStrays();
@@ -309,18 +303,22 @@ public final class PartitionRegistry implements AutoCloseable {
 
     private void applyTopic(TopicImage topic) {
         for (int i = 0; i < topic.partitions().size(); i++) {
-            TopicIdPartition id = new TopicIdPartition(topic.id(), i);
-            boolean assigned = topic.partitions().get(i).replicas().contains(nodeId);
-            HostedPartition here = hosted.get(id);
-            if (here == null) {
-                if (assigned && (begun || found.contains(id))) {
-                    host(id, topic);
-                }
-            } else if (assigned) {
-                follow(id, here, topic);
-            } else if (begun) {
-                remove(id, routing.elsewhere(topic, i));
+            applyPartition(topic, i);
+        }
+    }
+
+    private void applyPartition(TopicImage topic, int i) {
+        TopicIdPartition id = new TopicIdPartition(topic.id(), i);
+        boolean assigned = topic.partitions().get(i).replicas().contains(nodeId);
+        HostedPartition here = hosted.get(id);
+        if (here == null) {
+            if (assigned && (begun || found.contains(id))) {
+                host(id, topic);
             }
+        } else if (assigned) {
+            follow(id, here, topic);
+        } else if (begun) {
+            remove(id, routing.elsewhere(topic, i));
         }
     }
 
