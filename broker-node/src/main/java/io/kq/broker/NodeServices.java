@@ -254,6 +254,9 @@ record NodeServices(
             BrokerLifecycle lifecycle,
             StopSequence stop) {
         ProducerIds producerIds = new ControllerProducerIds(controller, lifecycle::brokerEpoch);
+        partitions
+                .readRouting()
+                .setRackAware(config.settings().get(NodeKeys.REPLICA_SELECTOR).equals("rack"));
         LogOperations operations =
                 new LogOperations(
                         partitions,

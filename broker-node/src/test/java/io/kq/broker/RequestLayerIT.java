@@ -23,6 +23,7 @@ import io.kq.broker.request.log.FetchPartition;
 import io.kq.broker.request.log.PartitionRef;
 import io.kq.broker.request.log.PendingProduce;
 import io.kq.broker.request.log.ProduceCommand;
+import io.kq.broker.request.log.SliceConsumer;
 import io.kq.broker.request.log.SliceFetch;
 import io.kq.log.slice.LogSlice;
 import io.kq.metadata.decision.MetadataOperation.AlterQuotas;
@@ -153,7 +154,7 @@ class RequestLayerIT {
                                         .fetch(
                                                 context,
                                                 wanted,
-                                                Isolation.READ_UNCOMMITTED,
+                                                SliceConsumer.ofLeaders(Isolation.READ_UNCOMMITTED),
                                                 limits,
                                                 loop,
                                                 requests.log().readAhead(loop))

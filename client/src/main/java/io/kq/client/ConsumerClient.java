@@ -51,10 +51,11 @@ final class ConsumerClient implements KqConsumer {
                             case LATEST -> FetchSettings.Reset.LATEST;
                             case NONE -> FetchSettings.Reset.NONE;
                         },
-                        client.requestTimeout());
+                        client.requestTimeout(),
+                        config.rack());
         cluster = new ClusterAccess(() -> ClientLoop.ofReader(this::onBug), client);
         boolean readCommitted = config.isolation() == ConsumerConfig.Isolation.READ_COMMITTED;
-        OffsetCalls offsets = new OffsetCalls(cluster.unary());
+        OffsetCalls offsets = new OffsetCalls(cluster.unary()).allowingStale();
         lookup = readCommitted ? offsets.readCommitted() : offsets;
         poller =
                 new RecordPoller(

@@ -10,9 +10,21 @@ import java.util.Objects;
  *     brokers
  * @param reset what follows when a position no longer exists
  * @param isolation which records of transactions it returns
+ * @param rack where the consumer runs: it reads from an in-sync replica with this {@code rack.id}
+ *     if there is one. Empty: from leaders
  */
 public record ConsumerConfig(
-        int partitionBytesMax, long prefetchBytesMax, Reset reset, Isolation isolation) {
+        int partitionBytesMax,
+        long prefetchBytesMax,
+        Reset reset,
+        Isolation isolation,
+        String rack) {
+
+    /** Without a rack. */
+    public ConsumerConfig(
+            int partitionBytesMax, long prefetchBytesMax, Reset reset, Isolation isolation) {
+        this(partitionBytesMax, prefetchBytesMax, reset, isolation, "");
+    }
 
     /** With {@link Isolation#READ_UNCOMMITTED}. */
     public ConsumerConfig(int partitionBytesMax, long prefetchBytesMax, Reset reset) {
@@ -45,7 +57,17 @@ public record ConsumerConfig(
 
     /** The same with another isolation level. */
     public ConsumerConfig withIsolation(Isolation level) {
-        return new ConsumerConfig(partitionBytesMax, prefetchBytesMax, reset, level);
+        return new ConsumerConfig(partitionBytesMax, prefetchBytesMax, reset, level, rack);
+    }
+
+    /** The same in another rack. */
+    public ConsumerConfig withRack(String rackId) {
+        return new ConsumerConfig(
+                partitionBytesMax,
+                prefetchBytesMax,
+                reset,
+                isolation,
+                Objects.requireNonNull(rackId));
     }
 
     /** A builder that starts from {@link #defaults}. */
@@ -65,12 +87,14 @@ public record ConsumerConfig(
         private long prefetchBytesMax;
         private Reset reset;
         private Isolation isolation;
+        private String rack;
 
         private Builder(ConsumerConfig from) {
             partitionBytesMax = from.partitionBytesMax;
             prefetchBytesMax = from.prefetchBytesMax;
             reset = from.reset;
             isolation = from.isolation;
+            rack = from.rack;
         }
 
         /** {@code max.partition.fetch.bytes} */
@@ -97,6 +121,12 @@ public record ConsumerConfig(
             return this;
         }
 
+        /** {@code client.rack} */
+        public Builder rack(String value) {
+            rack = Objects.requireNonNull(value);
+            return this;
+        }
+
         /**
          * The settings so far.
          *
@@ -105,7 +135,7 @@ public record ConsumerConfig(
         public ConsumerConfig build() {
             Sizes.requirePositive("partitionBytesMax", partitionBytesMax);
             Sizes.requirePositive("prefetchBytesMax", prefetchBytesMax);
-            return new ConsumerConfig(partitionBytesMax, prefetchBytesMax, reset, isolation);
+            return new ConsumerConfig(partitionBytesMax, prefetchBytesMax, reset, isolation, rack);
         }
     }
 }

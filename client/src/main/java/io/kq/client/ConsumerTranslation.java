@@ -55,7 +55,8 @@ final class ConsumerTranslation {
                 values.choice("auto.offset.reset", RESETS, "earliest, latest or none")
                         .orElse(reset),
                 values.choice("isolation.level", ISOLATIONS, "read_committed or read_uncommitted")
-                        .orElse(defaults.isolation()));
+                        .orElse(defaults.isolation()),
+                values.text("client.rack").orElse(defaults.rack()));
     }
 
     static GroupConfig group(PropertyValues values, String id) {

@@ -39,12 +39,12 @@ final class TrafficMetrics {
                 () -> Map.of(Labels.EMPTY, traffic.acknowledgements()));
         meters.counter(
                 "kq_fetch_records_total",
-                "Records sent to consumers from partitions led here; counts offsets in compacted"
+                "Records sent to consumers from replicas on this node; counts offsets in compacted"
                         + " ranges",
                 traffic.all()::fetchedRecords);
         meters.counter(
                 "kq_fetch_bytes_total",
-                "Bytes sent to consumers from partitions led here",
+                "Bytes sent to consumers from replicas on this node",
                 traffic.all()::fetchedBytes);
         meters.durations(
                 "kq_quota_pause_duration_seconds",

@@ -12,6 +12,7 @@ public final class KeyCatalog {
                     NodeKeys.NODE_ID_OFFSET,
                     NodeKeys.PROCESS_ROLES,
                     NodeKeys.RACK_ID,
+                    NodeKeys.REPLICA_SELECTOR,
                     NodeKeys.DATA_DIRS,
                     NodeKeys.LISTENERS,
                     NodeKeys.ADVERTISED_LISTENERS,

@@ -178,6 +178,15 @@ public final class NodeKeys {
                     "The rack or availability zone of this node. Replicas are spread across"
                             + " racks.");
 
+    public static final ConfigKey<String> REPLICA_SELECTOR =
+            ConfigKey.of(
+                    "replica.selector",
+                    ConfigType.oneOf("rack", "leader"),
+                    "rack",
+                    "Where a consumer that names its rack reads: `rack`, from an in-sync replica in"
+                        + " that rack if there is one; `leader`, always from the leader. Use the"
+                        + " same value on all nodes.");
+
     public static final ConfigKey<Integer> NUM_PARTITIONS =
             ConfigKey.of(
                     "num.partitions",

@@ -1,6 +1,7 @@
 package io.kq.broker.fetch;
 
 import io.kq.broker.partition.Isolation;
+import io.kq.broker.partition.ReadOptions;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,8 @@ public record FetchTarget(
         @Nullable UUID topicId,
         int leaderEpoch,
         int lastEpoch,
-        Isolation isolation) {
+        Isolation isolation,
+        ReadOptions options) {
 
     /** Of a reader that knows of no leader epoch. */
     public static final int NO_EPOCH = -1;

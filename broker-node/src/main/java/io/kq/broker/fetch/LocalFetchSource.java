@@ -1,7 +1,8 @@
 package io.kq.broker.fetch;
 
-import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.PartitionWatcher;
+import io.kq.broker.partition.ReadReplica;
+import io.kq.broker.partition.ReadSource;
 import io.kq.broker.stream.ColdRead;
 import io.kq.broker.stream.CreditedSource;
 import io.kq.log.slice.LogSlice;
@@ -16,15 +17,16 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a partition that this node leads. What is hot is read by the drain; what may have to come
- * from the disk is first read, and its CRCs checked, on a background thread, and then is hot.
+ * Reads a partition from its replica on this node. What is hot is read by the drain; what may have
+ * to come from the disk is first read, and its CRCs checked, on a background thread, and then is
+ * hot.
  */
 final class LocalFetchSource implements CreditedSource, PartitionWatcher {
 
     /** Who goes on reading from the disk gets so much at once: each read costs a hand-off. */
     private static final int COLD_BYTES = 1 << 20;
 
-    private final PartitionLeader leader;
+    private final ReadReplica replica;
     private final FetchTarget target;
     private final LocalRead reads;
     private final FetchSink sink;
@@ -53,16 +55,16 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
     private volatile @Nullable RejectedException resigned;
 
     private LocalFetchSource(
-            PartitionLeader leader,
+            ReadReplica replica,
             FetchTarget target,
             FetchSink sink,
             Runnable wake,
             Executor background,
             UnpackBudget budget) {
         this.budget = budget;
-        this.leader = leader;
+        this.replica = replica;
         this.target = target;
-        this.reads = new LocalRead(target, leader);
+        this.reads = new LocalRead(target, replica);
         this.sink = sink;
         this.wake = wake;
         this.background = background;
@@ -75,16 +77,16 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
      * @throws RejectedException OFFSET_OUT_OF_RANGE, NOT_LEADER
      */
     static LocalFetchSource open(
-            PartitionLeader leader,
+            ReadReplica replica,
             FetchTarget target,
             FetchSink sink,
             Runnable wake,
             Executor background,
             UnpackBudget budget) {
         LocalFetchSource source =
-                new LocalFetchSource(leader, target, sink, wake, background, budget);
-        leader.reads().checkOffset(target.offset());
-        leader.addWatcher(source);
+                new LocalFetchSource(replica, target, sink, wake, background, budget);
+        replica.reads().checkOffset(target.offset());
+        replica.addWatcher(source);
         return source;
     }
 
@@ -105,11 +107,32 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
         if (reading != null) {
             return reading.isDone();
         }
-        return cursor != null || cold != null || resigned != null || offset < readableEnd();
+        return cursor != null
+                || cold != null
+                || resigned != null
+                || offset < readableEnd()
+                || isStale();
+    }
+
+    private boolean isStale() {
+        return replica.source() == ReadSource.STALE;
+    }
+
+    /**
+     * Waiting here would hide the outage, and keep the consumer from a leader that it can reach.
+     */
+    private RejectedException exhausted() {
+        return new RejectedException(
+                ErrorCode.QUORUM_LOST,
+                "the metadata quorum is unreachable, and this replica of "
+                        + replica.partition()
+                        + " knows of no committed records from offset "
+                        + offset
+                        + " on");
     }
 
     private long readableEnd() {
-        return leader.reads().readableEnd(target.isolation());
+        return replica.reads().readableEnd(target.isolation());
     }
 
     @Override
@@ -142,7 +165,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
         if (target.form() == FetchTarget.Form.PACKED) {
             long used = slice.sizeBytes();
             offset = slice.nextOffset();
-            sink.packed(target, slice, leader.reads().watermarks());
+            sink.packed(target, slice, replica.reads().watermarks());
             return used;
         }
         try (slice) {
@@ -178,9 +201,12 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
             throw over;
         }
         if (offset >= readableEnd()) {
+            if (isStale()) {
+                throw exhausted();
+            }
             return null;
         }
-        if (leader.reads().isHot(offset, target.isolation())) {
+        if (replica.reads().isHot(offset, target.isolation())) {
             return reads.read(offset, bytesMax);
         }
         readCold(Math.max(coldBytes, bytesMax));
@@ -193,7 +219,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
         int readBytes = nearDamage ? 1 : bytesMax;
         coldRead =
                 new ColdRead(
-                        () -> reads.read(from, readBytes), leader.partition().toString(), wake);
+                        () -> reads.read(from, readBytes), replica.partition().toString(), wake);
         background.execute(coldRead);
     }
 
@@ -222,7 +248,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
         } catch (IOException e) {
             throw new RejectedException(
                     ErrorCode.STORAGE_FAULT,
-                    "cannot read " + leader.partition() + ": " + e.getMessage());
+                    "cannot read " + replica.partition() + ": " + e.getMessage());
         }
     }
 
@@ -246,12 +272,12 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
         // After a marker or aborted records, the consumer must still learn that it is at the end.
         return records.isEmpty() && offset < readableEnd()
                 ? 0
-                : sink.plain(target, records, offset, leader.reads().watermarks());
+                : sink.plain(target, records, offset, replica.reads().watermarks());
     }
 
     @Override
     public void close() {
-        leader.removeWatcher(this);
+        replica.removeWatcher(this);
         dropCursor();
         if (coldRead != null) {
             coldRead.cancel();

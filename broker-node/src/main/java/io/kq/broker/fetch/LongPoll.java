@@ -1,7 +1,7 @@
 package io.kq.broker.fetch;
 
-import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.PartitionWatcher;
+import io.kq.broker.partition.ReadReplica;
 import io.kq.broker.partition.Watermarks;
 import io.kq.log.slice.LogSlice;
 import io.kq.protocol.ErrorCode;
@@ -56,7 +56,7 @@ final class LongPoll implements PartitionWatcher {
     private void watch() {
         for (LocalRead part : parts) {
             try {
-                part.leader().addWatcher(this);
+                part.replica().addWatcher(this);
             } catch (RejectedException resigned) {
                 decide();
             }
@@ -105,7 +105,7 @@ final class LongPoll implements PartitionWatcher {
             timer.cancel();
         }
         for (LocalRead part : parts) {
-            part.leader().removeWatcher(this);
+            part.replica().removeWatcher(this);
         }
     }
 
@@ -126,14 +126,14 @@ final class LongPoll implements PartitionWatcher {
 
     private PartitionRead read(LocalRead part, long left) {
         FetchTarget target = part.target();
-        PartitionLeader leader = part.leader();
+        ReadReplica replica = part.replica();
         try {
-            leader.reads().checkKnows(target.leaderEpoch());
-            leader.reads().latestOffset();
-            leader.reads().checkHistory(target.offset(), target.lastEpoch());
+            replica.reads().checkKnows(target.leaderEpoch());
+            replica.reads().latestOffset();
+            replica.reads().checkHistory(target.offset(), target.lastEpoch());
             if (left <= 0) {
                 return PartitionRead.plain(
-                        target, List.of(), 0, target.offset(), leader.reads().watermarks());
+                        target, List.of(), 0, target.offset(), replica.reads().watermarks());
             }
             return records(part, (int) Math.min(target.bytesMax(), left));
         } catch (RejectedException reason) {
@@ -143,7 +143,7 @@ final class LongPoll implements PartitionWatcher {
                     target,
                     new RejectedException(
                             ErrorCode.STORAGE_FAULT,
-                            "cannot read " + leader.partition() + ": " + e.getMessage()));
+                            "cannot read " + replica.partition() + ": " + e.getMessage()));
         }
     }
 
@@ -156,7 +156,7 @@ final class LongPoll implements PartitionWatcher {
             if (!slice.isHot()) {
                 slice.verify();
             }
-            Watermarks marks = part.leader().reads().watermarks();
+            Watermarks marks = part.replica().reads().watermarks();
             ByteBuffer bytes = ByteBuffer.allocate(slice.sizeBytes());
             slice.read(0, bytes);
             bytes.flip();

@@ -3,10 +3,14 @@ package io.kq.broker.fetch;
 import io.kq.broker.partition.LeaderLog;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.PartitionRegistry;
-import io.kq.broker.partition.PartitionRoute;
+import io.kq.broker.partition.ReadOptions;
+import io.kq.broker.partition.ReadReplica;
+import io.kq.broker.partition.ReadRoute;
+import io.kq.broker.partition.ReadRouting;
 import io.kq.broker.partition.RemoteLeader;
 import io.kq.broker.stream.CreditedSession;
 import io.kq.broker.stream.CreditedSource;
+import io.kq.broker.stream.GuardedSource;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.UnpackBudget;
@@ -62,15 +66,20 @@ public final class PartitionReads implements AutoCloseable {
     }
 
     private CreditedSource source(FetchTarget target, FetchSink sink, Runnable wake) {
-        PartitionRoute route = registry.route(target.topic(), target.partition(), target.topicId());
-        if (!(route instanceof PartitionLeader leader)) {
+        ReadRoute route = route(target);
+        if (!(route instanceof ReadReplica replica)) {
             return sink.remote(target, (RemoteLeader) route, wake);
         }
-        LeaderLog log = leader.reads();
+        LeaderLog log = replica.reads();
         log.checkKnows(target.leaderEpoch());
         Runnable history = () -> log.checkHistory(target.offset(), target.lastEpoch());
         Supplier<CreditedSource> source =
-                () -> LocalFetchSource.open(leader, target, sink, wake, background, budget);
+                () ->
+                        redirecting(
+                                replica,
+                                target.options(),
+                                LocalFetchSource.open(
+                                        replica, target, sink, wake, background, budget));
         if (log.isHistoryAtHand(target.lastEpoch())) {
             history.run();
             return source.get();
@@ -78,6 +87,32 @@ public final class PartitionReads implements AutoCloseable {
         CheckedSource checked = new CheckedSource(history, source, wake);
         background.execute(checked);
         return checked;
+    }
+
+    /**
+     * Where a fetch goes, as {@link ReadRouting#route(String, int, java.util.UUID, ReadOptions,
+     * long)}.
+     */
+    public ReadRoute route(FetchTarget target) {
+        return registry.readRouting()
+                .route(
+                        target.topic(),
+                        target.partition(),
+                        target.topicId(),
+                        target.options(),
+                        target.offset());
+    }
+
+    /** A consumer at the leader moves to its rack's follower once that is back in sync. */
+    private CreditedSource redirecting(
+            ReadReplica replica, ReadOptions options, CreditedSource source) {
+        if (!options.isRedirectable()) {
+            return source;
+        }
+        ReadRouting routing = registry.readRouting();
+        return new GuardedSource(
+                source,
+                () -> routing.redirect(replica, options.rack(), replica.reads().highWatermark()));
     }
 
     /**

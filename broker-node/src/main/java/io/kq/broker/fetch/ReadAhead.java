@@ -1,6 +1,6 @@
 package io.kq.broker.fetch;
 
-import io.kq.broker.partition.PartitionLeader;
+import io.kq.broker.partition.ReadReplica;
 import io.kq.log.slice.LogSlice;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class ReadAhead {
 
     private final ScheduledExecutorService timers;
     private final Executor background;
-    private final Map<PartitionLeader, Expected> expected = new ConcurrentHashMap<>();
+    private final Map<ReadReplica, Expected> expected = new ConcurrentHashMap<>();
 
     /** Whether the latest expectation came true. */
     private volatile boolean predictable;
@@ -45,10 +45,10 @@ public final class ReadAhead {
 
     /** Expects {@code request} soon, since the slice before it has been sent. Never blocks. */
     synchronized void expect(SliceRequest request, boolean sendsFiles) {
-        PartitionLeader leader = request.leader();
+        ReadReplica replica = request.replica();
         if (expected.size() >= PARTITIONS_MAX
-                || expected.containsKey(leader)
-                || leader.reads().isHot(request.offset())) {
+                || expected.containsKey(replica)
+                || replica.reads().isHot(request.offset())) {
             return;
         }
         Expected next = new Expected(request, sendsFiles);
@@ -58,7 +58,7 @@ public final class ReadAhead {
         } catch (RejectedExecutionException connectionEnded) {
             return;
         }
-        expected.put(leader, next);
+        expected.put(replica, next);
         if (predictable) {
             // If a load fails, the fetch repeats the read and reports the failure.
             loads = loads.whenCompleteAsync((done, failure) -> next.load(), background);
@@ -66,7 +66,7 @@ public final class ReadAhead {
     }
 
     private synchronized void expire(Expected next) {
-        if (expected.remove(next.request.leader(), next)) {
+        if (expected.remove(next.request.replica(), next)) {
             predictable = false;
             background.execute(next::discard);
         }
@@ -79,7 +79,7 @@ public final class ReadAhead {
      * @return null if it was not read ahead
      */
     @Nullable LogSlice take(SliceRequest request, int bytesMax) {
-        Expected next = expected.remove(request.leader());
+        Expected next = expected.remove(request.replica());
         if (next == null) {
             return null;
         }

@@ -137,7 +137,7 @@ public final class SlicePoll {
         boolean missed = false;
         for (SliceRequest request : requests) {
             try {
-                request.leader().addWatcher(watcher);
+                request.replica().addWatcher(watcher);
                 missed |= request.hasNews();
             } catch (RejectedException resigned) {
                 missed = true;
@@ -162,7 +162,7 @@ public final class SlicePoll {
     private void stopWatching() {
         if (timer != null) {
             timer.cancel(false);
-            requests.forEach(request -> request.leader().removeWatcher(watcher));
+            requests.forEach(request -> request.replica().removeWatcher(watcher));
         }
     }
 

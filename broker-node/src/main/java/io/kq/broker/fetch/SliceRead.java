@@ -1,6 +1,7 @@
 package io.kq.broker.fetch;
 
 import io.kq.broker.partition.Isolation;
+import io.kq.broker.partition.ReadSource;
 import io.kq.broker.partition.Watermarks;
 import io.kq.log.PartitionLog.EpochEnd;
 import io.kq.log.slice.EmptySlice;
@@ -14,14 +15,29 @@ import org.jspecify.annotations.Nullable;
  * @param slice whole committed batches, hot or verified; possibly empty. The receiver closes it.
  * @param marks all -1 after a failure
  * @param divergence where the log diverges from what the consumer has read (KIP-320)
+ * @param preferredReplica the follower that the consumer is to read from (KIP-392); -1: none
  */
 public record SliceRead(
         LogSlice slice,
         Watermarks marks,
         @Nullable EpochEnd divergence,
-        @Nullable RejectedException failure) {
+        @Nullable RejectedException failure,
+        int preferredReplica) {
 
-    private static final Watermarks UNKNOWN = new Watermarks(-1, -1, -1);
+    private static final Watermarks UNKNOWN = new Watermarks(-1, -1, -1, ReadSource.LEADER);
+
+    SliceRead(
+            LogSlice slice,
+            Watermarks marks,
+            @Nullable EpochEnd divergence,
+            @Nullable RejectedException failure) {
+        this(slice, marks, divergence, failure, -1);
+    }
+
+    /** A read without records that sends the consumer to a follower. */
+    public static SliceRead redirected(long offset, Watermarks marks, int replica) {
+        return new SliceRead(new EmptySlice(offset), marks, null, null, replica);
+    }
 
     /** A read that has only an error. */
     public static SliceRead failed(RejectedException failure) {

@@ -86,7 +86,7 @@ final class SliceReader {
     }
 
     private SliceRead read(SliceRequest request) {
-        LeaderLog log = request.leader().reads();
+        LeaderLog log = request.replica().reads();
         try {
             Watermarks marks = log.committedWatermarks();
             EpochEnd divergence =
@@ -144,7 +144,7 @@ final class SliceReader {
         int bytesMax = Math.min(request.bytesMax(), limits.bytesMax());
         SliceRequest next =
                 new SliceRequest(
-                        request.leader(), slice.nextOffset(), bytesMax, -1, request.isolation());
+                        request.replica(), slice.nextOffset(), bytesMax, -1, request.isolation());
         ReadAhead target = ahead;
         return new SliceRead(
                 new ObservedSlice(slice, () -> target.expect(next, limits.sendsFiles())),
@@ -162,7 +162,7 @@ final class SliceReader {
         long offset = request.offset();
         while (true) {
             LogSlice slice =
-                    request.leader().reads().read(offset, marks, request.isolation(), bytesMax);
+                    request.replica().reads().read(offset, marks, request.isolation(), bytesMax);
             boolean returned = false;
             try {
                 returned =
@@ -206,7 +206,7 @@ final class SliceReader {
         }
         try {
             LogSlice first =
-                    request.leader()
+                    request.replica()
                             .reads()
                             .read(
                                     Math.max(request.offset(), slice.baseOffset()),
@@ -243,6 +243,6 @@ final class SliceReader {
     private static RejectedException unreadable(SliceRequest request, IOException cause) {
         return new RejectedException(
                 ErrorCode.STORAGE_FAULT,
-                "cannot read " + request.leader().partition() + ": " + cause.getMessage());
+                "cannot read " + request.replica().partition() + ": " + cause.getMessage());
     }
 }

@@ -1,7 +1,7 @@
 package io.kq.broker.fetch;
 
 import io.kq.broker.partition.Isolation;
-import io.kq.broker.partition.PartitionLeader;
+import io.kq.broker.partition.ReadReplica;
 
 /**
  * One partition of a {@link SlicePoll}.
@@ -10,16 +10,17 @@ import io.kq.broker.partition.PartitionLeader;
  * @param lastEpoch of the record before {@code offset}; negative: not known
  */
 public record SliceRequest(
-        PartitionLeader leader, long offset, int bytesMax, int lastEpoch, Isolation isolation) {
+        ReadReplica replica, long offset, int bytesMax, int lastEpoch, Isolation isolation) {
 
     /** Whether it can be read on an event loop. */
     boolean isInMemory() {
-        return leader.reads().isHot(offset, isolation) && leader.reads().isHistoryAtHand(lastEpoch);
+        return replica.reads().isHot(offset, isolation)
+                && replica.reads().isHistoryAtHand(lastEpoch);
     }
 
     /** Whether a read would return records or an error. */
     boolean hasNews() {
-        return offset < leader.reads().committedWatermarks().end(isolation)
-                || leader.reads().hasNews(offset, isolation);
+        return offset < replica.reads().committedWatermarks().end(isolation)
+                || replica.reads().hasNews(offset, isolation);
     }
 }

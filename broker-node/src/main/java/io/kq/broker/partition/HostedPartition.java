@@ -77,6 +77,7 @@ final class HostedPartition {
 
     private volatile @Nullable PartitionLeader leader;
     private volatile RejectedException unavailable;
+    private final StandInReads standIn = new StandInReads(this);
 
     /**
      * What roles need of the node.
@@ -117,6 +118,16 @@ final class HostedPartition {
     /** The leader, if this node leads now. Any thread. */
     @Nullable PartitionLeader leader() {
         return leader;
+    }
+
+    /** Null while this node does not follow. Any thread. */
+    @Nullable PartitionFollower follower() {
+        return follower;
+    }
+
+    /** Its reads in the leader's place. Any thread. */
+    StandInReads standIn() {
+        return standIn;
     }
 
     /** Why nobody leads here. Any thread. */
@@ -317,9 +328,6 @@ final class HostedPartition {
         unavailable = elsewhere;
         PartitionFollower following = follower;
         if (following == null) {
-            if (!whom.exists()) {
-                return;
-            }
             following =
                     new PartitionFollower(
                             name,
@@ -334,6 +342,7 @@ final class HostedPartition {
                             followerFiles,
                             around.clock(),
                             around.timers());
+            following.serve(standIn);
             follower = following;
         }
         following.follow(whom);
@@ -346,6 +355,7 @@ final class HostedPartition {
         } else if (follower != null) {
             follower.tick();
         }
+        standIn.tick();
     }
 
     /** Whether a controller has answered within a session's length. */
@@ -353,6 +363,7 @@ final class HostedPartition {
         if (leader != null) {
             leader.controllerReach(lost);
         }
+        standIn.setControllerLost(lost);
     }
 
     /** Where its log ends; empty while that is not known. Any thread. */
@@ -431,6 +442,7 @@ final class HostedPartition {
         if (current != null) {
             leader = null;
             current.resign(reason);
+            standIn.refresh();
             long known = current.reads().highWatermark();
             watermark = new KnownWatermark(known, current.leaderEpoch(), known);
             LOGGER.info(

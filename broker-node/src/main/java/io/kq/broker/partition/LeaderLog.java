@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A partition's log as its leader lets it be seen, and cut at its start: readers up to the high
  * watermark, followers up to the end. Any thread; one for each leader epoch, over with it.
+ *
+ * <p>A replica that serves consumers in the leader's place has one too ({@link #standingIn}), to
+ * which it publishes as much of the leader's high watermark as it knows.
  */
 public final class LeaderLog {
 
@@ -27,6 +30,7 @@ public final class LeaderLog {
     private final long epochStartOffset;
     private final PartitionLog log;
     private final Runnable startMoved;
+    private final ReadSource source;
 
     /**
      * The high watermark, or -1 while readers may not be told it (R5). Moved only under the lock;
@@ -60,6 +64,7 @@ public final class LeaderLog {
             LeaderTerm term,
             PartitionLog log,
             long highWatermark,
+            ReadSource source,
             Runnable startMoved) {
         this.partition = partition;
         this.leaderEpoch = term.leaderEpoch();
@@ -67,7 +72,19 @@ public final class LeaderLog {
         this.log = log;
         this.highWatermark = highWatermark;
         this.startMoved = startMoved;
+        this.source = source;
         publishStable(highWatermark);
+    }
+
+    /** For consumers only. No offset counts as this epoch's, since its start is not known here. */
+    static LeaderLog standingIn(
+            TopicPartition partition, int leaderEpoch, PartitionLog log, ReadSource source) {
+        LeaderTerm term = new LeaderTerm(-1, leaderEpoch, Long.MAX_VALUE, false);
+        return new LeaderLog(partition, term, log, 0, source, () -> {});
+    }
+
+    ReadSource source() {
+        return source;
     }
 
     /** What the leader knows now, under its lock. */
@@ -141,7 +158,7 @@ public final class LeaderLog {
     /** What readers are told beside the data. Meaningless while {@link #readableEnd} is -1. */
     public Watermarks watermarks() {
         long end = readableEnd;
-        return new Watermarks(end, stableEnd(end), log.logStartOffset());
+        return new Watermarks(end, stableEnd(end), log.logStartOffset(), source);
     }
 
     /**
@@ -170,7 +187,7 @@ public final class LeaderLog {
     public Watermarks committedWatermarks() {
         long start = log.logStartOffset();
         long end = Math.max(start, highWatermark);
-        return new Watermarks(end, stableEnd(end), start);
+        return new Watermarks(end, stableEnd(end), start, source);
     }
 
     /** As {@link #read(long, int)}, up to an end in {@link #committedWatermarks}. */
@@ -343,7 +360,7 @@ public final class LeaderLog {
                         + offset
                         + " of "
                         + partition
-                        + " is not on this leader, but a newer leader may have it: this leader has"
+                        + " is not on this replica, but another one may have it: this node has"
                         + " had no controller contact for a session timeout");
     }
 

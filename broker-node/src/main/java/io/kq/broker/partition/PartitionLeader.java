@@ -66,7 +66,7 @@ public final class PartitionLeader implements PartitionRoute {
     private final AckQueue acks = new AckQueue();
 
     private final LeaderLog reads;
-    private final WatcherList watchers = new WatcherList();
+    private final ReadReplica consumers;
 
     /** Changed under {@link #lock}. */
     private final ReplicaLinks followers;
@@ -98,11 +98,13 @@ public final class PartitionLeader implements PartitionRoute {
                         elected.term(),
                         log,
                         elected.highWatermark(),
+                        ReadSource.LEADER,
                         () -> {
                             wakeReaders();
                             followers.onWatermarksMoved();
                         });
         this.leaderEpoch = elected.term().leaderEpoch();
+        this.consumers = new ReadReplica(partition, leaderEpoch, reads);
         this.deletions = new PendingDeletions(partition, timers);
         this.timer = new Alarm(timers, this::expire);
         this.fsync = elected.term().fsync();
@@ -244,9 +246,8 @@ public final class PartitionLeader implements PartitionRoute {
                 return;
             }
             resigned = reason;
-            reads.end(reason);
+            readers = consumers.end(reason);
             stepLocked(new LeaderInput.Resigned(), turn);
-            readers = watchers.close();
             subscribers = followers.close();
         } finally {
             lock.unlock();
@@ -437,7 +438,7 @@ public final class PartitionLeader implements PartitionRoute {
 
     /** Wakes those that wait for committed data. Not under the lock. */
     void wakeReaders() {
-        watchers.onAdvanced();
+        consumers.wake();
         followers.onCommitted();
     }
 
@@ -472,23 +473,13 @@ public final class PartitionLeader implements PartitionRoute {
         }
     }
 
-    /**
-     * Tells {@code watcher} of data and of the end, until it is removed.
-     *
-     * @throws RejectedException the reason of the resignation, if that was before
-     */
-    public void addWatcher(PartitionWatcher watcher) {
-        lock.lock();
-        try {
-            checkLeading();
-            watchers.add(watcher);
-        } finally {
-            lock.unlock();
-        }
+    /** This leader as consumers see it. */
+    public ReadReplica readReplica() {
+        return consumers;
     }
 
-    /** Idempotent. */
-    public void removeWatcher(PartitionWatcher watcher) {
-        watchers.remove(watcher);
+    /** Whether a follower has a subscription. Never blocks. */
+    boolean isFollowedBy(int replica) {
+        return followers.isSubscribed(replica);
     }
 }

@@ -57,6 +57,7 @@ public final class PartitionRegistry implements AutoCloseable {
     private final Roles roles;
 
     private final Routing routing;
+    private final ReadRouting readRouting;
     private final EventLoop loop;
     private final FileThreads fileThreads = new FileThreads();
     private final AutoCloseable subscription;
@@ -111,6 +112,7 @@ public final class PartitionRegistry implements AutoCloseable {
         this.nodeId = nodeId;
         this.defaults = defaults;
         this.routing = new Routing(metadata, nodeId, hosted);
+        this.readRouting = new ReadRouting(metadata, nodeId, routing, hosted);
         this.loop = EventLoop.start("kq-partitions", faults);
         Proposals proposals = new ProposalQueue(outside.controller(), () -> brokerEpoch, loop);
         this.roles = new Roles(nodeId, routing, proposals);
@@ -148,6 +150,7 @@ public final class PartitionRegistry implements AutoCloseable {
         loop.submit(
                 () -> {
                     controllerLost = lost;
+                    readRouting.setControllerLost(lost);
                     hosted.values().forEach(here -> here.controllerReach(lost));
                 });
     }
@@ -159,17 +162,12 @@ public final class PartitionRegistry implements AutoCloseable {
      *     PARTITION_NOT_FOUND
      */
     public PartitionLeader leaderOf(TopicIdPartition partition) {
-        HostedPartition here = hosted.get(partition);
-        if (here == null) {
-            throw new RejectedException(
-                    ErrorCode.PARTITION_NOT_FOUND,
-                    "node " + nodeId + " does not host a replica of " + partition);
-        }
-        PartitionLeader leader = here.leader();
-        if (leader == null) {
-            throw here.unavailable();
-        }
-        return leader;
+        return routing.leaderOf(partition);
+    }
+
+    /** Where consumers' reads go. Any thread. */
+    public ReadRouting readRouting() {
+        return readRouting;
     }
 
     /** The logs of these replicas, for an election; empty: not open yet. Any thread. */

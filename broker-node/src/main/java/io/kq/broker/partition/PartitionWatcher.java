@@ -3,7 +3,7 @@ package io.kq.broker.partition;
 import io.kq.protocol.RejectedException;
 
 /**
- * Told when a partition has more to read, or has no leader here any more. Any thread, never under a
+ * Told when a partition has more to read, or is no longer served here. Any thread, never under a
  * partition's lock; must be short and must not block.
  */
 public interface PartitionWatcher {
@@ -11,6 +11,6 @@ public interface PartitionWatcher {
     /** There is more to read than before. */
     void onAdvanced();
 
-    /** The leader resigned; nothing more comes from it. */
+    /** The replica's role or epoch has ended; nothing more comes from it. */
     void onResigned(RejectedException reason);
 }

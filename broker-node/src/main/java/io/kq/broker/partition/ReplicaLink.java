@@ -30,4 +30,9 @@ public interface ReplicaLink {
 
     /** The subscription is over, or was not taken. */
     void onEnded(RejectedException reason);
+
+    /** Whether consumers read from the follower, and so wait for its high watermark. */
+    default boolean hasConsumers() {
+        return false;
+    }
 }

@@ -46,6 +46,15 @@ final class ReplicaLinks {
         return entries.length == 0;
     }
 
+    boolean isSubscribed(int replica) {
+        for (Entry entry : entries) {
+            if (entry.replica() == replica) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** There is no other replica, subscribed or not: nothing to be asked of a controller. */
     boolean areNone() {
         return none;
@@ -158,12 +167,15 @@ final class ReplicaLinks {
     }
 
     /**
-     * Told at once only where the next leader could not find out by itself, and its readers would
-     * wait until enough replicas are back.
+     * Told at once only to a follower with consumers, and where the next leader could not find out
+     * by itself, and its readers would wait until enough replicas are back.
      */
     void onCommitted() {
-        if (few) {
-            onWatermarksMoved();
+        Entry[] now = entries;
+        for (int i = 0; i < now.length; i++) {
+            if (few || now[i].link().hasConsumers()) {
+                now[i].link().onWatermarksMoved();
+            }
         }
     }
 

@@ -58,13 +58,14 @@ final class Roles {
         }
         here.restoreWatermark(partition.uncleanElectionEpoch());
         RejectedException elsewhere = routing.elsewhere(topic, id.partition());
+        here.standIn().setInIsr(partition.isr().contains(nodeId));
         if (partition.leader() != nodeId) {
             here.follow(leaderIn(partition), files, elsewhere);
         } else {
             IsrView isr = IsrViews.of(topic, partition, word.image());
             here.lead(partition.leaderEpoch(), isr, elsewhere);
-            here.controllerReach(word.controllerLost());
         }
+        here.controllerReach(word.controllerLost());
         return true;
     }
 

@@ -11,6 +11,7 @@ import io.kq.protocol.Suggestion;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.TopicName;
 import io.kq.protocol.TopicPartition;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,12 @@ final class Routing {
 
     PartitionRoute route(String topicName, int index, @Nullable UUID topicId) {
         MetadataImage image = metadata.image();
+        return route(image, topicOf(image, topicName, index, topicId), index);
+    }
+
+    /** The topic, if it has this id and this partition. */
+    static TopicImage topicOf(
+            MetadataImage image, String topicName, int index, @Nullable UUID topicId) {
         TopicImage topic = image.topics().get(topicName);
         if (topic == null) {
             throw topicNotFound(image, topicName);
@@ -53,17 +60,30 @@ final class Routing {
                     true,
                     Map.of("name", topicName));
         }
+        return topic;
+    }
+
+    PartitionRoute route(MetadataImage image, TopicImage topic, int index) {
         PartitionImage partition = topic.partitions().get(index);
         if (partition.leader() == nodeId) {
             return here(new TopicIdPartition(topic.id(), index));
         }
         if (!partition.hasLeader()) {
-            throw noLeader(topicName, index);
+            throw noLeader(topic.name(), index);
         }
-        return remote(image, new TopicPartition(topicName, index), partition);
+        return remote(image, new TopicPartition(topic.name(), index), partition, List.of());
     }
 
-    private PartitionRoute here(TopicIdPartition id) {
+    PartitionLeader leaderOf(TopicIdPartition partition) {
+        if (!hosted.containsKey(partition)) {
+            throw new RejectedException(
+                    ErrorCode.PARTITION_NOT_FOUND,
+                    "node " + nodeId + " does not host a replica of " + partition);
+        }
+        return here(partition);
+    }
+
+    private PartitionLeader here(TopicIdPartition id) {
         HostedPartition here = hosted.get(id);
         if (here == null) {
             throw new RejectedException(
@@ -76,19 +96,25 @@ final class Routing {
         return leader;
     }
 
-    private static RemoteLeader remote(
-            MetadataImage image, TopicPartition name, PartitionImage partition) {
-        BrokerImage broker = image.brokers().get(partition.leader());
-        String address =
-                broker == null
-                        ? ""
-                        : broker.endpoint(BrokerImage.CLIENT_LISTENER)
-                                .map(e -> e.host() + ":" + e.port())
-                                .orElse("");
-        return new RemoteLeader(name, partition.leader(), partition.leaderEpoch(), address);
+    static RemoteLeader remote(
+            MetadataImage image,
+            TopicPartition name,
+            PartitionImage partition,
+            List<Integer> standIns) {
+        int leader = partition.leader();
+        return new RemoteLeader(
+                name, leader, partition.leaderEpoch(), clientAddress(image, leader), standIns);
     }
 
-    private static RejectedException noLeader(String topic, int partition) {
+    /** {@code host:port} of a broker's default client listener; empty: not known. */
+    static String clientAddress(MetadataImage image, int brokerId) {
+        return image.broker(brokerId)
+                .flatMap(broker -> broker.endpoint(BrokerImage.CLIENT_LISTENER))
+                .map(e -> e.host() + ":" + e.port())
+                .orElse("");
+    }
+
+    static RejectedException noLeader(String topic, int partition) {
         return new RejectedException(
                 ErrorCode.NO_LEADER, topic + "-" + partition + " currently has no leader");
     }
@@ -115,7 +141,7 @@ final class Routing {
         PartitionImage partition = topic.partitions().get(index);
         TopicPartition name = new TopicPartition(topic.name(), index);
         return partition.hasLeader()
-                ? remote(metadata.image(), name, partition).notLeader()
+                ? remote(metadata.image(), name, partition, List.of()).notLeader()
                 : noLeader(topic.name(), index);
     }
 

@@ -35,6 +35,10 @@ final class WatcherList {
         return all;
     }
 
+    boolean isEmpty() {
+        return watchers.length == 0;
+    }
+
     void onAdvanced() {
         PartitionWatcher[] now = watchers;
         for (int i = 0; i < now.length; i++) {

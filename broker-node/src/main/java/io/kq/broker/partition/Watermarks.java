@@ -7,8 +7,10 @@ package io.kq.broker.partition;
  * @param lastStableOffset first offset of a transaction whose marker is not below the high
  *     watermark, else the high watermark
  * @param logStartOffset first offset that still exists
+ * @param source whose watermarks these are
  */
-public record Watermarks(long highWatermark, long lastStableOffset, long logStartOffset) {
+public record Watermarks(
+        long highWatermark, long lastStableOffset, long logStartOffset, ReadSource source) {
     /** Exclusive end of what a consumer may read. */
     public long end(Isolation isolation) {
         return isolation == Isolation.READ_COMMITTED ? lastStableOffset : highWatermark;

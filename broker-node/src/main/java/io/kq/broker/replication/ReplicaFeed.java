@@ -22,6 +22,8 @@ public final class ReplicaFeed implements ReplicaLink {
     /** Whether the follower is to hear of watermarks without a record. */
     private volatile boolean watermarksDue = true;
 
+    private volatile boolean hasConsumers;
+
     ReplicaFeed(ReplicaSession session, PartitionLeader leader, ReplicaSubscription asked) {
         this.session = session;
         this.leader = leader;
@@ -48,6 +50,18 @@ public final class ReplicaFeed implements ReplicaLink {
     /** To be called before they are sampled, so that a later move is not missed. */
     void tellsWatermarks() {
         watermarksDue = false;
+    }
+
+    /** Called for each acknowledgement, so it writes only a change. */
+    void setHasConsumers(boolean has) {
+        if (has != hasConsumers) {
+            hasConsumers = has;
+        }
+    }
+
+    @Override
+    public boolean hasConsumers() {
+        return hasConsumers;
     }
 
     /** Passes on how far the follower has the log. */

@@ -109,9 +109,15 @@ public final class ReplicaSession {
 
     /** The follower says how far it has a partition; unknown subscriptions are over. */
     public void acknowledged(
-            long id, int leaderEpoch, long endOffset, long logStartOffset, boolean failed) {
+            long id,
+            int leaderEpoch,
+            long endOffset,
+            long logStartOffset,
+            boolean failed,
+            boolean hasConsumers) {
         ReplicaFeed feed = feeds.get(id);
         if (feed != null) {
+            feed.setHasConsumers(hasConsumers);
             feed.acknowledged(leaderEpoch, endOffset, logStartOffset, failed);
         }
     }

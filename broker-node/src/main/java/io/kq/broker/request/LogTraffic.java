@@ -37,7 +37,7 @@ public final class LogTraffic {
             producedBytes.add(bytes);
         }
 
-        /** Records were sent from partitions that are led here. */
+        /** Records were sent from replicas on this node. */
         public void fetched(long records, long bytes) {
             fetchedRecords.add(records);
             fetchedBytes.add(bytes);

@@ -63,15 +63,20 @@ public final class HandMadeMetadata implements MetadataSource {
 
     /** A broker without a session. */
     public void down(int id) {
-        broker(id, 1, 1, true);
+        broker(id, 1, 1, true, "");
     }
 
     /** A broker that clients reach at {@code host:port}. */
     public void broker(int id, int port, long brokerEpoch) {
-        broker(id, port, brokerEpoch, false);
+        broker(id, port, brokerEpoch, false, "");
     }
 
-    private void broker(int id, int port, long brokerEpoch, boolean fenced) {
+    /** A broker in its first epoch, in a rack. */
+    public void brokerInRack(int id, int port, String rack) {
+        broker(id, port, 1, false, rack);
+    }
+
+    private void broker(int id, int port, long brokerEpoch, boolean fenced, String rack) {
         BrokerImage broker =
                 new BrokerImage(
                         id,
@@ -83,7 +88,7 @@ public final class HandMadeMetadata implements MetadataSource {
                                         "127.0.0.1",
                                         port,
                                         "PLAINTEXT")),
-                        "",
+                        rack,
                         List.of(),
                         fenced,
                         false,
@@ -115,6 +120,22 @@ public final class HandMadeMetadata implements MetadataSource {
     /** The same, with members of the ISR. */
     public void lead(
             String name, int index, int leader, List<Integer> replicas, List<Integer> isr) {
+        partition(name, index, leader, replicas, isr, 1);
+    }
+
+    /** Another ISR in the same leader epoch. */
+    public void isr(String name, int index, List<Integer> isr) {
+        PartitionImage old = image.topic(name).orElseThrow().partitions().get(index);
+        partition(name, index, old.leader(), old.replicas(), isr, 0);
+    }
+
+    private void partition(
+            String name,
+            int index,
+            int leader,
+            List<Integer> replicas,
+            List<Integer> isr,
+            int epochs) {
         change(
                 i -> {
                     TopicImage topic = i.topic(name).orElseThrow();
@@ -127,7 +148,7 @@ public final class HandMadeMetadata implements MetadataSource {
                                     isr,
                                     List.of(),
                                     leader,
-                                    old.leaderEpoch() + 1,
+                                    old.leaderEpoch() + epochs,
                                     old.partitionEpoch() + 1));
                     TopicImage changed =
                             new TopicImage(topic.id(), name, partitions, topic.configs(), false, 0);

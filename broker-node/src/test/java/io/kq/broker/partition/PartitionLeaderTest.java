@@ -118,7 +118,7 @@ class PartitionLeaderTest {
 
     @Test
     void aLeaderAloneAcknowledgesAtOnceAndThenWakesReaders() {
-        leader.addWatcher(watcher());
+        leader.readReplica().addWatcher(watcher());
         append("a", Acks.ALL);
         append("b", Acks.LEADER);
         assertThat(seen)
@@ -127,7 +127,7 @@ class PartitionLeaderTest {
 
     @Test
     void severalAppendsOfOneTurnWakeReadersOnce() {
-        leader.addWatcher(watcher());
+        leader.readReplica().addWatcher(watcher());
         turn.begin();
         leader.append(
                 List.of(new Offer(Batches.opaque(10, 1), Acks.ALL, TIMEOUT, named("a"))), turn);
@@ -140,7 +140,7 @@ class PartitionLeaderTest {
     @Test
     void withFsyncAcknowledgesAndShowsOnlyWhatIsOnTheDisk() {
         useFsync();
-        leader.addWatcher(watcher());
+        leader.readReplica().addWatcher(watcher());
         append("a", Acks.LEADER);
         append("b", Acks.ALL);
         assertThat(seen).isEmpty();
@@ -281,7 +281,7 @@ class PartitionLeaderTest {
     @Test
     void resigningAnswersAppendedBatchesAsUnknownAndTellsReaders() {
         leader = leader(isr(0, List.of(1, 2), 1), false);
-        leader.addWatcher(watcher());
+        leader.readReplica().addWatcher(watcher());
         append("a", Acks.ALL);
         leader.resign(new RejectedException(ErrorCode.NOT_LEADER, "moved"));
         leader.resign(new RejectedException(ErrorCode.NO_LEADER, "again"));
@@ -303,7 +303,8 @@ class PartitionLeaderTest {
                 .isNotNull();
         assertThat(
                         catchThrowableOfType(
-                                RejectedException.class, () -> leader.addWatcher(watcher())))
+                                RejectedException.class,
+                                () -> leader.readReplica().addWatcher(watcher())))
                 .isNotNull();
     }
 

@@ -133,7 +133,7 @@ class ReplicaSessionTest {
         append();
         session.drain();
         says("pushed 1 to 4");
-        session.acknowledged(1, 1, 4, 0, false);
+        session.acknowledged(1, 1, 4, 0, false, false);
         says("told 1 of 4");
     }
 

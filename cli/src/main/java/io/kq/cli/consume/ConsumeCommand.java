@@ -147,6 +147,12 @@ public final class ConsumeCommand implements Callable<Integer> {
                     "transactions."
                 })
         @Nullable String isolation;
+
+        @Option(
+                names = "--rack",
+                paramLabel = "R",
+                description = {"Read from replicas in this rack where possible", "(client.rack)."})
+        @Nullable String rack;
     }
 
     public ConsumeCommand(Shell shell) {
@@ -161,6 +167,9 @@ public final class ConsumeCommand implements Callable<Integer> {
         if (reading.isolation != null) {
             // As in Kafka, the option overrides the setting.
             typed.put(ConsumerProperties.ISOLATION, reading.isolation);
+        }
+        if (reading.rack != null) {
+            typed.put("client.rack", reading.rack);
         }
         start.check();
         Pattern include = pattern();

@@ -12,6 +12,19 @@ public interface FetchLink {
      */
     void subscribe(int subscriptionId, TopicPartition partition, UUID topicId, ReadPosition from);
 
+    /**
+     * The same for a consumer in a rack. The node does not forward it, and a leader may refuse it
+     * with the {@code replica_id} of a follower in that rack.
+     */
+    default void subscribe(
+            int subscriptionId,
+            TopicPartition partition,
+            UUID topicId,
+            ReadPosition from,
+            String rack) {
+        subscribe(subscriptionId, partition, topicId, from);
+    }
+
     void unsubscribe(int subscriptionId);
 
     /** Lets the node send so many bytes more. */

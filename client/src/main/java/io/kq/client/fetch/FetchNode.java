@@ -123,7 +123,8 @@ final class FetchNode implements FetchLink.Listener {
                     subscriptionId,
                     partition.partition(),
                     partition.topicId(),
-                    partition.position());
+                    partition.position(),
+                    partition.replica().rack());
         }
     }
 

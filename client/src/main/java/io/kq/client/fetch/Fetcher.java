@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps each partition subscribed at the node that leads it. A subscription that ends, for whatever
- * reason, is made again from the exact offset after the last data that was handed on. On the loop.
+ * Keeps each partition subscribed at the node that leads it, or at a follower in the consumer's
+ * rack. A subscription that ends, for whatever reason, is made again from the exact offset after
+ * the last data that was handed on. On the loop.
  */
 final class Fetcher implements ClusterListener {
 
@@ -95,7 +96,8 @@ final class Fetcher implements ClusterListener {
             buffer.add(new FetchItem.Failure(partition, generation, deleted(partition)));
             return;
         }
-        PartitionFetch fetch = new PartitionFetch(partition, topic.topicId(), generation, from);
+        PartitionFetch fetch =
+                new PartitionFetch(partition, topic.topicId(), generation, from, settings.rack());
         partitions.put(partition, fetch);
         place(fetch);
     }
@@ -115,15 +117,17 @@ final class Fetcher implements ClusterListener {
 
     // ---- where to read
 
-    /** Subscribes at the leader, if there is one and it can be reached; else later. */
+    /**
+     * Subscribes at the chosen replica or through a node that forwards, if any can be reached; else
+     * later. Without a leader any node is asked: without a quorum, a surviving replica answers.
+     */
     private void place(PartitionFetch fetch) {
         PartitionLeader leader = view.snapshot().leader(fetch.partition());
         if (!leader.isKnown()) {
             stalls.failed(fetch.partition(), noLeader(fetch.partition()));
-            return;
         }
         fetch.leaderIs(leader);
-        NodeAddress address = routes.to(leader.nodeId());
+        NodeAddress address = addressOf(fetch);
         if (address == null) {
             placeLater(fetch);
             return;
@@ -145,6 +149,45 @@ final class Fetcher implements ClusterListener {
         } else {
             fetch.at(node, PartitionFetch.UNSUBSCRIBED);
         }
+    }
+
+    private @Nullable NodeAddress addressOf(PartitionFetch fetch) {
+        int leaderId = fetch.leader().nodeId();
+        if (fetch.replica().namesRack()) {
+            int nodeId = fetch.replica().nodeId(leaderId);
+            NodeAddress address = routes.to(nodeId);
+            if (address != null && address.equals(view.snapshot().nodes().get(nodeId))) {
+                return address;
+            }
+            returnToLeader(fetch);
+        }
+        return routes.to(leaderId);
+    }
+
+    /** From its next subscription on, for a while. */
+    private void returnToLeader(PartitionFetch fetch) {
+        loop.schedule(
+                fetch.replica().pause(),
+                () -> {
+                    // Without a node, a retry or an offset reset is about to place it.
+                    if (fetch.replica().resume() && isCurrent(fetch) && fetch.node() != null) {
+                        leave(fetch);
+                        place(fetch);
+                    }
+                });
+    }
+
+    /** Whether the error only means that another replica is to be asked. */
+    private boolean changesReplica(PartitionFetch fetch, RejectedException why) {
+        ReplicaChoice replica = fetch.replica();
+        if (replica.follows(why)) {
+            return true;
+        }
+        if (replica.isFollower() || (replica.namesRack() && why.code() == ErrorCode.NOT_LEADER)) {
+            returnToLeader(fetch);
+            return true;
+        }
+        return false;
     }
 
     private void endStall(PartitionFetch fetch, int subscriptionId) {
@@ -249,6 +292,11 @@ final class Fetcher implements ClusterListener {
     }
 
     private void refused(PartitionFetch fetch, RejectedException why) {
+        if (isCurrent(fetch) && changesReplica(fetch, why)) {
+            leave(fetch);
+            place(fetch);
+            return;
+        }
         fetch.nowhere();
         if (!isCurrent(fetch)) {
             return;
@@ -259,7 +307,9 @@ final class Fetcher implements ClusterListener {
             case TOPIC_NOT_FOUND, PARTITION_NOT_FOUND -> notThere(fetch, why);
             default -> {
                 if (why.code().isRetriable()) {
-                    stalls.failed(fetch.partition(), why);
+                    stalls.failed(
+                            fetch.partition(),
+                            fetch.leader().isKnown() ? why : noLeader(fetch.partition()));
                     placeLater(fetch);
                 } else {
                     fail(fetch, why);
@@ -422,6 +472,9 @@ final class Fetcher implements ClusterListener {
                 if (fetch.node() == node) {
                     stalls.failed(fetch.partition(), unreachable(node.address(), why));
                     fetch.nowhere();
+                    if (fetch.replica().isFollower()) {
+                        returnToLeader(fetch);
+                    }
                     place(fetch);
                 }
             }

@@ -14,6 +14,7 @@ final class PartitionFetch {
     private final TopicPartition partition;
     private final UUID topicId;
     private final long generation;
+    private final ReplicaChoice replica;
 
     /** The newest leader epoch that was known before this began; -1: none. */
     private final int epochBefore;
@@ -35,7 +36,13 @@ final class PartitionFetch {
     /** Refusals since data last came. */
     private int failures;
 
-    PartitionFetch(TopicPartition partition, UUID topicId, long generation, ReadPosition from) {
+    PartitionFetch(
+            TopicPartition partition,
+            UUID topicId,
+            long generation,
+            ReadPosition from,
+            String rack) {
+        this.replica = new ReplicaChoice(rack);
         this.partition = partition;
         this.topicId = topicId;
         this.generation = generation;
@@ -56,6 +63,10 @@ final class PartitionFetch {
         return generation;
     }
 
+    ReplicaChoice replica() {
+        return replica;
+    }
+
     long nextOffset() {
         return nextOffset;
     }
@@ -74,6 +85,7 @@ final class PartitionFetch {
     /** Goes on behind this. */
     void fetched(FetchLink.Fetched data) {
         moveTo(Math.max(nextOffset, data.nextOffset()), epochOfLast(data.data()));
+        replica.onRecords();
     }
 
     private void moveTo(long offset, int epoch) {
@@ -99,6 +111,9 @@ final class PartitionFetch {
     }
 
     void leaderIs(PartitionLeader now) {
+        if (!now.equals(leader)) {
+            replica.onLeaderChanged();
+        }
         leader = now;
     }
 

@@ -94,13 +94,13 @@ public final class KnownKeys {
                     auto.commit.interval.ms auto.offset.reset enable.auto.commit fetch.max.bytes
                     group.id group.instance.id group.remote.assignor isolation.level
                     max.partition.fetch.bytes max.poll.interval.ms partition.assignment.strategy
-                    session.timeout.ms key.deserializer value.deserializer
+                    session.timeout.ms key.deserializer value.deserializer client.rack
                     """);
 
     private static final Set<String> CONSUMER_IGNORED =
             words(
                     """
-                    allow.auto.create.topics check.crcs client.rack exclude.internal.topics
+                    allow.auto.create.topics check.crcs exclude.internal.topics
                     fetch.max.wait.ms fetch.min.bytes group.protocol heartbeat.interval.ms
                     interceptor.classes internal.leave.group.on.close
                     internal.throw.on.fetch.stable.offset.unsupported max.poll.records

@@ -65,6 +65,16 @@ public final class FetchStreams implements FetchLinks {
         @Override
         public void subscribe(
                 int subscriptionId, TopicPartition partition, UUID topicId, ReadPosition from) {
+            subscribe(subscriptionId, partition, topicId, from, "");
+        }
+
+        @Override
+        public void subscribe(
+                int subscriptionId,
+                TopicPartition partition,
+                UUID topicId,
+                ReadPosition from,
+                String rack) {
             FetchSubscription.Builder subscription =
                     FetchSubscription.newBuilder()
                             .setSubscriptionId(subscriptionId)
@@ -74,6 +84,8 @@ public final class FetchStreams implements FetchLinks {
                             .setOffset(from.offset())
                             .setFormat(RecordFormat.RECORD_FORMAT_PACKED)
                             .setIsolation(isolation)
+                            .setRack(rack)
+                            .setDirect(!rack.isEmpty())
                             .setMaxBytes(partitionBytesMax);
             if (from.leaderEpoch() >= 0) {
                 subscription.setLeaderEpoch(from.leaderEpoch());

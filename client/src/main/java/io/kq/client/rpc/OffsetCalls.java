@@ -32,25 +32,34 @@ public final class OffsetCalls implements OffsetLookup {
     private final UnaryCalls calls;
     private final IsolationLevel isolation;
     private final boolean skipsMarkers;
+    private final boolean allowsStale;
 
     public OffsetCalls(UnaryCalls calls) {
-        this(calls, IsolationLevel.ISOLATION_LEVEL_UNSPECIFIED, false);
+        this(calls, IsolationLevel.ISOLATION_LEVEL_UNSPECIFIED, false, false);
     }
 
-    private OffsetCalls(UnaryCalls calls, IsolationLevel isolation, boolean skipsMarkers) {
+    private OffsetCalls(
+            UnaryCalls calls, IsolationLevel isolation, boolean skipsMarkers, boolean allowsStale) {
         this.calls = calls;
         this.isolation = isolation;
         this.skipsMarkers = skipsMarkers;
+        this.allowsStale = allowsStale;
     }
 
     /** The same calls, for which a partition ends at its last stable offset. */
     public OffsetCalls readCommitted() {
-        return new OffsetCalls(calls, IsolationLevel.ISOLATION_LEVEL_READ_COMMITTED, skipsMarkers);
+        return new OffsetCalls(
+                calls, IsolationLevel.ISOLATION_LEVEL_READ_COMMITTED, skipsMarkers, allowsStale);
     }
 
     /** The same calls, for which a partition ends before its trailing transaction markers. */
     public OffsetCalls withoutTrailingMarkers() {
-        return new OffsetCalls(calls, isolation, true);
+        return new OffsetCalls(calls, isolation, true, allowsStale);
+    }
+
+    /** The same calls, which a surviving replica may answer while there is no metadata quorum. */
+    public OffsetCalls allowingStale() {
+        return new OffsetCalls(calls, isolation, skipsMarkers, true);
     }
 
     @Override
@@ -84,6 +93,7 @@ public final class OffsetCalls implements OffsetLookup {
                             request.addQueries(
                                     AdminMapping.toProto(query).toBuilder()
                                             .setIsolation(isolation)
+                                            .setForbidStale(!allowsStale)
                                             .setSkipTrailingMarkers(skipsMarkers)));
             var unused =
                     calls.call(LogServiceGrpc.getListOffsetsMethod(), request.build())

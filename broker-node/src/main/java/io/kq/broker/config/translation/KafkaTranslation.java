@@ -167,6 +167,7 @@ public final class KafkaTranslation {
                             Equivalent.of(
                                     "group.consumer.enabled",
                                     String.valueOf(lower.contains("consumer"))));
+            case "replica.selector.class" -> Optional.of(replicaSelector(value));
             case "authorizer.class.name" ->
                     Optional.of(
                             Equivalent.of("authorization.enabled", String.valueOf(!value.isEmpty()))
@@ -187,6 +188,15 @@ public final class KafkaTranslation {
                                     value.startsWith("file:") ? "auth.jwks.file" : "auth.jwks.url",
                                     value.replaceFirst("^file:(//)?", "")));
             default -> Optional.empty();
+        };
+    }
+
+    private static Equivalent replicaSelector(String className) {
+        return switch (className) {
+            case "org.apache.kafka.common.replica.RackAwareReplicaSelector" ->
+                    Equivalent.of("replica.selector", "rack");
+            case "" -> Equivalent.of("replica.selector", "leader");
+            default -> Equivalent.none("kq loads no plug-ins; replica.selector is rack or leader");
         };
     }
 

@@ -13,6 +13,7 @@ import io.kq.broker.partition.Isolation;
 import io.kq.broker.request.log.FetchPartition;
 import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.log.PartitionRef;
+import io.kq.broker.request.log.SliceConsumer;
 import io.kq.broker.request.log.SliceFetch;
 import io.kq.kafka.shaded.common.message.FetchRequestData;
 import io.kq.kafka.shaded.common.message.FetchResponseData;
@@ -63,7 +64,8 @@ final class FetchHandler implements ApiHandler<FetchRequestData> {
                 operations.fetch(
                         request.context(),
                         partitions,
-                        isolation,
+                        new SliceConsumer(
+                                isolation, request.body().rackId(), connection.listenerName()),
                         limits(request.body(), connection),
                         connection.eventLoop(),
                         ahead);

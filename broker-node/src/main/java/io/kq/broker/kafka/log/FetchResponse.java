@@ -56,6 +56,7 @@ final class FetchResponse {
                         .setHighWatermark(read.marks().highWatermark())
                         .setLastStableOffset(read.marks().lastStableOffset())
                         .setLogStartOffset(read.marks().logStartOffset())
+                        .setPreferredReadReplica(read.preferredReplica())
                         .setRecords(MemoryRecords.EMPTY);
         partitionsOfTopic(ref).add(partition);
         Errors error = error(ref, read.failure());

@@ -95,14 +95,15 @@ final class FetchSet {
      */
     boolean report(PartitionRef partition, SliceRead read) {
         Entry entry = Objects.requireNonNull(entries.get(partition));
-        boolean failed = read.failure() != null || read.divergence() != null;
+        boolean unread =
+                read.failure() != null || read.divergence() != null || read.preferredReplica() >= 0;
         boolean changed = !read.marks().equals(entry.sent);
-        entry.sent = failed ? null : read.marks();
+        entry.sent = unread ? null : read.marks();
         if (read.slice().sizeBytes() > 0) {
             entries.remove(partition);
             entries.put(partition, entry);
             return true;
         }
-        return failed || changed;
+        return unread || changed;
     }
 }

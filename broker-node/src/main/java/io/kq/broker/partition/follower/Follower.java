@@ -30,4 +30,9 @@ public interface Follower {
 
     /** The leader ended the subscription, or cannot be reached. */
     void lost(long generation);
+
+    /** Whether consumers wait for its high watermark. Never blocks. */
+    default boolean hasConsumers() {
+        return false;
+    }
 }

@@ -63,6 +63,7 @@ public final class PartitionFollower implements Follower {
     private volatile PartitionLog log;
 
     private volatile DurabilityWatch durability;
+    private volatile FollowerConsumers consumers = FollowerConsumers.NONE;
 
     /**
      * Follows nobody yet.
@@ -114,6 +115,26 @@ public final class PartitionFollower implements Follower {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** The same after the last step. Never waits for an append. */
+    public FollowerState lastState() {
+        return state;
+    }
+
+    /** The exclusive end of what consumers may read in a state; negative: nothing. */
+    public static long readableEnd(FollowerState state) {
+        return CORE.readableEnd(state);
+    }
+
+    /** Keeps {@code readers} up to date from now on. */
+    public void serve(FollowerConsumers readers) {
+        consumers = readers;
+    }
+
+    @Override
+    public boolean hasConsumers() {
+        return consumers.exist();
     }
 
     /** The log as it is now; another one after the replica began anew. */
@@ -190,6 +211,7 @@ public final class PartitionFollower implements Follower {
         } finally {
             lock.unlock();
         }
+        consumers.refresh();
         for (FollowerEffect effect : effects) {
             if (effect instanceof RestartInBatch restart) {
                 restartIn(batches.get(0), restart.startOffset());
@@ -325,6 +347,7 @@ public final class PartitionFollower implements Follower {
         } finally {
             lock.unlock();
         }
+        consumers.refresh();
         run(effects);
     }
 

@@ -1,5 +1,7 @@
 package io.kq.broker.request.log;
 
+import io.kq.broker.partition.ReadSource;
+
 /**
  * The result of an offset lookup.
  *
@@ -7,4 +9,4 @@ package io.kq.broker.request.log;
  * @param timestampMillis of the record that a search found, otherwise -1
  * @param leaderEpoch as the method that returns it specifies
  */
-public record ListedOffset(long offset, long timestampMillis, int leaderEpoch) {}
+public record ListedOffset(long offset, long timestampMillis, int leaderEpoch, ReadSource source) {}

@@ -5,7 +5,6 @@ import io.kq.broker.fetch.FetchTarget;
 import io.kq.broker.fetch.PartitionReads;
 import io.kq.broker.fetch.PollLimits;
 import io.kq.broker.fetch.ReadAhead;
-import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.request.LogTraffic;
 import io.kq.broker.request.Operation;
@@ -158,11 +157,11 @@ public final class LogOperations implements AutoCloseable {
     public SliceFetch fetch(
             RequestContext context,
             List<FetchPartition> partitions,
-            Isolation isolation,
+            SliceConsumer consumer,
             PollLimits limits,
             ScheduledExecutorService loop,
             ReadAhead ahead) {
-        return new SliceFetch(resources, context, partitions, isolation, limits, loop, ahead);
+        return new SliceFetch(resources, context, partitions, consumer, limits, loop, ahead);
     }
 
     /** The read-ahead for the fetches of the connection that runs on {@code loop}. */

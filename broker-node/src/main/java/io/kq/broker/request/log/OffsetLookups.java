@@ -1,6 +1,11 @@
 package io.kq.broker.request.log;
 
 import io.kq.broker.partition.LeaderLog;
+import io.kq.broker.partition.ReadOptions;
+import io.kq.broker.partition.ReadReplica;
+import io.kq.broker.partition.ReadRoute;
+import io.kq.broker.partition.ReadSource;
+import io.kq.broker.partition.RemoteLeader;
 import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
 import io.kq.log.PartitionLog.EpochEnd;
@@ -31,14 +36,28 @@ public final class OffsetLookups {
         this.router = new PartitionRouter(resources, context, Operation.LIST_OFFSETS);
     }
 
-    /** Finds an offset. The result has the leader's current epoch. */
-    public Routed<ListedOffset> find(PartitionRef partition, OffsetSpec spec) {
-        return router.run(
-                partition,
-                leader ->
+    /**
+     * Finds an offset. The result has the leader's current epoch.
+     *
+     * @param allowsStale whether a {@link ReadSource#STALE} replica may answer
+     */
+    public Routed<ListedOffset> find(PartitionRef partition, OffsetSpec spec, boolean allowsStale) {
+        try {
+            ReadRoute route = router.routeRead(partition, new ReadOptions("", false, allowsStale));
+            if (route instanceof ReadReplica replica) {
+                return Routed.local(
                         compute(
                                 spec.isSearch(),
-                                () -> listed(search(leader.reads(), spec), leader.leaderEpoch())));
+                                () ->
+                                        listed(
+                                                search(replica.reads(), spec),
+                                                replica.leaderEpoch(),
+                                                replica.source())));
+            }
+            return Routed.remote((RemoteLeader) route);
+        } catch (RejectedException rejection) {
+            return Routed.local(CompletableFuture.failedFuture(rejection));
+        }
     }
 
     /**
@@ -121,10 +140,12 @@ public final class OffsetLookups {
     }
 
     private static ListedOffset withEpoch(LeaderLog log, TimestampAndOffset found) {
-        return listed(found, found.offset() < 0 ? -1 : log.epochAt(found.offset()));
+        return listed(
+                found, found.offset() < 0 ? -1 : log.epochAt(found.offset()), ReadSource.LEADER);
     }
 
-    private static ListedOffset listed(TimestampAndOffset found, int leaderEpoch) {
-        return new ListedOffset(found.offset(), found.timestampMillis(), leaderEpoch);
+    private static ListedOffset listed(
+            TimestampAndOffset found, int leaderEpoch, ReadSource source) {
+        return new ListedOffset(found.offset(), found.timestampMillis(), leaderEpoch, source);
     }
 }

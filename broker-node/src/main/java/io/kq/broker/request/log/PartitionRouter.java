@@ -2,6 +2,9 @@ package io.kq.broker.request.log;
 
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.PartitionRoute;
+import io.kq.broker.partition.ReadOptions;
+import io.kq.broker.partition.ReadRoute;
+import io.kq.broker.partition.ReadRouting;
 import io.kq.broker.partition.RemoteLeader;
 import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
@@ -43,6 +46,33 @@ final class PartitionRouter {
      * @throws RejectedException the caller is denied, or there is no such partition or leader
      */
     PartitionRoute route(PartitionRef ref) {
+        return locate(resources, context, authorized(ref), ref);
+    }
+
+    /**
+     * Where a consumer's read of the partition goes.
+     *
+     * @param routing given the name of the topic, once that is authorized
+     * @throws RejectedException as {@link #route}
+     */
+    ReadRoute routeRead(PartitionRef ref, Function<String, ReadRoute> routing) {
+        String topic = authorized(ref);
+        try {
+            return routing.apply(topic);
+        } catch (RejectedException rejection) {
+            throw presented(context, rejection);
+        }
+    }
+
+    /** The same by the rules of {@link ReadRouting}. */
+    ReadRoute routeRead(PartitionRef ref, ReadOptions options) {
+        ReadRouting routing = resources.registry().readRouting();
+        return routeRead(
+                ref, topic -> routing.route(topic, ref.partition(), ref.topicId(), options));
+    }
+
+    /** The name of the partition's topic. */
+    private String authorized(PartitionRef ref) {
         MetadataImage image = resources.metadata().image();
         String topic = ref.nameIn(image);
         if (topic == null) {
@@ -54,7 +84,7 @@ final class PartitionRouter {
         if (context.origin().protocol() == Protocol.KAFKA && !image.topics().containsKey(topic)) {
             throw new RejectedException(ErrorCode.TOPIC_NOT_FOUND, "the topic does not exist");
         }
-        return locate(resources, context, topic, ref);
+        return topic;
     }
 
     /**

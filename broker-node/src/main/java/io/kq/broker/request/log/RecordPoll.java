@@ -4,8 +4,8 @@ import io.kq.broker.fetch.FetchTarget;
 import io.kq.broker.fetch.LocalRead;
 import io.kq.broker.fetch.PartitionRead;
 import io.kq.broker.fetch.PartitionReads;
-import io.kq.broker.partition.PartitionLeader;
-import io.kq.broker.partition.PartitionRoute;
+import io.kq.broker.partition.ReadReplica;
+import io.kq.broker.partition.ReadRoute;
 import io.kq.broker.partition.RemoteLeader;
 import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
@@ -37,16 +37,17 @@ public final class RecordPoll {
     }
 
     /**
-     * Adds a partition if this node leads it, and otherwise returns its leader.
+     * Adds a partition if this node serves it, and otherwise returns its leader.
      *
      * @throws RejectedException the caller is denied, or there is no such partition or leader
      */
     public Optional<RemoteLeader> add(FetchTarget target) {
-        PartitionRoute route =
-                router.route(
-                        new PartitionRef(target.topic(), target.topicId(), target.partition()));
-        if (route instanceof PartitionLeader leader) {
-            reads.add(new LocalRead(target, leader));
+        ReadRoute route =
+                router.routeRead(
+                        new PartitionRef(target.topic(), target.topicId(), target.partition()),
+                        topic -> resources.reads().route(target));
+        if (route instanceof ReadReplica replica) {
+            reads.add(new LocalRead(target, replica));
             return Optional.empty();
         }
         return Optional.of((RemoteLeader) route);

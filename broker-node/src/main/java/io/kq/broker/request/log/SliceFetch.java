@@ -5,8 +5,10 @@ import io.kq.broker.fetch.ReadAhead;
 import io.kq.broker.fetch.SlicePoll;
 import io.kq.broker.fetch.SliceRead;
 import io.kq.broker.fetch.SliceRequest;
-import io.kq.broker.partition.Isolation;
-import io.kq.broker.partition.PartitionLeader;
+import io.kq.broker.partition.ReadOptions;
+import io.kq.broker.partition.ReadReplica;
+import io.kq.broker.partition.ReadRoute;
+import io.kq.broker.partition.RemoteLeader;
 import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
 import io.kq.log.slice.LogSlice;
@@ -14,12 +16,13 @@ import io.kq.protocol.RejectedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A long poll that returns slices of the logs that this node leads, and never forwards. It belongs
+ * A long poll that returns slices of the logs that this node serves, and never forwards. It belongs
  * to the event loop that it was started on, and completes there.
  */
 public final class SliceFetch {
@@ -36,8 +39,8 @@ public final class SliceFetch {
     private final RequestContext context;
     private final Object aclVersion;
 
-    /** For each partition, why it was not routed; null: it is the next of {@link #routed}. */
-    private final List<@Nullable RejectedException> rejections = new ArrayList<>();
+    /** For each partition, its error or redirection; null: it is the next of {@link #routed}. */
+    private final List<@Nullable SliceRead> settled = new ArrayList<>();
 
     private final List<SliceRequest> routed = new ArrayList<>();
     private final SlicePoll poll;
@@ -46,7 +49,7 @@ public final class SliceFetch {
             LogResources resources,
             RequestContext context,
             List<FetchPartition> partitions,
-            Isolation isolation,
+            SliceConsumer consumer,
             PollLimits limits,
             ScheduledExecutorService loop,
             ReadAhead ahead) {
@@ -54,22 +57,43 @@ public final class SliceFetch {
         this.context = context;
         this.aclVersion = context.aclVersion();
         PartitionRouter router = new PartitionRouter(resources, context, Operation.FETCH);
+        ReadOptions options = new ReadOptions(consumer.rack(), true, false);
         for (FetchPartition wanted : partitions) {
             try {
-                PartitionLeader leader = router.leader(wanted.partition(), wanted.currentEpoch());
-                routed.add(
-                        new SliceRequest(
-                                leader,
-                                wanted.offset(),
-                                wanted.bytesMax(),
-                                wanted.lastEpoch(),
-                                isolation));
-                rejections.add(null);
+                settled.add(add(router.routeRead(wanted.partition(), options), wanted, consumer));
             } catch (RejectedException rejection) {
-                rejections.add(rejection);
+                settled.add(SliceRead.failed(rejection));
             }
         }
         this.poll = resources.reads().pollSlices(routed, effective(limits), loop, ahead);
+    }
+
+    /** Adds a partition to the poll, or else returns its redirection to a follower. */
+    private @Nullable SliceRead add(
+            ReadRoute route, FetchPartition wanted, SliceConsumer consumer) {
+        if (!(route instanceof ReadReplica replica)) {
+            throw ((RemoteLeader) route).notLeader();
+        }
+        replica.reads().checkCurrentEpoch(wanted.currentEpoch());
+        replica.checkReplicated(wanted.offset());
+        OptionalInt preferred =
+                resources
+                        .registry()
+                        .readRouting()
+                        .preferredReplica(
+                                replica, consumer.rack(), consumer.listener(), wanted.offset());
+        if (preferred.isPresent()) {
+            return SliceRead.redirected(
+                    wanted.offset(), replica.reads().committedWatermarks(), preferred.getAsInt());
+        }
+        routed.add(
+                new SliceRequest(
+                        replica,
+                        wanted.offset(),
+                        wanted.bytesMax(),
+                        wanted.lastEpoch(),
+                        consumer.isolation()));
+        return null;
     }
 
     private PollLimits effective(PollLimits asked) {
@@ -77,7 +101,7 @@ public final class SliceFetch {
         if (!context.charge(Operation.FETCH, 0).isZero()) {
             return PollLimits.NO_RECORDS;
         }
-        return routed.isEmpty() || routed.size() < rejections.size() ? asked.withoutWait() : asked;
+        return routed.isEmpty() || routed.size() < settled.size() ? asked.withoutWait() : asked;
     }
 
     /** Starts to read and to wait. Call it once. */
@@ -96,15 +120,15 @@ public final class SliceFetch {
                 context.aclVersion() == aclVersion
                         ? null
                         : new PartitionRouter(resources, context, Operation.FETCH);
-        List<SliceRead> reads = new ArrayList<>(rejections.size());
+        List<SliceRead> reads = new ArrayList<>(settled.size());
         long bytes = 0;
         int next = 0;
-        for (RejectedException rejection : rejections) {
-            if (rejection != null) {
-                reads.add(SliceRead.failed(rejection));
+        for (SliceRead known : settled) {
+            if (known != null) {
+                reads.add(known);
                 continue;
             }
-            String topic = routed.get(next).leader().partition().topic();
+            String topic = routed.get(next).replica().partition().topic();
             SliceRead read = polled.get(next++);
             read = recheck == null ? read : reauthorized(recheck, topic, read);
             bytes += count(topic, read.slice());

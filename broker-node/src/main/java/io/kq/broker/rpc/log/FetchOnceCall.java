@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One FetchOnce call: what this node leads is polled here, the rest at the nodes that lead it. It
+ * One FetchOnce call: what this node serves is polled here, the rest at the nodes that lead it. It
  * is answered when one of them has something, or all have nothing when the wait is over; those that
  * still wait then are called off. Started on the call's event loop, ends on any thread.
  */
@@ -73,7 +73,7 @@ final class FetchOnceCall {
 
     private void add(FetchSubscription subscription) {
         try {
-            add(FetchTargets.of(subscription));
+            add(FetchTargets.of(subscription, origin));
         } catch (RejectedException invalid) {
             refused.add(
                     FetchData.newBuilder()
@@ -86,13 +86,11 @@ final class FetchOnceCall {
     }
 
     private void add(FetchTarget target) {
-        RemoteLeader leader = here.add(target).orElse(null);
-        if (leader == null) {
+        RemoteLeader route = here.add(target).orElse(null);
+        if (route == null) {
             return;
         }
-        if (!rooms.mayForward(origin)) {
-            throw leader.notLeader();
-        }
+        RemoteLeader leader = rooms.forwardRead(origin, route);
         elsewhere
                 .computeIfAbsent(leader.nodeId(), node -> new Elsewhere(leader, new ArrayList<>()))
                 .targets()
@@ -197,7 +195,8 @@ final class FetchOnceCall {
         }
         data.setHighWatermark(marks.highWatermark())
                 .setLastStableOffset(marks.lastStableOffset())
-                .setLogStartOffset(marks.logStartOffset());
+                .setLogStartOffset(marks.logStartOffset())
+                .setSource(FetchTargets.toProto(marks.source()));
         if (read.packed().hasRemaining()) {
             data.setPacked(UnsafeByteOperations.unsafeWrap(read.packed()));
         } else if (!read.plain().isEmpty()) {

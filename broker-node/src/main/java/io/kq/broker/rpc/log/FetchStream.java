@@ -109,7 +109,7 @@ final class FetchStream extends ServerCall.Listener<FetchRequest> implements Fet
 
     private void subscribe(FetchSubscription subscription) {
         try {
-            FetchTarget target = FetchTargets.of(subscription);
+            FetchTarget target = FetchTargets.of(subscription, origin);
             session.subscribe(target.id(), target);
         } catch (RejectedException invalid) {
             FetchData.Builder data =
@@ -222,6 +222,7 @@ final class FetchStream extends ServerCall.Listener<FetchRequest> implements Fet
                 .setHighWatermark(marks.highWatermark())
                 .setLastStableOffset(marks.lastStableOffset())
                 .setLogStartOffset(marks.logStartOffset())
+                .setSource(FetchTargets.toProto(marks.source()))
                 .setNextOffset(nextOffset);
     }
 
@@ -249,10 +250,8 @@ final class FetchStream extends ServerCall.Listener<FetchRequest> implements Fet
     }
 
     @Override
-    public CreditedSource remote(FetchTarget target, RemoteLeader leader, Runnable wake) {
-        if (!rooms.mayForward(origin)) {
-            throw leader.notLeader();
-        }
+    public CreditedSource remote(FetchTarget target, RemoteLeader route, Runnable wake) {
+        RemoteLeader leader = rooms.forwardRead(origin, route);
         FetchForward forward = forwards.get(leader.nodeId());
         if (forward != null && forward.hasEnded()) {
             forwards.remove(leader.nodeId());

@@ -2,6 +2,8 @@ package io.kq.broker.rpc.log;
 
 import io.kq.broker.fetch.FetchTarget;
 import io.kq.broker.partition.Isolation;
+import io.kq.broker.partition.ReadOptions;
+import io.kq.broker.partition.ReadSource;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.TopicIds;
@@ -19,6 +21,8 @@ final class FetchTargets {
     /** More in one message than this only costs memory. */
     private static final int BYTES_MAX = 1 << 20;
 
+    private static final int RACK_CHARS_MAX = 255;
+
     private FetchTargets() {}
 
     /**
@@ -26,7 +30,7 @@ final class FetchTargets {
      *
      * @throws RejectedException INVALID_ARGUMENT
      */
-    static FetchTarget of(FetchSubscription subscription) {
+    static FetchTarget of(FetchSubscription subscription, CallOrigin origin) {
         if (subscription.getFormat() == RecordFormat.UNRECOGNIZED) {
             throw invalid("format has the unknown value " + subscription.getFormatValue());
         }
@@ -35,6 +39,14 @@ final class FetchTargets {
         int idSize = subscription.getTopicId().size();
         if (idSize != 0 && idSize != TopicIds.SIZE_BYTES) {
             throw invalid("topic_id must be 16 bytes, not " + idSize);
+        }
+        String rack = subscription.getRack();
+        if (rack.length() > RACK_CHARS_MAX) {
+            throw invalid(
+                    "rack is "
+                            + rack.length()
+                            + " characters long; the maximum is "
+                            + RACK_CHARS_MAX);
         }
         int lastEpoch = epoch(subscription.hasLastEpoch(), subscription.getLastEpoch());
         return new FetchTarget(
@@ -51,7 +63,19 @@ final class FetchTargets {
                         epoch(subscription.hasLeaderEpoch(), subscription.getLeaderEpoch()),
                         lastEpoch),
                 lastEpoch,
-                isolation);
+                isolation,
+                new ReadOptions(
+                        rack,
+                        subscription.getDirect() || origin.direct(),
+                        !subscription.getForbidStale()));
+    }
+
+    static io.kq.v1.ReadSource toProto(ReadSource source) {
+        return switch (source) {
+            case LEADER -> io.kq.v1.ReadSource.READ_SOURCE_UNSPECIFIED;
+            case FOLLOWER -> io.kq.v1.ReadSource.READ_SOURCE_FOLLOWER;
+            case STALE -> io.kq.v1.ReadSource.READ_SOURCE_STALE;
+        };
     }
 
     /**
@@ -91,7 +115,8 @@ final class FetchTargets {
                                 target.form() == FetchTarget.Form.PACKED
                                         ? RecordFormat.RECORD_FORMAT_PACKED
                                         : RecordFormat.RECORD_FORMAT_PLAIN)
-                        .setMaxBytes(target.bytesMax());
+                        .setMaxBytes(target.bytesMax())
+                        .setForbidStale(!target.options().allowsStale());
         if (target.isolation() == Isolation.READ_COMMITTED) {
             subscription.setIsolation(IsolationLevel.ISOLATION_LEVEL_READ_COMMITTED);
         }

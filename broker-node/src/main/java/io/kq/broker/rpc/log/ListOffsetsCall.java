@@ -78,7 +78,8 @@ final class ListOffsetsCall {
                                     .within(
                                             FetchTargets.isolation(
                                                     query.getIsolation(),
-                                                    query.getIsolationValue())))
+                                                    query.getIsolationValue())),
+                            !query.getForbidStale())
                     .orForward(found -> answer(query, found), leader -> forward(query, leader));
         } catch (RejectedException invalid) {
             return CompletableFuture.failedFuture(invalid);
@@ -106,13 +107,12 @@ final class ListOffsetsCall {
                 .setOffset(found.offset())
                 .setTimestampMs(found.timestampMillis())
                 .setLeaderEpoch(found.leaderEpoch())
+                .setSource(FetchTargets.toProto(found.source()))
                 .build();
     }
 
-    private CompletableFuture<OffsetAnswer> forward(OffsetQuery query, RemoteLeader leader) {
-        if (!rooms.mayForward(origin)) {
-            throw leader.notLeader();
-        }
+    private CompletableFuture<OffsetAnswer> forward(OffsetQuery query, RemoteLeader route) {
+        RemoteLeader leader = rooms.forwardRead(origin, route);
         CompletableFuture<OffsetAnswer> waiting = new CompletableFuture<>();
         Elsewhere node =
                 elsewhere.computeIfAbsent(

@@ -1,5 +1,9 @@
 package io.kq.broker.rpc.log;
 
+import io.grpc.Channel;
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
+import io.kq.broker.partition.RemoteLeader;
 import io.kq.broker.request.InflightBudget;
 import io.kq.broker.request.LogTraffic;
 import io.kq.broker.request.log.LogOperations;
@@ -23,5 +27,32 @@ record LogRooms(
     /** Whether a call's requests may be passed on to the leader's node. */
     boolean mayForward(CallOrigin origin) {
         return config.forwardEnabled() && origin.mayBeForwarded();
+    }
+
+    /**
+     * The node that a read is forwarded to: the leader or, once a connection to it has failed, the
+     * first of its stand-ins for which none has.
+     *
+     * @throws io.kq.protocol.RejectedException NOT_LEADER or NO_LEADER if it is not forwarded
+     */
+    RemoteLeader forwardRead(CallOrigin origin, RemoteLeader leader) {
+        if (!mayForward(origin)) {
+            throw leader.notLeader();
+        }
+        if (leader.standIns().isEmpty() || mayBeReachable(leader.nodeId())) {
+            return leader;
+        }
+        return leader.standIns().stream()
+                .filter(this::mayBeReachable)
+                .findFirst()
+                .map(leader::via)
+                .orElse(leader);
+    }
+
+    private boolean mayBeReachable(int nodeId) {
+        Channel channel = channels.toNode(nodeId).orElse(null);
+        return channel instanceof ManagedChannel managed
+                ? managed.getState(true) != ConnectivityState.TRANSIENT_FAILURE
+                : channel != null;
     }
 }

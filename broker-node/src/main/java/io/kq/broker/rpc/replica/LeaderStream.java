@@ -173,6 +173,7 @@ final class LeaderStream {
                         .setEndOffset(said.endOffset())
                         .setLogStartOffset(said.logStartOffset())
                         .setFailed(said.failed())
+                        .setHasConsumers(follower.hasConsumers())
                         .build());
         flush();
     }

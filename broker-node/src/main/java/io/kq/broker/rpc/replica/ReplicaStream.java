@@ -77,7 +77,8 @@ final class ReplicaStream extends ServerCall.Listener<ReplicateRequest> implemen
                     progress.hasLogStartOffset()
                             ? progress.getLogStartOffset()
                             : Acknowledged.START_NOT_REPORTED,
-                    progress.getFailed());
+                    progress.getFailed(),
+                    progress.getHasConsumers());
         }
         for (long id : request.getUnsubscribeIdsList()) {
             session.unsubscribe(id);

@@ -14,6 +14,7 @@ import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.request.TestPolicy;
 import io.kq.broker.request.log.FetchPartition;
 import io.kq.broker.request.log.PartitionRef;
+import io.kq.broker.request.log.SliceConsumer;
 import io.kq.kafka.shaded.common.protocol.ApiKeys;
 import io.kq.log.slice.LogSlice;
 import io.kq.protocol.ErrorCode;
@@ -77,7 +78,7 @@ class ReadAheadTest {
                                         .fetch(
                                                 context,
                                                 wanted,
-                                                Isolation.READ_UNCOMMITTED,
+                                                SliceConsumer.ofLeaders(Isolation.READ_UNCOMMITTED),
                                                 limits,
                                                 loop,
                                                 ahead)

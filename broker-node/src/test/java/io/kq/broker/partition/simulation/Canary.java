@@ -2,6 +2,7 @@ package io.kq.broker.partition.simulation;
 
 import io.kq.broker.partition.core.follower.FollowerRules;
 import io.kq.broker.partition.core.follower.FollowerState;
+import io.kq.broker.partition.core.follower.ReadableEnd;
 import io.kq.broker.partition.core.follower.ResponseCheck;
 import io.kq.broker.partition.core.follower.Truncation;
 import io.kq.broker.partition.core.leader.AckCheck;
@@ -126,6 +127,17 @@ enum Canary {
 
     /** KIP-320: late words of an older leader are taken. */
     WORDS_OF_ANOTHER_LEADER(words((state, generation, leaderEpoch) -> isSubscribed(state))),
+
+    /** A follower serves all that it has replicated. */
+    FOLLOWER_SERVES_ITS_LOG_END(served(state -> state.log().endOffset())),
+
+    /** A follower serves up to a high watermark from before an unclean election. */
+    FOLLOWER_SERVES_A_VOID_WATERMARK(
+            served(FollowerState::highWatermark),
+            Fault.UNCLEAN_ELECTION,
+            Fault.KILL,
+            Fault.ISOLATE,
+            Fault.SLOW_NETWORK),
 
     /** KAFKA-15221: a member is a number, whatever its incarnation. */
     MEMBERS_BY_ID(
@@ -271,11 +283,25 @@ enum Canary {
 
     private static Rules cut(Truncation rule) {
         return Rules.STANDARD.with(
-                new FollowerRules(rule, FollowerRules.STANDARD.responses(), false));
+                new FollowerRules(
+                        rule,
+                        FollowerRules.STANDARD.responses(),
+                        false,
+                        ReadableEnd.KNOWN_COMMITTED));
     }
 
     private static Rules words(ResponseCheck rule) {
         return Rules.STANDARD.with(
-                new FollowerRules(FollowerRules.STANDARD.truncation(), rule, false));
+                new FollowerRules(
+                        FollowerRules.STANDARD.truncation(),
+                        rule,
+                        false,
+                        ReadableEnd.KNOWN_COMMITTED));
+    }
+
+    private static Rules served(ReadableEnd rule) {
+        FollowerRules right = FollowerRules.STANDARD;
+        return Rules.STANDARD.with(
+                new FollowerRules(right.truncation(), right.responses(), false, rule));
     }
 }

@@ -68,6 +68,7 @@ abstract class CheckedPorts implements ReplicaPorts {
         if (following != null) {
             FollowerState state = following.state();
             world.truth(replica.partition()).cutting(replica, end, epoch, state.watermark());
+            following.reads().truncating(replica, end, world.truth(replica.partition()));
         }
     }
 

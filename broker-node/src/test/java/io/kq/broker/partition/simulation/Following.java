@@ -25,6 +25,7 @@ final class Following {
 
     private final Replica replica;
     private final FollowerCore core;
+    private final FollowerReadChecks reads = new FollowerReadChecks();
     private FollowerState state;
 
     /** Of the present subscription, or of the last. */
@@ -47,6 +48,17 @@ final class Following {
 
     FollowerState state() {
         return state;
+    }
+
+    FollowerReadChecks reads() {
+        return reads;
+    }
+
+    /** A consumer reads from it; returns whether it serves any record. */
+    boolean read(PartitionTruth truth) {
+        long end = core.readableEnd(state);
+        reads.read(replica, state, end, truth);
+        return end > replica.log().start();
     }
 
     void receive(int from, int on, Message message) {

@@ -122,6 +122,16 @@ final class PartitionTruth {
         return uncleanEpoch > epoch;
     }
 
+    /** Whether the last election that may have lost records was in this epoch, and is over. */
+    boolean isLastLoss(int epoch) {
+        return epoch == uncleanEpoch && !resetting;
+    }
+
+    void checkCommitted(String invariant, Replica replica, long from, long to) {
+        Violation.check(to <= committed.end(), invariant, () -> "serves " + to + ": " + replica);
+        checkSame(replica.nodeId(), replica.log(), from, to);
+    }
+
     /** The quorum committed a state of the partition. */
     void decided(PartitionImage image) {
         boolean unclean =

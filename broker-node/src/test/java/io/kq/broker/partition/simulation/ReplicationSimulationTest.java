@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The deciding code of replication (leader, follower, controller) through schedules of crashes,
- * cuts and delays. Proves R1 to R3, R5 to R16, M1 to M4, M6 and M9 after every event, and after the
+ * cuts and delays. Proves R1 to R3, R5 to R19, M1 to M4, M6 and M9 after every event, and after the
  * faults that all becomes well.
  */
 class ReplicationSimulationTest {

@@ -2,6 +2,7 @@ package io.kq.broker.partition.simulation;
 
 import io.kq.broker.partition.core.follower.FollowerCore;
 import io.kq.broker.partition.core.follower.FollowerState;
+import io.kq.broker.partition.core.follower.FollowerState.Phase;
 import io.kq.broker.partition.core.leader.IsrProposal;
 import io.kq.broker.partition.core.leader.LagBounds;
 import io.kq.broker.partition.core.leader.LeaderCore;
@@ -245,8 +246,24 @@ final class World {
                     sometimes(Sometimes.WATERMARK_HELD_BY_MINIMUM);
                 }
             }
+            readFollowers(p);
         }
         time.after(1 + random.nextInt(25), this::consume);
+    }
+
+    private void readFollowers(int p) {
+        for (SimulatedNode node : nodes) {
+            SimulatedProcess process = node.process();
+            Replica replica = process == null ? null : process.replica(p);
+            Following following = replica == null ? null : replica.following();
+            if (following != null && following.read(truths[p])) {
+                boolean subscribed = following.state().phase() == Phase.FOLLOWING;
+                sometimes(
+                        subscribed
+                                ? Sometimes.READ_FROM_A_FOLLOWER
+                                : Sometimes.READ_WITHOUT_A_LEADER);
+            }
+        }
     }
 
     /** Each partition is led, by all its replicas, which are equal and committed to their end. */

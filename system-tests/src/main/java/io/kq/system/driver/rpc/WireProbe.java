@@ -72,7 +72,10 @@ public final class WireProbe implements AutoCloseable {
     }
 
     private OffsetQuery.Builder query(int partition) {
-        return OffsetQuery.newBuilder().setTopic(topic).setPartition(partition);
+        return OffsetQuery.newBuilder()
+                .setTopic(topic)
+                .setPartition(partition)
+                .setForbidStale(true);
     }
 
     private List<Told> ask(ListOffsetsRequest request, boolean earliest) {

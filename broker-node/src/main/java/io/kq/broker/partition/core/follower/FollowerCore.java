@@ -52,6 +52,11 @@ public final class FollowerCore {
         this.longestPauseNanos = longestPauseNanos;
     }
 
+    /** The exclusive end of what consumers may read, or {@link ReadableEnd#NONE}. */
+    public long readableEnd(FollowerState state) {
+        return rules.reads().of(state);
+    }
+
     /** The state after a step, and what is to be done about it. */
     public record Step(FollowerState next, List<FollowerEffect> effects) {}
 

@@ -7,9 +7,11 @@ package io.kq.broker.partition.core.follower;
  * @param cutsCommitted whether a cut below the high watermark is made as any other (rule 7: it is
  *     not)
  */
-public record FollowerRules(Truncation truncation, ResponseCheck responses, boolean cutsCommitted) {
+public record FollowerRules(
+        Truncation truncation, ResponseCheck responses, boolean cutsCommitted, ReadableEnd reads) {
 
     /** kq's. */
     public static final FollowerRules STANDARD =
-            new FollowerRules(Truncation.BY_EPOCH, ResponseCheck.STRICT, false);
+            new FollowerRules(
+                    Truncation.BY_EPOCH, ResponseCheck.STRICT, false, ReadableEnd.KNOWN_COMMITTED);
 }

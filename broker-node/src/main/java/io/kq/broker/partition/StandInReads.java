@@ -1,0 +1,168 @@
+package io.kq.broker.partition;
+
+import io.kq.broker.partition.core.follower.FollowerState;
+import io.kq.broker.partition.follower.FollowerConsumers;
+import io.kq.broker.partition.follower.PartitionFollower;
+import io.kq.log.PartitionLog;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves one replica's consumers in the leader's place, as an in-sync follower (rule 43) or as a
+ * stale replica (rule 44). Until a consumer asks, a replication step pays one volatile read for it.
+ *
+ * <p>Any thread. Its monitor is never held together with a partition's lock or while consumers are
+ * woken.
+ */
+final class StandInReads implements FollowerConsumers {
+
+    /** After so many ticks without a consumer, the leader no longer hurries its high watermark. */
+    private static final int IDLE_TICKS_MAX = 20;
+
+    /** A {@link ReadReplica} lasts for as long as all of these stay the same. */
+    private record Role(ReadSource source, int leaderEpoch, PartitionLog log) {}
+
+    private record Servable(Role role, long end, long leaderHighWatermark) {}
+
+    private record Served(Role role, ReadReplica replica) {}
+
+    private final HostedPartition here;
+    private volatile boolean inIsr;
+    private volatile boolean controllerLost;
+
+    /** Written under the monitor. */
+    private volatile @Nullable Served served;
+
+    /** As of the last wake-up. Guarded by this. */
+    private @Nullable Watermarks published;
+
+    /** Guarded by this. */
+    private int idleTicks;
+
+    StandInReads(HostedPartition here) {
+        this.here = here;
+    }
+
+    void setInIsr(boolean member) {
+        inIsr = member;
+        refresh();
+    }
+
+    void setControllerLost(boolean lost) {
+        controllerLost = lost;
+        refresh();
+    }
+
+    /** The replica, if it can serve consumers as {@code source} now. */
+    @Nullable ReadReplica open(ReadSource source) {
+        Served opened;
+        synchronized (this) {
+            opened = served == null ? begin(source) : served;
+            idleTicks = 0;
+        }
+        // A step that ran before `served` was written has not refreshed it.
+        refresh();
+        return opened != null && opened.equals(served) && opened.role().source() == source
+                ? opened.replica()
+                : null;
+    }
+
+    private @Nullable Served begin(ReadSource source) {
+        Servable readable = readable();
+        if (readable == null || readable.role().source() != source) {
+            return null;
+        }
+        Role role = readable.role();
+        LeaderLog reads = LeaderLog.standingIn(here.name(), role.leaderEpoch(), role.log(), source);
+        served = new Served(role, new ReadReplica(here.name(), role.leaderEpoch(), reads));
+        published = null;
+        return served;
+    }
+
+    @Override
+    public boolean exist() {
+        return served != null;
+    }
+
+    @Override
+    public void refresh() {
+        if (served != null) {
+            update().run();
+        }
+    }
+
+    /** Time has passed. */
+    void tick() {
+        Served current = served;
+        if (current != null) {
+            synchronized (this) {
+                idleTicks = current.replica().isWatched() ? 0 : idleTicks + 1;
+            }
+            refresh();
+        }
+    }
+
+    /** Publishes what may be read now, or ends the reads. Returns what tells the watchers. */
+    private synchronized Runnable update() {
+        Served current = served;
+        if (current == null) {
+            return () -> {};
+        }
+        ReadReplica replica = current.replica();
+        Servable readable = readable();
+        if (readable == null
+                || !readable.role().equals(current.role())
+                || idleTicks > IDLE_TICKS_MAX) {
+            RejectedException reason =
+                    new RejectedException(
+                            ErrorCode.NOT_LEADER,
+                            "this replica no longer serves "
+                                    + here.name()
+                                    + " in the leader's place");
+            List<PartitionWatcher> watchers = replica.end(reason);
+            served = null;
+            return () -> watchers.forEach(watcher -> watcher.onResigned(reason));
+        }
+        replica.setLeaderHighWatermark(readable.leaderHighWatermark());
+        replica.reads().publish(readable.end(), true, replica.source() == ReadSource.STALE);
+        Watermarks before = published;
+        published = replica.reads().watermarks();
+        return published.equals(before) ? () -> {} : replica::wake;
+    }
+
+    private @Nullable Servable readable() {
+        PartitionLeader leader = here.leader();
+        if (leader != null) {
+            return asLeader(leader);
+        }
+        PartitionFollower follower = here.follower();
+        return follower == null ? null : asFollower(follower);
+    }
+
+    /** Rule 15 would keep a new leader unreadable until the quorum is back. */
+    private @Nullable Servable asLeader(PartitionLeader leader) {
+        PartitionLog log = here.log().orElse(null);
+        if (log == null || !controllerLost || leader.reads().readableEnd() >= 0) {
+            return null;
+        }
+        long end = leader.reads().highWatermark();
+        return new Servable(new Role(ReadSource.STALE, leader.leaderEpoch(), log), end, end);
+    }
+
+    private @Nullable Servable asFollower(PartitionFollower follower) {
+        FollowerState state = follower.lastState();
+        long end = PartitionFollower.readableEnd(state);
+        boolean subscribed = state.phase() == FollowerState.Phase.FOLLOWING;
+        boolean serves = subscribed ? inIsr && !controllerLost : controllerLost;
+        if (end < 0 || !serves) {
+            return null;
+        }
+        ReadSource source = subscribed ? ReadSource.FOLLOWER : ReadSource.STALE;
+        return new Servable(
+                new Role(source, state.leader().leaderEpoch(), follower.log()),
+                end,
+                state.watermark().told());
+    }
+}

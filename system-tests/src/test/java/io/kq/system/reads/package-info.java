@@ -1,0 +1,5 @@
+/** Reads from replicas other than the leader, on real processes. */
+@NullMarked
+package io.kq.system.reads;
+
+import org.jspecify.annotations.NullMarked;
