@@ -82,6 +82,18 @@ class KafkaTranslationTest {
     }
 
     @Test
+    void translatesKafkasOwnReplicaSelectorOnly() throws IOException {
+        String key = "replica.selector.class=";
+        assertThat(settings(key + "org.apache.kafka.common.replica.RackAwareReplicaSelector"))
+                .containsExactly("replica.selector=rack");
+        assertThat(settings(key)).containsExactly("replica.selector=leader");
+        assertThat(translate(key + "com.example.Nearest"))
+                .singleElement()
+                .asString()
+                .contains("no plug-ins");
+    }
+
+    @Test
     void retentionFollowsKafkasPrecedence() throws IOException {
         assertThat(settings("log.retention.ms=5\nlog.retention.hours=7"))
                 .containsExactly("log.retention=5ms");
