@@ -63,6 +63,7 @@ class LimitsDocumentTest {
             Concurrent calls=broker.rpc.EventLoops#CALLS_PER_CONNECTION_MAX
             gRPC headers=broker.rpc.EventLoops#METADATA_BYTES_MAX
             Partitions in a fetch=broker.fetch.PartitionReads#SUBSCRIPTIONS_MAX
+            Rack in a gRPC=broker.rpc.log.FetchTargets#RACK_CHARS_MAX
             Partitions that a follower=broker.replication.ReplicaSession#SUBSCRIPTIONS_MAX
             Metadata watches=broker.rpc.admin.MetadataWatch#WATCHERS_MAX
             Producers waiting=broker.rpc.node.ControllerProducerIds#WAITING_MAX
