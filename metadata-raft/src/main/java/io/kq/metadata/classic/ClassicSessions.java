@@ -3,6 +3,7 @@ package io.kq.metadata.classic;
 import io.kq.metadata.group.ClassicGroup;
 import io.kq.metadata.group.ClassicGroup.State;
 import io.kq.metadata.group.ClassicMember;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.pcollections.PSortedMap;
 import org.pcollections.PSortedSet;
@@ -106,12 +107,16 @@ public record ClassicSessions(
         return expiries.isEmpty() && pending.isEmpty();
     }
 
-    /** Whether a timer has run out, so that {@link ClassicProtocol#expire} has work to do. */
-    public boolean isDue(long nowMillis) {
-        return phase.deadlineMillis() <= nowMillis
-                || phase.initialDelayEndMillis() <= nowMillis
-                || expiries.values().stream().anyMatch(expiry -> expiry <= nowMillis)
-                || pending.values().stream().anyMatch(expiry -> expiry <= nowMillis);
+    /** When the first timer runs out, and {@link ClassicProtocol#expire} has work to do. */
+    public OptionalLong dueMillis() {
+        long first = Math.min(phase.deadlineMillis(), phase.initialDelayEndMillis());
+        for (long expiry : expiries.values()) {
+            first = Math.min(first, expiry);
+        }
+        for (long expiry : pending.values()) {
+            first = Math.min(first, expiry);
+        }
+        return first == NEVER ? OptionalLong.empty() : OptionalLong.of(first);
     }
 
     /** Restarts a member's session. One that waits for a response has no running session. */

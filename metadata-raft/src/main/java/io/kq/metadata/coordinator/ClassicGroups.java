@@ -12,6 +12,7 @@ import io.kq.metadata.classic.SyncResponse;
 import io.kq.metadata.coordinator.ClassicDecision.Effect;
 import io.kq.metadata.coordinator.ShardOperation.Decided;
 import io.kq.metadata.group.ClassicGroup;
+import io.kq.metadata.group.ClassicMember;
 import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.Group;
 import io.kq.metadata.group.GroupError;
@@ -19,7 +20,6 @@ import io.kq.metadata.group.GroupMember;
 import io.kq.metadata.shard.GroupImage;
 import io.kq.metadata.shard.ShardImage;
 import io.kq.protocol.RejectedException;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,6 +53,9 @@ final class ClassicGroups {
      * in flight: if that is lost, the term ends and this state with it.
      */
     private final Map<String, ClassicSessions> sessions = new LinkedHashMap<>();
+
+    /** Invariant: each group in {@link #sessions} is due at its first timer or earlier. */
+    private final Deadlines<String> deadlines = new Deadlines<>();
 
     /** Every request without a response, so that none is left waiting when the term ends. */
     private final Map<Long, CompletableFuture<?>> unanswered = new LinkedHashMap<>();
@@ -161,13 +164,15 @@ final class ClassicGroups {
     private void heard(Group group, String memberId) {
         consumers
                 .of(group.id(), memberId)
-                .ifPresent(session -> session.heard(ports.clock().nanoTime()));
-        group.asClassic()
-                .member(memberId)
-                .ifPresent(
-                        member ->
-                                sessions.computeIfPresent(
-                                        group.id(), (id, soft) -> soft.heard(member, nowMillis())));
+                .ifPresent(session -> consumers.heard(session, ports.clock().nanoTime()));
+        group.asClassic().member(memberId).ifPresent(member -> heard(group.id(), member));
+    }
+
+    private void heard(String groupId, ClassicMember member) {
+        long now = nowMillis();
+        if (sessions.computeIfPresent(groupId, (id, soft) -> soft.heard(member, now)) != null) {
+            deadlines.checkBy(groupId, now + member.timeouts().sessionMillis());
+        }
     }
 
     /** The coordinator was paused for this long, and could not hear its members. */
@@ -185,18 +190,26 @@ final class ClassicGroups {
      */
     void tick() {
         long dueMillis = nowMillis();
-        List<String> due = new ArrayList<>();
-        sessions.forEach(
-                (groupId, soft) -> {
-                    if (soft.isDue(dueMillis) && expiring.add(groupId)) {
-                        due.add(groupId);
-                    }
-                });
-        for (String groupId : due) {
+        for (String groupId : deadlines.takeDue(dueMillis)) {
+            sessions.getOrDefault(groupId, ClassicSessions.NONE)
+                    .dueMillis()
+                    .ifPresent(timerMillis -> check(groupId, timerMillis, dueMillis));
+        }
+    }
+
+    /** A group whose timer has run out stays due until an expiry has succeeded. */
+    private void check(String groupId, long timerMillis, long dueMillis) {
+        deadlines.checkBy(groupId, timerMillis);
+        if (timerMillis <= dueMillis && expiring.add(groupId)) {
             var unused =
                     enqueue(groupId, decision -> decision.expire(dueMillis))
                             .whenComplete((effect, failure) -> expiring.remove(groupId));
         }
+    }
+
+    /** How often a group has been checked for timers that have run out. */
+    long checkCount() {
+        return deadlines.checkCount();
     }
 
     /** The term is over: waiting members must find the next coordinator. */
@@ -236,6 +249,12 @@ final class ClassicGroups {
         ClassicSessions previous =
                 next.isEmpty() ? sessions.remove(groupId) : sessions.put(groupId, next);
         pendingCount += next.pending().size() - (previous == null ? 0 : previous.pending().size());
+        if (next.isEmpty()) {
+            deadlines.remove(groupId);
+        } else {
+            // The next tick finds the first timer: once for a whole burst of joins.
+            deadlines.checkBy(groupId, 0);
+        }
     }
 
     /** One step of one group. It is decided again if the current log entry has no room for it. */

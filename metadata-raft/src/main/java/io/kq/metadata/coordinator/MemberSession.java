@@ -171,6 +171,23 @@ final class MemberSession {
                 : Optional.empty();
     }
 
+    /** When {@link #death} reports a cause, unless the session changes before. */
+    long expiryNanos() {
+        boolean absent = stream == null && joining == 0;
+        long expiry =
+                heardNanos + (absent ? Math.min(absenceNanos, sessionNanos()) : sessionNanos());
+        Long since = revokingSinceNanos;
+        if (since == null) {
+            return expiry;
+        }
+        long revokedBy = since + info.timeouts().rebalanceMillis() * NANOS_PER_MILLI;
+        return revokedBy - expiry < 0 ? revokedBy : expiry;
+    }
+
+    boolean isLeaving() {
+        return leaving;
+    }
+
     /** It was silent for so much less. */
     void forgive(long nanos) {
         heardNanos += nanos;

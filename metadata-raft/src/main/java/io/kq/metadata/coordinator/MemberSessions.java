@@ -25,6 +25,9 @@ final class MemberSessions {
 
     private final Map<MemberStream, MemberSession> byStream = new HashMap<>();
 
+    /** Invariant: each session that is not leaving is due at its expiry or earlier. */
+    private final Deadlines<MemberSession> deadlines = new Deadlines<>();
+
     /** All members that are written, none of them heard yet. */
     MemberSessions(ShardImage image, long nowNanos) {
         image.groups()
@@ -46,6 +49,14 @@ final class MemberSessions {
     private void put(MemberSession session) {
         groups.computeIfAbsent(session.groupId, id -> new TreeMap<>())
                 .put(session.memberId, session);
+        watch(session);
+    }
+
+    /** Follows every change that may bring a session's expiry forward. */
+    private void watch(MemberSession session) {
+        if (!session.isLeaving()) {
+            deadlines.checkBy(session, session.expiryNanos());
+        }
     }
 
     private @Nullable MemberSession get(String groupId, String memberId) {
@@ -66,6 +77,7 @@ final class MemberSessions {
         MemberSession session = get(membership.groupId(), membership.memberId());
         if (session != null) {
             session.joinDone(nowNanos);
+            watch(session);
         }
     }
 
@@ -83,6 +95,7 @@ final class MemberSessions {
                             old.fenced(CoordinatorRefusals.replaced(member.id()));
                         });
         byStream.put(stream, session);
+        watch(session);
         stream.joined(member);
         if (!stream.isOpen()) {
             broken(stream, nowNanos);
@@ -100,7 +113,12 @@ final class MemberSessions {
     }
 
     void heard(MemberStream stream, long nowNanos) {
-        of(stream).ifPresent(session -> session.heard(nowNanos));
+        of(stream).ifPresent(session -> heard(session, nowNanos));
+    }
+
+    void heard(MemberSession session, long nowNanos) {
+        session.heard(nowNanos);
+        watch(session);
     }
 
     /**
@@ -118,6 +136,7 @@ final class MemberSessions {
         MemberSession session = get(death.groupId(), death.memberId());
         if (session != null) {
             session.spare();
+            watch(session);
         }
     }
 
@@ -125,6 +144,7 @@ final class MemberSessions {
         MemberSession session = byStream.remove(stream);
         if (session != null) {
             session.detach(stream, nowNanos);
+            watch(session);
         }
     }
 
@@ -146,8 +166,10 @@ final class MemberSessions {
                     group.flatMap(known -> known.consumerGroup().member(session.memberId));
             if (member.isPresent()) {
                 session.tell(group.get(), member.get(), nowNanos);
+                watch(session);
             } else {
                 members.remove(session.memberId);
+                deadlines.remove(session);
                 session.stream()
                         .ifPresent(
                                 stream -> {
@@ -190,18 +212,20 @@ final class MemberSessions {
     /** Those that have to be taken for dead now; each is named once. */
     Collection<Death> deaths(long nowNanos) {
         List<Death> deaths = new ArrayList<>();
-        groups.forEach(
-                (groupId, members) ->
-                        members.forEach(
-                                (memberId, session) ->
-                                        session.death(nowNanos)
-                                                .ifPresent(
-                                                        cause ->
-                                                                deaths.add(
-                                                                        new Death(
-                                                                                groupId, memberId,
-                                                                                cause)))));
+        for (MemberSession session : deadlines.takeDue(nowNanos)) {
+            session.death(nowNanos)
+                    .ifPresent(
+                            cause ->
+                                    deaths.add(
+                                            new Death(session.groupId, session.memberId, cause)));
+            watch(session);
+        }
         return deaths;
+    }
+
+    /** How often a session has been checked for expiry. */
+    long checkCount() {
+        return deadlines.checkCount();
     }
 
     /** Nobody is a member here any more: another coordinator is at work, or will be. */
@@ -209,6 +233,7 @@ final class MemberSessions {
         List<MemberStream> streams = List.copyOf(byStream.keySet());
         byStream.clear();
         groups.clear();
+        deadlines.clear();
         streams.forEach(stream -> stream.fenced(why));
     }
 }

@@ -1,14 +1,17 @@
 package io.kq.metadata.coordinator;
 
 import io.kq.metadata.group.ConsumerGroup;
+import io.kq.metadata.group.MemberInfo.Subscription;
 import io.kq.metadata.group.TopicIndex;
 import io.kq.metadata.shard.GroupImage;
 import io.kq.metadata.shard.ShardImage;
 import io.kq.protocol.TopicIdPartition;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -96,13 +99,16 @@ final class TopicSweep {
         missing = new HashSet<>(created);
         missing.removeAll(existing);
         gone.retainAll(missing);
+        // A pattern is matched against every topic, and many groups have the same one.
+        Map<Set<Subscription>, Map<UUID, Integer>> subscribed = new HashMap<>();
         return concerned(
                 image,
                 gone,
                 known -> {
                     ConsumerGroup group = known.consumerGroup();
                     return !group.members().isEmpty()
-                            && !topics.subscribed(group.subscriptions())
+                            && !subscribed
+                                    .computeIfAbsent(group.subscriptions(), topics::subscribed)
                                     .equals(group.partitionCounts());
                 });
     }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 
 /**
  * What a group knows of topics, whoever of its members is there: by it those partitions are told
@@ -57,16 +58,32 @@ public record KnownTopics(
 
     /** Once the group was given offsets of some of {@code topics}. */
     public KnownTopics afterOffsetsOf(Set<UUID> topicIds, TopicIndex topics) {
-        Set<String> given = new TreeSet<>();
-        topics.byName()
-                .forEach(
-                        (name, topic) -> {
-                            if (topicIds.contains(topic.id())) {
-                                given.add(name);
-                            }
-                        });
-        return new KnownTopics(latest(names, given, NAMES_MAX), patterns, partitionCounts)
+        return new KnownTopics(
+                        latest(names, namesOf(topicIds, topics), NAMES_MAX),
+                        patterns,
+                        partitionCounts)
                 .looking(topics);
+    }
+
+    /** Only the group's first commit for a topic searches all topics of the cluster. */
+    private Set<String> namesOf(Set<UUID> topicIds, TopicIndex topics) {
+        Set<String> found = new TreeSet<>();
+        BiConsumer<String, TopicIndex.Topic> match =
+                (name, topic) -> {
+                    if (topicIds.contains(topic.id())) {
+                        found.add(name);
+                    }
+                };
+        for (String name : names) {
+            TopicIndex.Topic topic = topics.byName().get(name);
+            if (topic != null) {
+                match.accept(name, topic);
+            }
+        }
+        if (found.size() < topicIds.size()) {
+            topics.byName().forEach(match);
+        }
+        return found;
     }
 
     /** Once topics are gone for good. */
