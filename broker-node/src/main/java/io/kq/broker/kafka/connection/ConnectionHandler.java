@@ -29,8 +29,6 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     /** After so many requests, the other connections of the event loop have their turn. */
     private static final int REQUESTS_PER_TURN = 64;
 
-    private static final int TIMEOUT_CHECK_SECONDS = 1;
-
     private final ServerContext server;
     private final CompletableFuture<ApiTable> apis;
     private final Channel channel;
@@ -41,7 +39,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     private final Dispatcher dispatcher;
     private final ResponseWriter writer;
     private final long acceptedNanos;
-    private final Future<?> timeoutChecks;
+    private final Runnable stopTimeoutChecks;
 
     private long progressNanos;
     private long mutedUntilNanos;
@@ -86,13 +84,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
         this.acceptedNanos = server.clock().nanoTime();
         this.progressNanos = acceptedNanos;
         this.mutedUntilNanos = acceptedNanos;
-        this.timeoutChecks =
-                channel.eventLoop()
-                        .scheduleWithFixedDelay(
-                                this::checkTimeouts,
-                                TIMEOUT_CHECK_SECONDS,
-                                TIMEOUT_CHECK_SECONDS,
-                                TimeUnit.SECONDS);
+        this.stopTimeoutChecks =
+                server.timeoutChecks().start(channel.eventLoop(), this::checkTimeoutsOrFail);
     }
 
     @Override
@@ -124,7 +117,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         disconnected = true;
-        timeoutChecks.cancel(false);
+        stopTimeoutChecks.run();
         if (intake.hasBacklog() && !memory.tryHold(intake.backlogBytes())) {
             stop(CloseReason.OVERLOADED, "no memory for the requests of a closed connection");
         }
@@ -325,6 +318,15 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
         if (socketEnd != null) {
             // Past TLS, which would wait to send its close_notify to a client that does not read.
             var unused = socketEnd.close();
+        }
+    }
+
+    /** An exception would cancel the timer, which other connections share. */
+    private void checkTimeoutsOrFail() {
+        try {
+            checkTimeouts();
+        } catch (RuntimeException bug) {
+            failed(bug);
         }
     }
 

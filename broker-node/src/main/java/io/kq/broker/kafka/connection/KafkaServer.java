@@ -52,7 +52,13 @@ public final class KafkaServer implements KafkaAcceptor, AutoCloseable {
         RequestMemory memory = new RequestMemory(limits.inflightBytesMax(), clock);
         this.context =
                 new ServerContext(
-                        limits, authenticator, memory, traffic, new CloseLog(clock), clock);
+                        limits,
+                        authenticator,
+                        memory,
+                        traffic,
+                        new CloseLog(clock),
+                        new TimeoutChecks(),
+                        clock);
         this.loader = () -> new ApiTable(handlers, features);
     }
 

@@ -11,4 +11,5 @@ record ServerContext(
         RequestMemory memory,
         KafkaTraffic traffic,
         CloseLog closeLog,
+        TimeoutChecks timeoutChecks,
         Clock clock) {}
