@@ -19,11 +19,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code DriverMain HISTORY HOST:PORT,... [--acks all,1,...] [--partitions N] [--replicas N]
- * [--min-isr N] [--pause MS] [--ca FILE [--own FILE]] [--assign 0,1,2:1,2,0:...] [--config
- * KEY=VALUE]...}: a workload that is told on its standard input what to do ({@link Commands}), a
- * line each, and answers each line with one. The end of its input is its end. Exits with 0, or 2
- * where it cannot begin.
+ * {@code DriverMain HISTORY HOST:PORT,... [--topic NAME] [--acks all,1,...] [--partitions N]
+ * [--replicas N] [--min-isr N] [--pause MS] [--ca FILE [--own FILE]] [--assign 0,1,2:1,2,0:...]
+ * [--config KEY=VALUE]...}: a workload that is told on its standard input what to do ({@link
+ * Commands}), a line each, and answers each line with one. The end of its input is its end. Exits
+ * with 0, or 2 where it cannot begin.
  */
 public final class DriverMain {
 
@@ -71,6 +71,7 @@ public final class DriverMain {
                 assignments.isEmpty()
                         ? number(options, "--partitions", defaults.partitions())
                         : assignments.size();
+        String topic = options.remove("--topic");
         String acks = options.remove("--acks");
         Optional<TlsFiles> tls =
                 Optional.ofNullable(options.remove("--ca"))
@@ -78,7 +79,7 @@ public final class DriverMain {
         Plan plan =
                 new Plan(
                         bootstrap,
-                        defaults.topic(),
+                        topic == null ? defaults.topic() : topic,
                         partitions,
                         number(options, "--replicas", defaults.replicas()),
                         number(options, "--min-isr", defaults.minIsr()),

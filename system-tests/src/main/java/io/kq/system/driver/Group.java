@@ -25,8 +25,6 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class Group implements AutoCloseable {
 
-    static final String NAME = "faults";
-
     private static final int SEATS = 3;
     private static final Duration CHANGE_EVERY = Duration.ofSeconds(4);
     private static final Duration ASK_EVERY = Duration.ofMillis(300);
@@ -98,7 +96,7 @@ final class Group implements AutoCloseable {
         long question = questions.incrementAndGet();
         history.write(t -> new Event.Asked(t, question));
         try {
-            GroupDescription group = node.describeGroup(NAME).join();
+            GroupDescription group = node.describeGroup(plan.group()).join();
             for (int partition = 0; partition < plan.partitions(); partition++) {
                 told(question, partition, group);
             }

@@ -51,7 +51,7 @@ final class GroupMember implements Clients.Listener, AutoCloseable {
         this.progress = progress;
         this.commits = commits;
         log = new ReadLog(name, history);
-        consumer = clients.member(plan, Group.NAME, name);
+        consumer = clients.member(plan, plan.group(), name);
     }
 
     /** Reads and commits until it is told to stop, or is refused. */

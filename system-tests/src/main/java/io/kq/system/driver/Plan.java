@@ -55,6 +55,11 @@ public record Plan(
                 Optional.empty());
     }
 
+    /** Named after the topic, so that workloads on different topics can share a cluster. */
+    String group() {
+        return topic;
+    }
+
     /** The same at another pace. */
     public Plan withPause(Duration longer) {
         return new Plan(
