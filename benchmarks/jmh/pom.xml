@@ -9,6 +9,7 @@
   <dependencies>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-client</artifactId></dependency>
+    <dependency><groupId>io.kq</groupId><artifactId>kq-kafka-messages</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-log-store</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-metadata-raft</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-protocol</artifactId></dependency>
