@@ -308,13 +308,14 @@ record NodeServices(
             PartitionRegistry partitions,
             NodeHealth health,
             StopSequence stop) {
-        NodeHistory history = history(served.logs(), partitions, stop);
+        NodeHistory history = history(served, partitions, stop);
         MeterSources sources =
                 new MeterSources(
                         config.nodeId(),
                         Version.text(),
                         environment.clock(),
                         knowledge.source(),
+                        served.health().census(),
                         () -> knowledge.quorum().map(MetadataQuorum::status),
                         () -> knowledge.quorum().map(MetadataQuorum::syncSeconds).orElse(0.0),
                         () -> knowledge.quorum().map(MetadataQuorum::coordination),
@@ -344,11 +345,15 @@ record NodeServices(
     }
 
     /** For metrics and the consoles of all nodes, also where this one has none. */
-    private NodeHistory history(LogService logs, PartitionRegistry partitions, StopSequence stop) {
+    private NodeHistory history(Served served, PartitionRegistry partitions, StopSequence stop) {
         MetadataSource metadata = knowledge.source();
         NodeHistory history =
                 new NodeHistory(
-                        new LocalTraffic(config.nodeId(), metadata, partitions, logs.traffic()),
+                        new LocalTraffic(
+                                config.nodeId(),
+                                served.health().census(),
+                                partitions,
+                                served.logs().traffic()),
                         metadata,
                         channels,
                         environment.clock());

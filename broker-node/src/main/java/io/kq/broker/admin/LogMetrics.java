@@ -1,27 +1,24 @@
 package io.kq.broker.admin;
 
+import io.kq.broker.census.Census;
 import io.kq.log.disk.DirectoryReport;
 import io.kq.log.disk.DiskHealth;
-import io.kq.metadata.MetadataSource;
-import io.kq.metadata.image.TopicImage;
-import io.kq.protocol.TopicIdPartition;
 import io.kq.runtime.Durations;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.prometheus.metrics.model.snapshots.Labels;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /** All meters of what is on this node's disks. */
 final class LogMetrics {
 
-    private final MetadataSource metadata;
     private final HostedPartitions partitions;
     private final Supplier<List<DirectoryReport>> directories;
     private final int topicRowsMax;
@@ -44,7 +41,7 @@ final class LogMetrics {
      */
     LogMetrics(
             MeterRegistry registry, ScrapedMeters scraped, MeterSources sources, int topicRowsMax) {
-        this.metadata = sources.metadata();
+
         this.partitions = sources.partitions();
         this.directories = sources.directories();
         this.topicRowsMax = topicRowsMax;
@@ -122,10 +119,10 @@ final class LogMetrics {
     }
 
     /** Has the meters tell of directories and topics as they are now. Before a reading. */
-    void refresh() {
+    void refresh(Census census) {
         List<DirectoryReport> now = directories.get();
         reports = now;
-        stableOffsets.refresh();
+        stableOffsets.refresh(census);
         for (Column column : columns) {
             column.gauge()
                     .register(
@@ -136,7 +133,7 @@ final class LogMetrics {
                             true);
         }
         topicBytes.register(
-                topics().stream()
+                topics(census).stream()
                         .limit(topicRowsMax)
                         .map(row -> MultiGauge.Row.of(Tags.of("topic", row.topic()), row.bytes()))
                         .toList(),
@@ -150,18 +147,19 @@ final class LogMetrics {
     }
 
     /** The largest first. */
-    private List<TopicRow> topics() {
-        List<TopicRow> rows = new ArrayList<>();
-        for (TopicImage topic : metadata.image().topics().values()) {
-            long bytes = 0;
-            for (int i = 0; i < topic.partitions().size(); i++) {
-                bytes += partitions.sizeBytes(new TopicIdPartition(topic.id(), i));
-            }
-            if (bytes > 0) {
-                rows.add(new TopicRow(topic.name(), bytes));
-            }
-        }
-        rows.sort(Comparator.comparingLong(TopicRow::bytes).reversed());
-        return rows;
+    private List<TopicRow> topics(Census census) {
+        Map<String, Long> bytes = new TreeMap<>();
+        census.hosted()
+                .forEach(
+                        one ->
+                                bytes.merge(
+                                        one.topic().name(),
+                                        partitions.sizeBytes(one.id()),
+                                        Long::sum));
+        return bytes.entrySet().stream()
+                .filter(topic -> topic.getValue() > 0)
+                .map(topic -> new TopicRow(topic.getKey(), topic.getValue()))
+                .sorted(Comparator.comparingLong(TopicRow::bytes).reversed())
+                .toList();
     }
 }

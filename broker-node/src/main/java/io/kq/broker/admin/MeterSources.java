@@ -1,5 +1,6 @@
 package io.kq.broker.admin;
 
+import io.kq.broker.census.PartitionCensus;
 import io.kq.broker.health.Assessment;
 import io.kq.broker.net.ClientConnections;
 import io.kq.broker.net.NodeTls;
@@ -38,6 +39,7 @@ public record MeterSources(
         String version,
         Clock clock,
         MetadataSource metadata,
+        PartitionCensus census,
         Supplier<Optional<MetadataQuorum.Status>> voter,
         DoubleSupplier metadataSyncSeconds,
         Supplier<Optional<Coordination>> coordination,

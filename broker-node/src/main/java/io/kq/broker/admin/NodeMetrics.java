@@ -1,5 +1,7 @@
 package io.kq.broker.admin;
 
+import io.kq.broker.census.Census;
+import io.kq.broker.census.PartitionCensus;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -11,6 +13,7 @@ public final class NodeMetrics {
     private final PrometheusMeterRegistry registry =
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final JvmGcMetrics garbage = new JvmGcMetrics();
+    private final PartitionCensus census;
     private final RequestMetrics requests;
     private final LogMetrics logs;
     private final ReplicationMetrics replication;
@@ -24,6 +27,7 @@ public final class NodeMetrics {
      * @param labelsMax meters of single partitions, topics or groups at most, of each kind
      */
     public NodeMetrics(MeterSources sources, int labelsMax) {
+        census = sources.census();
         ScrapedMeters scraped = new ScrapedMeters(registry.getPrometheusRegistry());
         ProcessMetrics.register(registry, garbage, sources.nodeId(), sources.version());
         requests = new RequestMetrics(registry, scraped, sources.calls());
@@ -58,8 +62,9 @@ public final class NodeMetrics {
      */
     synchronized String text() {
         requests.refresh();
-        logs.refresh();
-        replication.refresh();
+        Census partitions = census.take();
+        logs.refresh(partitions);
+        replication.refresh(partitions);
         groups.refresh();
         health.refresh();
         return registry.scrape();

@@ -1,10 +1,9 @@
 package io.kq.broker.admin;
 
+import io.kq.broker.census.Census;
+import io.kq.broker.census.TopicPartitionImage;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.image.MetadataDelta;
-import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.image.PartitionImage;
-import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.TopicPartition;
 import io.micrometer.core.instrument.Counter;
@@ -17,8 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiPredicate;
-import java.util.function.Function;
+import java.util.function.ToLongFunction;
 
 /**
  * All meters of replication on one node: what it leads, how its followers keep up, how often
@@ -27,7 +25,7 @@ import java.util.function.Function;
 final class ReplicationMetrics {
 
     private final int nodeId;
-    private final MetadataSource metadata;
+
     private final Lags lags;
     private final int lagRowsMax;
     private final Counter elections;
@@ -36,6 +34,17 @@ final class ReplicationMetrics {
     private final Counter isrExpands;
     private final MultiGauge lagOfReplicas;
     private final AutoCloseable subscription;
+
+    /** As of the last {@link #refresh}. */
+    private volatile Counts counts = new Counts(0, 0, 0, 0, 0, 0);
+
+    private record Counts(
+            long hosted,
+            long led,
+            long underReplicated,
+            long underMinIsr,
+            long offline,
+            long largestLag) {}
 
     /** How far the followers of a partition that is led here are behind, by node id. */
     @FunctionalInterface
@@ -58,7 +67,7 @@ final class ReplicationMetrics {
             Lags lags,
             int lagRowsMax) {
         this.nodeId = nodeId;
-        this.metadata = metadata;
+
         this.lags = lags;
         this.lagRowsMax = lagRowsMax;
         this.elections =
@@ -82,27 +91,28 @@ final class ReplicationMetrics {
                         registry,
                         "kq.replication.isr.expands",
                         "Replicas that joined the ISR of a partition led here");
-        gauge(registry, "partitions", "Partitions with a replica here", this::isHere);
-        gauge(registry, "leaders", "Partitions led here", (topic, partition) -> leads(partition));
+        gauge(registry, "partitions", "Partitions with a replica here", Counts::hosted);
+        gauge(registry, "leaders", "Partitions led here", Counts::led);
         gauge(
                 registry,
                 "under.replicated.partitions",
                 "Partitions led here with fewer in-sync replicas than replicas",
-                (topic, partition) -> leads(partition) && partition.isUnderReplicated());
+                Counts::underReplicated);
         gauge(
                 registry,
                 "under.min.isr.partitions",
                 "Partitions led here that are below min.insync.replicas and reject writes",
-                (topic, partition) ->
-                        leads(partition) && partition.isr().size() < topic.minIsr(partition));
+                Counts::underMinIsr);
         gauge(
                 registry,
                 "offline.partitions",
                 "Partitions of the cluster without a leader, as this node knows",
-                (topic, partition) -> !partition.hasLeader());
-        Gauge.builder("kq.replication.lag.max.records", this, ReplicationMetrics::largestLag)
-                .description("Largest follower lag among partitions led here")
-                .register(registry);
+                Counts::offline);
+        gauge(
+                registry,
+                "lag.max.records",
+                "Largest follower lag among partitions led here",
+                Counts::largestLag);
         this.lagOfReplicas =
                 MultiGauge.builder("kq.replication.lag.records")
                         .description("Follower lag of a partition led here")
@@ -115,31 +125,10 @@ final class ReplicationMetrics {
     }
 
     private void gauge(
-            MeterRegistry registry,
-            String name,
-            String what,
-            BiPredicate<TopicImage, PartitionImage> counts) {
-        Function<MetadataImage, Double> value =
-                image ->
-                        (double)
-                                image.topics().values().stream()
-                                        .mapToLong(
-                                                topic ->
-                                                        topic.partitions().stream()
-                                                                .filter(p -> counts.test(topic, p))
-                                                                .count())
-                                        .sum();
-        Gauge.builder("kq.replication." + name, metadata, source -> value.apply(source.image()))
+            MeterRegistry registry, String name, String what, ToLongFunction<Counts> value) {
+        Gauge.builder("kq.replication." + name, () -> value.applyAsLong(counts))
                 .description(what)
                 .register(registry);
-    }
-
-    private boolean isHere(TopicImage topic, PartitionImage partition) {
-        return partition.replicas().contains(nodeId);
-    }
-
-    private boolean leads(PartitionImage partition) {
-        return partition.leader() == nodeId;
     }
 
     private void count(MetadataDelta delta) {
@@ -150,10 +139,19 @@ final class ReplicationMetrics {
         isrExpands.increment(changes.isrExpands());
     }
 
-    /** Has the meters of single replicas tell of those that there are now. Before a reading. */
-    void refresh() {
-        List<Row> rows = rows();
+    /** Samples the partitions. Call it before a reading. */
+    void refresh(Census census) {
+        List<TopicPartitionImage> led = census.led().toList();
+        List<Row> rows = rows(led);
         rows.sort(Comparator.comparingLong(Row::lag).reversed());
+        counts =
+                new Counts(
+                        census.hosted().count(),
+                        led.size(),
+                        led.stream().filter(one -> one.state().isUnderReplicated()).count(),
+                        led.stream().filter(ReplicationMetrics::isUnderMinIsr).count(),
+                        census.degraded().filter(one -> !one.state().hasLeader()).count(),
+                        rows.isEmpty() ? 0 : rows.get(0).lag());
         lagOfReplicas.register(
                 rows.stream()
                         .limit(lagRowsMax)
@@ -172,27 +170,16 @@ final class ReplicationMetrics {
                 Integer.toString(row.replica()));
     }
 
-    private double largestLag() {
-        return rows().stream().mapToLong(Row::lag).max().orElse(0);
+    private static boolean isUnderMinIsr(TopicPartitionImage partition) {
+        return partition.state().isr().size() < partition.topic().minIsr(partition.state());
     }
 
-    private List<Row> rows() {
+    private List<Row> rows(List<TopicPartitionImage> led) {
         List<Row> rows = new ArrayList<>();
-        for (TopicImage topic : metadata.image().topics().values()) {
-            for (int i = 0; i < topic.partitions().size(); i++) {
-                if (leads(topic.partitions().get(i))) {
-                    TopicPartition partition = new TopicPartition(topic.name(), i);
-                    lags.of(new TopicIdPartition(topic.id(), i))
-                            .ifPresent(
-                                    found ->
-                                            found.forEach(
-                                                    (replica, lag) ->
-                                                            rows.add(
-                                                                    new Row(
-                                                                            partition, replica,
-                                                                            lag))));
-                }
-            }
+        for (TopicPartitionImage partition : led) {
+            lags.of(partition.id())
+                    .orElse(Map.of())
+                    .forEach((replica, lag) -> rows.add(new Row(partition.name(), replica, lag)));
         }
         return rows;
     }

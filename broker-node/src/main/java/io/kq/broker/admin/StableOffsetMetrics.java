@@ -1,7 +1,7 @@
 package io.kq.broker.admin;
 
-import io.kq.metadata.image.TopicImage;
-import io.kq.protocol.TopicIdPartition;
+import io.kq.broker.census.Census;
+import io.kq.broker.census.TopicPartitionImage;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -47,19 +47,12 @@ final class StableOffsetMetrics {
     }
 
     /** Samples the partitions. Call it before a reading. */
-    void refresh() {
+    void refresh(Census census) {
         List<Row> rows = new ArrayList<>();
-        for (TopicImage topic : sources.metadata().image().topics().values()) {
-            for (int i = 0; i < topic.partitions().size(); i++) {
-                boolean ledHere = topic.partitions().get(i).leader() == sources.nodeId();
-                long lag =
-                        ledHere
-                                ? sources.partitions()
-                                        .stableLag(new TopicIdPartition(topic.id(), i))
-                                : 0;
-                if (lag > 0) {
-                    rows.add(new Row(topic.name(), i, lag));
-                }
+        for (TopicPartitionImage partition : census.led().toList()) {
+            long lag = sources.partitions().stableLag(partition.id());
+            if (lag > 0) {
+                rows.add(new Row(partition.topic().name(), partition.index(), lag));
             }
         }
         rows.sort(Comparator.comparingLong(Row::lag).reversed());

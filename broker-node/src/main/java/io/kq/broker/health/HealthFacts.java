@@ -1,5 +1,6 @@
 package io.kq.broker.health;
 
+import io.kq.broker.census.Census;
 import io.kq.metadata.image.MetadataImage;
 import java.util.Collections;
 import java.util.Map;
@@ -18,7 +19,7 @@ import java.util.function.Predicate;
  */
 public record HealthFacts(
         int nodeId,
-        MetadataImage image,
+        Census census,
         Map<Integer, NodeReport> reports,
         Set<Integer> unresponsive,
         Predicate<String> topicVisible) {
@@ -26,6 +27,20 @@ public record HealthFacts(
     public HealthFacts {
         reports = Collections.unmodifiableMap(new TreeMap<>(reports));
         unresponsive = Set.copyOf(unresponsive);
+    }
+
+    /** The same from an image, all of which is scanned. */
+    public HealthFacts(
+            int nodeId,
+            MetadataImage image,
+            Map<Integer, NodeReport> reports,
+            Set<Integer> unresponsive,
+            Predicate<String> topicVisible) {
+        this(nodeId, Census.of(image, nodeId), reports, unresponsive, topicVisible);
+    }
+
+    MetadataImage image() {
+        return census.image();
     }
 
     Optional<NodeReport.Details> details(int node) {
@@ -39,6 +54,6 @@ public record HealthFacts(
 
     /** Whether a broker has a session and has not failed to respond. */
     boolean isUp(int node) {
-        return image.isUp(node) && !unresponsive.contains(node);
+        return image().isUp(node) && !unresponsive.contains(node);
     }
 }

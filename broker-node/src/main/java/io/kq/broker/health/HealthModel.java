@@ -26,10 +26,9 @@ public final class HealthModel {
         findings.addAll(NodeFindings.ofMembership(facts));
         facts.reports().values().forEach(report -> findings.addAll(NodeFindings.of(report)));
         findings.addAll(partitions.findings());
-        findings.sort(Comparator.comparing(Finding::kind));
 
         return new Assessment(
-                findings,
+                FindingLimit.apply(findings),
                 Stream.concat(Stream.of(quorum), shards.stream()).toList(),
                 partitions.counts(),
                 quorum.leaderId() < 0 || facts.controllerId() < 0);

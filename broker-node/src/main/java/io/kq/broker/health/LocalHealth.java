@@ -1,10 +1,11 @@
 package io.kq.broker.health;
 
+import io.kq.broker.census.PartitionCensus;
+import io.kq.broker.census.TopicPartitionImage;
 import io.kq.broker.partition.ReplicaCondition;
 import io.kq.log.disk.DirectoryReport;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.MetadataSource;
-import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.TopicPartition;
 import java.util.ArrayList;
@@ -31,24 +32,40 @@ public record LocalHealth(
         BooleanSupplier outOfTouch,
         Supplier<List<DirectoryReport>> directories,
         Function<TopicIdPartition, ReplicaCondition> replicas,
-        Map<String, String> brokenCodecs) {
+        Map<String, String> brokenCodecs,
+        PartitionCensus census) {
 
     /** Bounds the size of a report. */
     private static final int HALTED_MAX = 10_000;
 
+    /** With a census of its own. */
+    public LocalHealth(
+            int nodeId,
+            MetadataSource metadata,
+            Supplier<Optional<MetadataQuorum>> quorum,
+            BooleanSupplier outOfTouch,
+            Supplier<List<DirectoryReport>> directories,
+            Function<TopicIdPartition, ReplicaCondition> replicas,
+            Map<String, String> brokenCodecs) {
+        this(
+                nodeId,
+                metadata,
+                quorum,
+                outOfTouch,
+                directories,
+                replicas,
+                brokenCodecs,
+                new PartitionCensus(nodeId, metadata::image));
+    }
+
     public NodeReport report() {
         int opening = 0;
         List<TopicPartition> halted = new ArrayList<>();
-        for (TopicImage topic : metadata.image().topics().values()) {
-            for (int i = 0; i < topic.partitions().size(); i++) {
-                if (!topic.partitions().get(i).replicas().contains(nodeId)) {
-                    continue;
-                }
-                ReplicaCondition condition = replicas.apply(new TopicIdPartition(topic.id(), i));
-                opening += condition == ReplicaCondition.OPENING ? 1 : 0;
-                if (condition == ReplicaCondition.HALTED && halted.size() < HALTED_MAX) {
-                    halted.add(new TopicPartition(topic.name(), i));
-                }
+        for (TopicPartitionImage partition : census.take().hosted().toList()) {
+            ReplicaCondition condition = replicas.apply(partition.id());
+            opening += condition == ReplicaCondition.OPENING ? 1 : 0;
+            if (condition == ReplicaCondition.HALTED && halted.size() < HALTED_MAX) {
+                halted.add(partition.name());
             }
         }
         int controllerId = outOfTouch.getAsBoolean() ? -1 : metadata.controller().nodeId();
@@ -68,7 +85,7 @@ public record LocalHealth(
     public Assessment assess() {
         return HealthModel.assess(
                 new HealthFacts(
-                        nodeId, metadata.image(), Map.of(nodeId, report()), Set.of(), any -> true));
+                        nodeId, census.take(), Map.of(nodeId, report()), Set.of(), any -> true));
     }
 
     /** Why this node should not become ready; empty if it may. */

@@ -6,15 +6,15 @@ import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.TopicPartition;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Findings about partitions, from one pass over the metadata. Pure. */
+/** Findings about partitions. Pure. */
 final class PartitionFindings {
 
     private final HealthFacts facts;
@@ -23,7 +23,6 @@ final class PartitionFindings {
     private final Tally underMinIsr = new Tally();
     private final Tally minIsrTooHigh = new Tally();
     private final Tally underReplicated = new Tally();
-    private int total;
 
     /** Whether an offline partition has no leader at all, rather than an unresponsive one. */
     private boolean leaderless;
@@ -34,15 +33,16 @@ final class PartitionFindings {
     /** Partitions with the same fault, and the nodes that they need. */
     private final class Tally {
         private final List<TopicPartition> visible = new ArrayList<>();
-        private final Set<Integer> nodes = new TreeSet<>();
-        private final Set<Integer> replicas = new TreeSet<>();
+        private final Set<Integer> nodes = new HashSet<>();
+        private final Set<Integer> replicas = new HashSet<>();
         private int count;
 
         void add(TopicPartition partition, PartitionImage state, Stream<Integer> needed) {
             count++;
             replicas.addAll(state.replicas());
             needed.forEach(nodes::add);
-            if (facts.topicVisible().test(partition.topic())) {
+            if (visible.size() < Phrases.NAMES_MAX
+                    && facts.topicVisible().test(partition.topic())) {
                 visible.add(partition);
             }
         }
@@ -55,7 +55,7 @@ final class PartitionFindings {
         }
 
         List<Integer> nodes(Predicate<Integer> wanted) {
-            return nodes.stream().filter(wanted).toList();
+            return nodes.stream().filter(wanted).sorted().toList();
         }
 
         /** Names one partition: each unclean election is a decision of its own. */
@@ -73,15 +73,13 @@ final class PartitionFindings {
 
     PartitionFindings(HealthFacts facts) {
         this.facts = facts;
-        for (TopicImage topic : facts.image().topics().values()) {
-            for (int i = 0; i < topic.partitions().size(); i++) {
-                add(topic, new TopicPartition(topic.name(), i), topic.partitions().get(i));
-            }
-        }
+        // A partition that is intact in the metadata is affected only if its leader hangs.
+        boolean leaderMayHang = facts.unresponsive().stream().anyMatch(facts.image()::isUp);
+        (leaderMayHang ? facts.census().all() : facts.census().degraded())
+                .forEach(partition -> add(partition.topic(), partition.name(), partition.state()));
     }
 
     private void add(TopicImage topic, TopicPartition id, PartitionImage partition) {
-        total++;
         int minIsr = topic.minIsr(partition);
         boolean belowMinIsr = partition.isr().size() < minIsr;
         underMinIsrTotal += belowMinIsr ? 1 : 0;
@@ -108,7 +106,10 @@ final class PartitionFindings {
 
     PartitionCounts counts() {
         return new PartitionCounts(
-                total, offline.count + undecided.count, underReplicated.count, underMinIsrTotal);
+                facts.census().partitionCount(),
+                offline.count + undecided.count,
+                underReplicated.count,
+                underMinIsrTotal);
     }
 
     List<Finding> findings() {
@@ -235,7 +236,8 @@ final class PartitionFindings {
         if (!down.isEmpty()) {
             steps.add("start " + Phrases.nodes(down));
         }
-        tally.nodes(node -> facts.isUp(node) && !facts.image().isActive(node))
+        tally.nodes(node -> facts.isUp(node) && !facts.image().isActive(node)).stream()
+                .limit(Phrases.IDS_MAX)
                 .forEach(drained -> steps.add("kq node undrain " + drained + " (it is drained)"));
         List<Integer> behind =
                 tally.nodes(node -> facts.isUp(node) && facts.image().isActive(node));

@@ -7,7 +7,8 @@ import java.util.stream.Collectors;
 /** Numbers and lists in the sentences of findings. */
 final class Phrases {
 
-    private static final int NAMES_MAX = 5;
+    static final int NAMES_MAX = 5;
+    static final int IDS_MAX = 10;
 
     private Phrases() {}
 
@@ -16,11 +17,16 @@ final class Phrases {
         return count + " " + noun + (count == 1 ? " " + singularVerb : "s " + pluralVerb);
     }
 
-    /** {@code node 1}, {@code nodes 1, 2}. */
+    /** {@code node 1}, {@code nodes 1, 2}; after ten ids, {@code and 7 more}. */
     static String numbered(String noun, Collection<Integer> ids) {
         return noun
                 + (ids.size() == 1 ? " " : "s ")
-                + ids.stream().sorted().map(String::valueOf).collect(Collectors.joining(", "));
+                + ids.stream()
+                        .sorted()
+                        .limit(IDS_MAX)
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(", "))
+                + (ids.size() > IDS_MAX ? " and " + (ids.size() - IDS_MAX) + " more" : "");
     }
 
     static String nodes(Collection<Integer> ids) {

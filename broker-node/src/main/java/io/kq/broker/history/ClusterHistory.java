@@ -53,8 +53,16 @@ public final class ClusterHistory {
 
     /** Adds what was read. */
     synchronized void add(Reading reading) {
-        Values values = measurement.next(reading);
-        long now = reading.epochMillis();
+        put(measurement.next(reading), reading.epochMillis());
+        nodesNow = reading.answers();
+    }
+
+    /** Adds a reading without partitions: topics and groups keep their last values. */
+    synchronized void addTotals(Reading reading) {
+        put(measurement.nextTotals(reading), reading.epochMillis());
+    }
+
+    private void put(Values values, long now) {
         long step = Span.HOUR.stepOf(now);
         for (Value value : values.lines()) {
             Kept kept = lines.get(value.name());
@@ -65,7 +73,6 @@ public final class ClusterHistory {
         forget(now);
         topicsNow = values.topics();
         groupsNow = values.groups();
-        nodesNow = reading.answers();
         newestMillis = now;
         sinceMillis = sinceMillis == 0 ? now : sinceMillis;
     }

@@ -37,12 +37,13 @@ public final class HistoryKeeper implements AutoCloseable {
     private final Survey survey;
     private final Clock clock;
     private final EventLoop loop;
+    private final SamplingBudget budget = new SamplingBudget();
 
     /** Asks nodes. */
     @FunctionalInterface
     public interface Survey {
         /** Fails soon if the node does not answer. */
-        CompletableFuture<NodeTraffic> ask(int nodeId);
+        CompletableFuture<NodeTraffic> ask(int nodeId, boolean totalsOnly);
     }
 
     /**
@@ -78,17 +79,25 @@ public final class HistoryKeeper implements AutoCloseable {
                         .map(BrokerImage::id)
                         .collect(Collectors.toSet());
         Map<Integer, CompletableFuture<NodeTraffic>> asked = new HashMap<>();
-        up.forEach(node -> asked.put(node, survey.ask(node)));
+        long partitionCount =
+                metadata.image().topics().values().stream()
+                        .mapToLong(topic -> topic.partitions().size())
+                        .sum();
+        boolean totalsOnly = !budget.admits(partitionCount);
+        up.forEach(node -> asked.put(node, survey.ask(node, totalsOnly)));
         CompletableFuture<?> unused =
                 CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
                         .whenComplete(
-                                (done, failure) -> loop.submit(() -> add(up, asked, groups.get())));
+                                (done, failure) ->
+                                        loop.submit(
+                                                () -> add(up, asked, groups.get(), totalsOnly)));
     }
 
     private void add(
             Set<Integer> up,
             Map<Integer, CompletableFuture<NodeTraffic>> asked,
-            Coordination coordinated) {
+            Coordination coordinated,
+            boolean totalsOnly) {
         long begun = clock.nanoTime();
         Map<Integer, NodeTraffic> answers = new HashMap<>();
         asked.forEach(
@@ -102,8 +111,13 @@ public final class HistoryKeeper implements AutoCloseable {
                 coordinated.shards().stream()
                         .flatMap(shard -> shard.image().groups().values().stream())
                         .toList();
-        history.add(
-                new Reading(clock.epochMillis(), begun, up, answers, groups, image.topicNames()));
+        Reading reading =
+                new Reading(clock.epochMillis(), begun, up, answers, groups, image.topicNames());
+        if (totalsOnly) {
+            history.addTotals(reading);
+        } else {
+            history.add(reading);
+        }
         next(clock.nanoTime() - begun);
     }
 

@@ -26,6 +26,9 @@ final class Measurement {
     private final TrafficRates traffic = new TrafficRates();
     private final TopicRates topics = new TopicRates();
 
+    /** What the last reading with partitions said about topics and groups. */
+    private Values details = new Values(List.of(), List.of(), List.of());
+
     /** One number. */
     record Value(LineName name, float value) {}
 
@@ -46,12 +49,24 @@ final class Measurement {
     }
 
     Values next(Reading reading) {
-        Map<TopicIdPartition, Extent> partitions = new HashMap<>();
-        reading.answers().values().forEach(node -> partitions.putAll(node.partitions()));
+        details = details(reading);
+        return nextTotals(reading);
+    }
+
+    /** The cluster's traffic now, with the last known values of topics and groups. */
+    Values nextTotals(Reading reading) {
         List<Value> lines = new ArrayList<>();
         traffic.next(reading.nanos(), reading.up(), reading.answers())
                 .forEach(
                         (measure, rate) -> lines.add(new Value(LineName.ofCluster(measure), rate)));
+        lines.addAll(details.lines());
+        return new Values(lines, details.topics(), details.groups());
+    }
+
+    private Values details(Reading reading) {
+        Map<TopicIdPartition, Extent> partitions = new HashMap<>();
+        reading.answers().values().forEach(node -> partitions.putAll(node.partitions()));
+        List<Value> lines = new ArrayList<>();
         List<Value> topicsNow = topics(reading, partitions, lines);
         List<Behind> groups =
                 reading.groups().stream()

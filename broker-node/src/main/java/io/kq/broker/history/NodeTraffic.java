@@ -15,6 +15,11 @@ public record NodeTraffic(
         long bytesOut,
         Map<TopicIdPartition, Extent> partitions) {
 
+    /** The same without the partitions. */
+    public NodeTraffic totals() {
+        return new NodeTraffic(recordsIn, bytesIn, recordsOut, bytesOut, Map.of());
+    }
+
     /**
      * A partition's log.
      *

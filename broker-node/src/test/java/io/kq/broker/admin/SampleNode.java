@@ -1,5 +1,6 @@
 package io.kq.broker.admin;
 
+import io.kq.broker.census.PartitionCensus;
 import io.kq.broker.doubles.HandMadeMetadata;
 import io.kq.broker.health.LocalHealth;
 import io.kq.broker.net.ClientConnections;
@@ -77,6 +78,7 @@ final class SampleNode implements HostedPartitions, Coordination {
                 "0.0.0",
                 clock,
                 metadata,
+                new PartitionCensus(ID, metadata::image),
                 () -> Optional.of(quorum()),
                 () -> 0.25,
                 () -> Optional.of(this),

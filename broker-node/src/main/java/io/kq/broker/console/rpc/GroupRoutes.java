@@ -9,10 +9,14 @@ import io.kq.v1.DeleteGroupRequest;
 import io.kq.v1.GetGroupRequest;
 import io.kq.v1.GetGroupResponse;
 import io.kq.v1.GroupServiceGrpc;
+import io.kq.v1.GroupSummary;
 import io.kq.v1.ListGroupsRequest;
+import io.kq.v1.ListGroupsResponse;
 import io.kq.v1.TopicPartition;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeSet;
 
 /** Consumer groups. */
@@ -54,13 +58,30 @@ final class GroupRoutes {
     }
 
     private static Reply list(ApiCall call, OwnNode node) {
-        return new Reply(
-                node.ask(
-                        GroupServiceGrpc.getListGroupsMethod(),
-                        ListGroupsRequest.newBuilder()
-                                .setPageSize(call.pageSize())
-                                .setPageToken(call.parameter("pageToken", ""))
-                                .build()));
+        return new Reply(page(call, node));
+    }
+
+    /** The page that the call's parameters select. The service does not search, so this does. */
+    static ListGroupsResponse page(ApiCall call, OwnNode node) {
+        String search = call.parameter("search", "").toLowerCase(Locale.ROOT);
+        ListGroupsRequest.Builder request =
+                ListGroupsRequest.newBuilder()
+                        .setPageSize(search.isEmpty() ? call.pageSize() : ApiCall.PAGE_SIZE_MAX)
+                        .setPageToken(call.parameter("pageToken", ""));
+        List<GroupSummary> found = new ArrayList<>();
+        while (true) {
+            ListGroupsResponse page =
+                    node.ask(GroupServiceGrpc.getListGroupsMethod(), request.build());
+            page.getGroupsList().stream()
+                    .filter(group -> group.getGroup().toLowerCase(Locale.ROOT).contains(search))
+                    .forEach(found::add);
+            if (search.isEmpty()
+                    || page.getNextPageToken().isEmpty()
+                    || found.size() >= call.pageSize()) {
+                return page.toBuilder().clearGroups().addAllGroups(found).build();
+            }
+            request.setPageToken(page.getNextPageToken());
+        }
     }
 
     static GetGroupResponse group(ApiCall call, OwnNode node) {

@@ -7,20 +7,16 @@ import io.kq.broker.history.rpc.HistoryReader;
 import io.kq.internal.v1.HistoryScope;
 import io.kq.internal.v1.ReadHistoryRequest;
 import io.kq.internal.v1.ReadHistoryResponse;
-import io.kq.v1.ClusterServiceGrpc;
-import io.kq.v1.GetHealthRequest;
-import io.kq.v1.GroupServiceGrpc;
+import io.kq.v1.GetTrafficRequest;
 import io.kq.v1.GroupSummary;
-import io.kq.v1.ListGroupsRequest;
-import io.kq.v1.ListGroupsResponse;
-import io.kq.v1.ListTopicsRequest;
 import io.kq.v1.ListTopicsResponse;
 import io.kq.v1.Topic;
 import io.kq.v1.TopicServiceGrpc;
-import java.util.HashSet;
+import io.kq.v1.TrafficServiceGrpc;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What was, over time. The memory knows no users: so the services are asked first for what the
@@ -56,7 +52,9 @@ final class HistoryRoutes {
 
     /** What all topics and groups come to is the cluster's: who may describe it may know. */
     private Reply cluster(ApiCall call, OwnNode node) {
-        node.ask(ClusterServiceGrpc.getGetHealthMethod(), GetHealthRequest.getDefaultInstance());
+        node.ask(
+                TrafficServiceGrpc.getGetTrafficMethod(),
+                GetTrafficRequest.newBuilder().setThisNodeOnly(true).build());
         return line(call, HistoryScope.HISTORY_SCOPE_CLUSTER, "");
     }
 
@@ -78,44 +76,35 @@ final class HistoryRoutes {
                 : new Reply(found, Map.of("after", Long.toString(lastMillis - found.getStepMs())));
     }
 
+    /** Of the topics that {@code topics} lists with the same parameters. */
     private Reply topics(ApiCall call, OwnNode node) {
-        Set<String> seen = new HashSet<>();
-        String token = "";
-        do {
-            ListTopicsResponse page =
-                    node.ask(
-                            TopicServiceGrpc.getListTopicsMethod(),
-                            ListTopicsRequest.newBuilder()
-                                    .setPageSize(ApiCall.PAGE_SIZE_MAX)
-                                    .setPageToken(token)
-                                    .build());
-            page.getTopicsList().stream().map(Topic::getName).forEach(seen::add);
-            token = page.getNextPageToken();
-        } while (!token.isEmpty());
-        return now(HistoryScope.HISTORY_SCOPE_TOPICS_NOW, seen);
+        ListTopicsResponse page =
+                node.ask(
+                        TopicServiceGrpc.getListTopicsMethod(),
+                        TopicRoutes.listing(call).setExcludePartitions(true).build());
+        return now(
+                HistoryScope.HISTORY_SCOPE_TOPICS_NOW,
+                page.getTopicsList().stream().map(Topic::getName).collect(Collectors.toSet()));
     }
 
+    /** Of the groups that {@code groups} lists with the same parameters. */
     private Reply groups(ApiCall call, OwnNode node) {
-        Set<String> seen = new HashSet<>();
-        String token = "";
-        do {
-            ListGroupsResponse page =
-                    node.ask(
-                            GroupServiceGrpc.getListGroupsMethod(),
-                            ListGroupsRequest.newBuilder()
-                                    .setPageSize(ApiCall.PAGE_SIZE_MAX)
-                                    .setPageToken(token)
-                                    .build());
-            page.getGroupsList().stream().map(GroupSummary::getGroup).forEach(seen::add);
-            token = page.getNextPageToken();
-        } while (!token.isEmpty());
-        return now(HistoryScope.HISTORY_SCOPE_GROUPS_NOW, seen);
+        return now(
+                HistoryScope.HISTORY_SCOPE_GROUPS_NOW,
+                GroupRoutes.page(call, node).getGroupsList().stream()
+                        .map(GroupSummary::getGroup)
+                        .collect(Collectors.toSet()));
     }
 
     /** Only of topics or groups that the caller can see. */
     private Reply now(HistoryScope scope, Set<String> seen) {
         ReadHistoryResponse all =
-                history.read(ReadHistoryRequest.newBuilder().setScope(scope).build()).join();
+                history.read(
+                                ReadHistoryRequest.newBuilder()
+                                        .setScope(scope)
+                                        .addAllNames(seen)
+                                        .build())
+                        .join();
         ReadHistoryResponse.Builder shown = all.toBuilder().clearLines();
         all.getLinesList().stream()
                 .filter(line -> seen.contains(line.getTopic() + line.getGroup()))

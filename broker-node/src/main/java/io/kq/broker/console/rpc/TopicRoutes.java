@@ -15,12 +15,10 @@ import io.kq.v1.DescribeConfigsRequest;
 import io.kq.v1.GetTopicRequest;
 import io.kq.v1.GetTopicResponse;
 import io.kq.v1.ListTopicsRequest;
-import io.kq.v1.ListTopicsResponse;
 import io.kq.v1.Topic;
 import io.kq.v1.TopicPartition;
 import io.kq.v1.TopicServiceGrpc;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.IntStream;
 
 /** Topics, what is set for them, and where their partitions begin and end. */
@@ -110,8 +108,11 @@ final class TopicRoutes {
     }
 
     private static Reply offsets(ApiCall call, OwnNode node) {
+        long all = topic(call, node).getPartitionsCount();
+        long first = Math.min(all, call.number("firstPartition").orElse(0));
+        long count = Math.min(all - first, call.number("partitionCount").orElse(all));
         List<TopicPartition> partitions =
-                IntStream.range(0, topic(call, node).getPartitionsCount())
+                IntStream.range((int) first, (int) (first + count))
                         .mapToObj(
                                 index ->
                                         TopicPartition.newBuilder()
@@ -122,26 +123,19 @@ final class TopicRoutes {
         return new Reply(Offsets.ask(node, partitions, call.parameter("position", "latest")));
     }
 
-    /** Those whose name contains what is searched for: the services list, they do not search. */
     private static Reply list(ApiCall call, OwnNode node) {
-        String search = call.parameter("search", "").toLowerCase(Locale.ROOT);
-        int size = call.pageSize();
-        ListTopicsResponse.Builder found = ListTopicsResponse.newBuilder();
-        String token = call.parameter("pageToken", "");
-        do {
-            int missing = Math.max(1, size - found.getTopicsCount());
-            ListTopicsResponse page =
-                    node.ask(
-                            TopicServiceGrpc.getListTopicsMethod(),
-                            ListTopicsRequest.newBuilder()
-                                    .setPageSize(search.isEmpty() ? missing : ApiCall.PAGE_SIZE_MAX)
-                                    .setPageToken(token)
-                                    .build());
-            page.getTopicsList().stream()
-                    .filter(topic -> topic.getName().toLowerCase(Locale.ROOT).contains(search))
-                    .forEach(found::addTopics);
-            token = page.getNextPageToken();
-        } while (!token.isEmpty() && found.getTopicsCount() < size);
-        return new Reply(found.setNextPageToken(token).build());
+        boolean excludePartitions = call.parameter("excludePartitions", "").equals("true");
+        return new Reply(
+                node.ask(
+                        TopicServiceGrpc.getListTopicsMethod(),
+                        listing(call).setExcludePartitions(excludePartitions).build()));
+    }
+
+    /** The request for the page that the call's parameters select. */
+    static ListTopicsRequest.Builder listing(ApiCall call) {
+        return ListTopicsRequest.newBuilder()
+                .setNameContains(call.parameter("search", ""))
+                .setPageSize(Math.max(1, call.pageSize()))
+                .setPageToken(call.parameter("pageToken", ""));
     }
 }

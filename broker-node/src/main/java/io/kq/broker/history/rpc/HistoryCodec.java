@@ -8,6 +8,10 @@ import io.kq.internal.v1.HistoryLine;
 import io.kq.internal.v1.Measure;
 import io.kq.internal.v1.ReadHistoryRequest;
 import io.kq.internal.v1.ReadHistoryResponse;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** What is asked of a memory, and what it says, as messages. */
 final class HistoryCodec {
@@ -24,10 +28,23 @@ final class HistoryCodec {
                     case HISTORY_SCOPE_CLUSTER -> history.cluster(span, after);
                     case HISTORY_SCOPE_TOPIC -> history.topic(name, span, after);
                     case HISTORY_SCOPE_GROUP -> history.group(name, span, after);
-                    case HISTORY_SCOPE_TOPICS_NOW -> history.topicsNow();
-                    case HISTORY_SCOPE_GROUPS_NOW -> history.groupsNow();
+                    case HISTORY_SCOPE_TOPICS_NOW ->
+                            only(request.getNamesList(), history.topicsNow());
+                    case HISTORY_SCOPE_GROUPS_NOW ->
+                            only(request.getNamesList(), history.groupsNow());
                     case HISTORY_SCOPE_UNSPECIFIED, UNRECOGNIZED -> Excerpt.NOTHING;
                 });
+    }
+
+    /** The lines of these topics or groups; all if none is named. */
+    private static Excerpt only(List<String> names, Excerpt all) {
+        if (names.isEmpty()) {
+            return all;
+        }
+        Set<String> wanted = Set.copyOf(names);
+        Map<LineName, float[]> lines = new HashMap<>(all.lines());
+        lines.keySet().removeIf(line -> !wanted.contains(line.topic() + line.group()));
+        return new Excerpt(all.stepMillis(), all.firstMillis(), all.sinceMillis(), lines);
     }
 
     private static ReadHistoryResponse toProto(Excerpt excerpt) {

@@ -26,7 +26,8 @@ public final class HistoryService extends HistoryServiceImplBase {
     @Override
     public void describeTraffic(
             DescribeTrafficRequest request, StreamObserver<DescribeTrafficResponse> observer) {
-        Answers.one(observer, TrafficCodec.toProto(traffic.get()));
+        NodeTraffic now = traffic.get();
+        Answers.one(observer, TrafficCodec.toProto(request.getTotalsOnly() ? now.totals() : now));
     }
 
     @Override

@@ -1,13 +1,12 @@
 package io.kq.broker.history.rpc;
 
+import io.kq.broker.census.PartitionCensus;
 import io.kq.broker.history.NodeTraffic;
 import io.kq.broker.history.NodeTraffic.Extent;
 import io.kq.broker.partition.LeaderLog;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.request.LogTraffic;
 import io.kq.log.PartitionLog;
-import io.kq.metadata.MetadataSource;
-import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import java.util.HashMap;
@@ -16,19 +15,13 @@ import java.util.function.Supplier;
 
 /** What this node has moved. Any thread; never blocks. */
 public record LocalTraffic(
-        int nodeId, MetadataSource metadata, PartitionRegistry partitions, LogTraffic traffic)
+        int nodeId, PartitionCensus census, PartitionRegistry partitions, LogTraffic traffic)
         implements Supplier<NodeTraffic> {
 
     @Override
     public NodeTraffic get() {
         Map<TopicIdPartition, Extent> led = new HashMap<>();
-        for (TopicImage topic : metadata.image().topics().values()) {
-            for (int i = 0; i < topic.partitions().size(); i++) {
-                if (topic.partitions().get(i).leader() == nodeId) {
-                    add(new TopicIdPartition(topic.id(), i), led);
-                }
-            }
-        }
+        census.take().led().forEach(partition -> add(partition.id(), led));
         return new NodeTraffic(
                 traffic.all().producedRecords(),
                 traffic.all().producedBytes(),

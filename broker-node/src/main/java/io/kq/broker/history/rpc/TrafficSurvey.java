@@ -23,7 +23,7 @@ public record TrafficSurvey(int nodeId, Supplier<NodeTraffic> own, NodeChannels 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     @Override
-    public CompletableFuture<NodeTraffic> ask(int node) {
+    public CompletableFuture<NodeTraffic> ask(int node, boolean totalsOnly) {
         if (node == nodeId) {
             return CompletableFuture.completedFuture(own.get());
         }
@@ -33,7 +33,9 @@ public record TrafficSurvey(int nodeId, Supplier<NodeTraffic> own, NodeChannels 
                                 UnaryCall.ask(
                                                 channel,
                                                 HistoryServiceGrpc.getDescribeTrafficMethod(),
-                                                DescribeTrafficRequest.getDefaultInstance(),
+                                                DescribeTrafficRequest.newBuilder()
+                                                        .setTotalsOnly(totalsOnly)
+                                                        .build(),
                                                 TIMEOUT)
                                         .thenApply(TrafficCodec::parse))
                 .orElseGet(

@@ -1,5 +1,6 @@
 package io.kq.broker.rpc.admin;
 
+import io.kq.broker.request.admin.TopicCatalog;
 import io.kq.broker.rpc.CallContext;
 import io.kq.broker.rpc.access.Access;
 import io.kq.metadata.MetadataSource;
@@ -63,7 +64,14 @@ public record ClusterPicture(
                 .setCluster(cluster)
                 .setVersion(image.index())
                 .setNodeId(nodeId)
+                .setTopicCount(visibleTopicCount(image, access))
                 .setClockMs(clock.epochMillis())
                 .build();
+    }
+
+    private static int visibleTopicCount(MetadataImage image, Access access) {
+        return access.isFull()
+                ? image.topics().size()
+                : (int) TopicCatalog.visible(access.context(), image.topics().values()).count();
     }
 }

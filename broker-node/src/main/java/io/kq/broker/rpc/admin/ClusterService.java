@@ -18,8 +18,6 @@ import io.kq.metadata.decision.MetadataOperation.ResumeBroker;
 import io.kq.metadata.decision.MetadataOperation.UnregisterBroker;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.image.PartitionImage;
-import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.restore.MetadataBackup;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -100,7 +98,7 @@ public final class ClusterService extends ClusterServiceImplBase {
             WatchMetadataRequest request, StreamObserver<WatchMetadataResponse> observer) {
         watch.add(
                 (ServerCallStreamObserver<WatchMetadataResponse>) observer,
-                request.getTopicsList(),
+                request,
                 Access.current());
     }
 
@@ -229,26 +227,7 @@ public final class ClusterService extends ClusterServiceImplBase {
                             .setDiskFreeBytes(disk.getFreeBytes())
                             .addAllDirectories(disk.getDirectoriesList()));
         }
-        for (TopicImage topic : image.topics().values()) {
-            topic.partitions().forEach(partition -> count(partition, details));
-        }
+        BrokerCounts.of(image).addTo(details);
         return details;
-    }
-
-    private static void count(
-            PartitionImage partition, Map<Integer, BrokerDetail.Builder> details) {
-        for (int replica : partition.replicas()) {
-            BrokerDetail.Builder detail = details.get(replica);
-            if (detail != null) {
-                detail.setReplicaCount(detail.getReplicaCount() + 1);
-                if (partition.misses(replica)) {
-                    detail.setUnderReplicatedCount(detail.getUnderReplicatedCount() + 1);
-                }
-            }
-        }
-        BrokerDetail.Builder leader = details.get(partition.leader());
-        if (leader != null) {
-            leader.setLeaderCount(leader.getLeaderCount() + 1);
-        }
     }
 }

@@ -12,6 +12,7 @@ import io.kq.v1.BrokerState;
 import io.kq.v1.Endpoint;
 import io.kq.v1.GroupCoordinators;
 import io.kq.v1.Partition;
+import io.kq.v1.PartitionSummary;
 import io.kq.v1.Topic;
 
 /** The image as the public API shows it. */
@@ -20,6 +21,35 @@ final class ImageCodec {
     private ImageCodec() {}
 
     static Topic topic(TopicImage topic, MetadataImage image) {
+        Topic.Builder proto = withoutPartitions(topic);
+        for (int i = 0; i < topic.partitions().size(); i++) {
+            proto.addPartitions(partition(i, topic.partitions().get(i), image));
+        }
+        return proto.build();
+    }
+
+    /** The topic with counts in place of its partitions. */
+    static Topic summary(TopicImage topic) {
+        int offline = 0;
+        int underReplicated = 0;
+        int reassigning = 0;
+        for (PartitionImage partition : topic.partitions()) {
+            offline += partition.hasLeader() ? 0 : 1;
+            boolean allInSync = partition.isr().size() == partition.replicas().size();
+            underReplicated += !allInSync && partition.isUnderReplicated() ? 1 : 0;
+            reassigning += partition.isReassigning() ? 1 : 0;
+        }
+        return withoutPartitions(topic)
+                .setPartitionSummary(
+                        PartitionSummary.newBuilder()
+                                .setPartitionCount(topic.partitions().size())
+                                .setOfflineCount(offline)
+                                .setUnderReplicatedCount(underReplicated)
+                                .setReassigningCount(reassigning))
+                .build();
+    }
+
+    private static Topic.Builder withoutPartitions(TopicImage topic) {
         Topic.Builder proto =
                 Topic.newBuilder()
                         .setName(topic.name())
@@ -29,10 +59,7 @@ final class ImageCodec {
                         .setMinInsyncReplicas(topic.minIsr())
                         .setCreatedAtMs(topic.createdAtMillis());
         TopicConfigsCodec.write(topic.configs(), proto);
-        for (int i = 0; i < topic.partitions().size(); i++) {
-            proto.addPartitions(partition(i, topic.partitions().get(i), image));
-        }
-        return proto.build();
+        return proto;
     }
 
     /** Clients use the first endpoint, so that of their {@code listener} comes first. */
@@ -80,9 +107,11 @@ final class ImageCodec {
                         .addAllElrIds(partition.elr())
                         .addAllAddingIds(partition.adding())
                         .addAllRemovingIds(partition.removing());
-        partition.replicas().stream()
-                .filter(replica -> !image.isUp(replica))
-                .forEach(proto::addOfflineIds);
+        for (int replica : partition.replicas()) {
+            if (!image.isUp(replica)) {
+                proto.addOfflineIds(replica);
+            }
+        }
         return proto.build();
     }
 

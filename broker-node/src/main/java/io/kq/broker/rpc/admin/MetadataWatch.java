@@ -10,13 +10,13 @@ import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
-import io.kq.protocol.acl.ResourceType;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import io.kq.v1.ClusterImage;
 import io.kq.v1.Heartbeat;
 import io.kq.v1.MetadataChange;
 import io.kq.v1.Quorum;
+import io.kq.v1.WatchMetadataRequest;
 import io.kq.v1.WatchMetadataResponse;
 import java.time.Duration;
 import java.util.HashMap;
@@ -91,10 +91,10 @@ public final class MetadataWatch implements AutoCloseable {
     private static final class Watcher {
         private final ServerCallStreamObserver<WatchMetadataResponse> observer;
 
-        /** Names it wants to know of; empty: all. */
-        private final Set<String> topics;
+        private final WatchScope scope;
 
-        private final Access access;
+        /** Whether it accepts an update in several responses. */
+        private final boolean splitsUpdates;
 
         /** The client listener that it connected to. */
         private final String listener;
@@ -105,23 +105,33 @@ public final class MetadataWatch implements AutoCloseable {
         /** What it might know of then: when that changes it is told everything anew. */
         private @Nullable Object toldBy;
 
+        /** The rest of the update to {@link #told}; null: all of it was sent. */
+        private @Nullable UpdateParts unsent;
+
         private Quorum toldQuorum = Quorum.getDefaultInstance();
         private long toldNanos;
 
         Watcher(
                 ServerCallStreamObserver<WatchMetadataResponse> observer,
-                List<String> topics,
+                WatchMetadataRequest request,
                 Access access,
                 String listener) {
             this.observer = observer;
-            this.topics = Set.copyOf(topics);
-            this.access = access;
+            this.scope = WatchScope.of(request, access);
+            this.splitsUpdates = request.getSplitUpdates();
             this.listener = listener;
         }
 
-        boolean wants(String topic) {
-            return (topics.isEmpty() || topics.contains(topic))
-                    && access.shows(ResourceType.TOPIC, topic);
+        /** Sends what the transport takes of the current update; false if some is left. */
+        boolean flush() {
+            while (unsent != null && observer.isReady()) {
+                WatchMetadataResponse part = unsent.next();
+                if (!part.getHasMore()) {
+                    unsent = null;
+                }
+                observer.onNext(part);
+            }
+            return unsent == null;
         }
     }
 
@@ -148,9 +158,9 @@ public final class MetadataWatch implements AutoCloseable {
     /** Adds a client until it goes. Called on its event loop. */
     void add(
             ServerCallStreamObserver<WatchMetadataResponse> observer,
-            List<String> topics,
+            WatchMetadataRequest request,
             Access access) {
-        Watcher watcher = new Watcher(observer, topics, access, CallContext.LISTENER.get());
+        Watcher watcher = new Watcher(observer, request, access, CallContext.LISTENER.get());
         observer.setOnCancelHandler(() -> loop.submit(() -> watchers.remove(watcher)));
         observer.setOnReadyHandler(() -> loop.submit(() -> tell(watcher)));
         loop.submit(
@@ -241,41 +251,51 @@ public final class MetadataWatch implements AutoCloseable {
             MetadataImage now,
             QuorumNow quorumNow,
             Map<Long, MetadataDelta> deltas) {
-        if (!watchers.contains(watcher) || !watcher.observer.isReady()) {
+        if (!watchers.contains(watcher) || !watcher.flush() || !watcher.observer.isReady()) {
             return;
         }
-        MetadataImage image =
-                watcher.told != null && watcher.told.index() > now.index() ? watcher.told : now;
-        WatchMetadataResponse.Builder answer =
-                WatchMetadataResponse.newBuilder().setVersion(image.index());
         MetadataImage told = watcher.told;
-        Object rights = watcher.access.version();
+        MetadataImage image = told != null && told.index() > now.index() ? told : now;
+        WatchMetadataResponse.Builder header =
+                WatchMetadataResponse.newBuilder().setVersion(image.index());
+        Object rights = watcher.scope.access().version();
+        List<TopicImage> changed;
         if (told == null || rights != watcher.toldBy) {
-            answer.setSnapshot(snapshot(image, quorumNow.whole(), watcher));
+            header.setSnapshot(snapshot(image, quorumNow.whole(), watcher));
+            changed = watcher.scope.topics(image);
         } else {
-            boolean quorumChanged = !quorumNow.lasting().equals(watcher.toldQuorum);
-            MetadataChange.Builder change = change(told, image, watcher, deltas);
-            if (quorumChanged) {
+            WatchScope.Difference difference =
+                    told.index() == image.index()
+                            ? WatchScope.Difference.NONE
+                            : watcher.scope.between(told, image, deltas);
+            MetadataChange.Builder change = change(difference, image, watcher);
+            if (!quorumNow.lasting().equals(watcher.toldQuorum)) {
                 change.setQuorum(quorumNow.whole());
             }
             if (!told.coordination().equals(image.coordination())) {
                 change.setGroupCoordinators(ImageCodec.coordinators(image));
             }
-            MetadataChange built = change.build();
-            if (!built.equals(MetadataChange.getDefaultInstance())) {
-                answer.setChange(built);
-            } else if (isHeartbeatDue(watcher)) {
-                answer.setHeartbeat(Heartbeat.getDefaultInstance());
-            } else {
-                watcher.told = image;
-                return;
-            }
+            header.setChange(change);
+            changed = difference.topics();
         }
         watcher.told = image;
-        watcher.toldBy = rights;
-        watcher.toldQuorum = quorumNow.lasting();
-        watcher.toldNanos = clock.nanoTime();
-        watcher.observer.onNext(answer.build());
+        if (header.hasSnapshot()
+                || !changed.isEmpty()
+                || !header.getChange().equals(MetadataChange.getDefaultInstance())) {
+            watcher.toldBy = rights;
+            watcher.toldQuorum = quorumNow.lasting();
+            watcher.toldNanos = clock.nanoTime();
+            watcher.unsent =
+                    new UpdateParts(
+                            header.build(),
+                            changed,
+                            topic -> topics.topic(topic, image),
+                            watcher.splitsUpdates);
+            watcher.flush();
+        } else if (isHeartbeatDue(watcher)) {
+            watcher.toldNanos = clock.nanoTime();
+            watcher.observer.onNext(header.setHeartbeat(Heartbeat.getDefaultInstance()).build());
+        }
     }
 
     private boolean isHeartbeatDue(Watcher watcher) {
@@ -283,7 +303,8 @@ public final class MetadataWatch implements AutoCloseable {
                 && clock.nanoTime() - watcher.toldNanos >= HEARTBEAT_INTERVAL.toNanos();
     }
 
-    private ClusterImage snapshot(MetadataImage image, Quorum quorum, Watcher watcher) {
+    /** Without the topics. */
+    private static ClusterImage snapshot(MetadataImage image, Quorum quorum, Watcher watcher) {
         ClusterImage.Builder snapshot =
                 ClusterImage.newBuilder()
                         .setClusterId(image.cluster().id())
@@ -292,43 +313,21 @@ public final class MetadataWatch implements AutoCloseable {
         image.allBrokers()
                 .forEach(
                         broker -> snapshot.addBrokers(ImageCodec.broker(broker, watcher.listener)));
-        for (TopicImage topic : image.topics().values()) {
-            if (watcher.wants(topic.name())) {
-                snapshot.addTopics(topics.topic(topic, image));
-            }
-        }
         return snapshot.build();
     }
 
-    private MetadataChange.Builder change(
-            MetadataImage told,
-            MetadataImage image,
-            Watcher watcher,
-            Map<Long, MetadataDelta> deltas) {
-        MetadataChange.Builder change = MetadataChange.newBuilder();
-        if (told.index() == image.index()) {
-            return change;
-        }
-        MetadataDelta delta =
-                deltas.computeIfAbsent(told.index(), index -> MetadataDelta.between(told, image));
-        for (int id : delta.changedBrokers()) {
+    /** Without the changed topics. */
+    private static MetadataChange.Builder change(
+            WatchScope.Difference difference, MetadataImage image, Watcher watcher) {
+        MetadataChange.Builder change =
+                MetadataChange.newBuilder().addAllRemovedBrokerIds(difference.removedBrokers());
+        for (int id : difference.brokers()) {
             image.broker(id)
                     .ifPresent(
                             broker ->
                                     change.addBrokers(ImageCodec.broker(broker, watcher.listener)));
         }
-        change.addAllRemovedBrokerIds(delta.removedBrokers());
-        for (String name : delta.changedTopics()) {
-            if (watcher.wants(name)) {
-                image.topic(name).ifPresent(topic -> change.addTopics(topics.topic(topic, image)));
-            }
-        }
-        for (var id : delta.removedTopics()) {
-            boolean wanted = told.topic(id).map(topic -> watcher.wants(topic.name())).orElse(false);
-            if (wanted) {
-                change.addRemovedTopicIds(UuidBytes.of(id));
-            }
-        }
+        difference.removedTopics().forEach(id -> change.addRemovedTopicIds(UuidBytes.of(id)));
         return change;
     }
 }

@@ -24,7 +24,6 @@ import io.kq.v1.ElectLeadersResponse;
 import io.kq.v1.ElectionType;
 import io.kq.v1.ListReassignmentsRequest;
 import io.kq.v1.ListReassignmentsResponse;
-import io.kq.v1.OngoingReassignment;
 import io.kq.v1.PartitionServiceGrpc.PartitionServiceImplBase;
 import io.kq.v1.PlanReassignmentsRequest;
 import io.kq.v1.PlanReassignmentsResponse;
@@ -35,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -116,27 +116,13 @@ public final class PartitionService extends PartitionServiceImplBase {
     @Override
     public void listReassignments(
             ListReassignmentsRequest request, StreamObserver<ListReassignmentsResponse> observer) {
-        Map<TopicPartition, PartitionImage> ongoing =
+        SortedMap<TopicPartition, PartitionImage> ongoing =
                 admin.partitions().reassignments(Access.current().context());
         Set<String> names =
                 topics(request.getTopicsList(), metadata.image()).stream()
                         .map(TopicImage::name)
                         .collect(Collectors.toSet());
-        ListReassignmentsResponse.Builder answer = ListReassignmentsResponse.newBuilder();
-        ongoing.forEach(
-                (id, partition) -> {
-                    if (names.contains(id.topic())) {
-                        answer.addReassignments(
-                                OngoingReassignment.newBuilder()
-                                        .setPartition(
-                                                PartitionCodec.ref(id.topic(), id.partition()))
-                                        .addAllReplicaIds(partition.replicas())
-                                        .addAllAddingIds(partition.adding())
-                                        .addAllRemovingIds(partition.removing())
-                                        .addAllIsrIds(partition.isr()));
-                    }
-                });
-        Answers.one(observer, answer.build());
+        Answers.one(observer, ReassignmentPages.page(request, ongoing, names::contains));
     }
 
     @Override

@@ -2,16 +2,12 @@ package io.kq.broker.rpc.admin;
 
 import io.grpc.stub.StreamObserver;
 import io.kq.broker.request.admin.AdminOperations;
-import io.kq.broker.request.admin.TopicCatalog;
 import io.kq.broker.request.admin.TopicCreator;
 import io.kq.broker.rpc.Answers;
-import io.kq.broker.rpc.PageToken;
 import io.kq.broker.rpc.UuidBytes;
 import io.kq.broker.rpc.access.Access;
 import io.kq.broker.rpc.forward.TopicCodec;
 import io.kq.metadata.MetadataSource;
-import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.image.TopicImage;
 import io.kq.v1.CreatePartitionsRequest;
 import io.kq.v1.CreatePartitionsResponse;
 import io.kq.v1.CreateTopicRequest;
@@ -25,10 +21,7 @@ import io.kq.v1.GetTopicResponse;
 import io.kq.v1.ListTopicsRequest;
 import io.kq.v1.ListTopicsResponse;
 import io.kq.v1.TopicServiceGrpc.TopicServiceImplBase;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.UUID;
 
 /** The gRPC service for topics. */
@@ -96,24 +89,8 @@ public final class TopicService extends TopicServiceImplBase {
 
     @Override
     public void listTopics(ListTopicsRequest request, StreamObserver<ListTopicsResponse> observer) {
-        int size = PageToken.size(request.getPageSize());
-        MetadataImage image = metadata.image();
-        String after = PageToken.parse(request.getPageToken());
-        List<TopicImage> found =
-                TopicCatalog.visible(
-                                Access.current().context(),
-                                candidates(request.getNamesList(), after, image))
-                        .filter(topic -> !(topic.internal() && request.getExcludeInternal()))
-                        .limit(size + 1L)
-                        .toList();
-        boolean more = found.size() > size;
-        List<TopicImage> page = more ? found.subList(0, size) : found;
-        ListTopicsResponse.Builder answer = ListTopicsResponse.newBuilder();
-        page.forEach(topic -> answer.addTopics(ImageCodec.topic(topic, image)));
-        if (more) {
-            answer.setNextPageToken(PageToken.after(page.get(page.size() - 1).name()));
-        }
-        Answers.one(observer, answer.build());
+        Answers.one(
+                observer, TopicPages.page(request, Access.current().context(), metadata.image()));
     }
 
     @Override
@@ -148,19 +125,5 @@ public final class TopicService extends TopicServiceImplBase {
                         CreatePartitionsResponse.newBuilder()
                                 .setTopic(ImageCodec.topic(topic, metadata.image()))
                                 .build());
-    }
-
-    private static Collection<TopicImage> candidates(
-            List<String> names, String after, MetadataImage image) {
-        if (names.isEmpty()) {
-            return after.isEmpty()
-                    ? image.topics().values()
-                    : image.topics().tailMap(after, false).values();
-        }
-        List<TopicImage> found = new ArrayList<>();
-        for (String name : new TreeSet<>(names).tailSet(after, after.isEmpty())) {
-            image.topic(name).ifPresent(found::add);
-        }
-        return found;
     }
 }

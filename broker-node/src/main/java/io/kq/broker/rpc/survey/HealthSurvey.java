@@ -118,7 +118,7 @@ public final class HealthSurvey {
                                                             () -> unresponsive.add(id)));
                             return new HealthFacts(
                                     local.nodeId(),
-                                    local.metadata().image(),
+                                    local.census().take(),
                                     reports,
                                     unresponsive,
                                     topicVisible);

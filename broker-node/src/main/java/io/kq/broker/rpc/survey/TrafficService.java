@@ -71,11 +71,11 @@ public final class TrafficService extends TrafficServiceImplBase {
                 image.brokers().keySet().stream().filter(image::isUp).map(this::ask).toList();
         return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
                 .thenApply(
-                        done -> {
-                            GetTrafficResponse.Builder answer = GetTrafficResponse.newBuilder();
-                            asked.forEach(one -> answer.addAllNodes(one.join()));
-                            return answer.build();
-                        });
+                        done ->
+                                TrafficLimit.fit(
+                                        asked.stream()
+                                                .flatMap(one -> one.join().stream())
+                                                .toList()));
     }
 
     private CompletableFuture<List<NodeTraffic>> ask(int id) {
