@@ -21,6 +21,7 @@ import io.kq.client.admin.ReplicaDescription;
 import io.kq.client.admin.SchemaRegistry;
 import io.kq.client.admin.TopicCreated;
 import io.kq.client.admin.TopicDescription;
+import io.kq.client.admin.TopicPage;
 import io.kq.client.admin.TrafficCounts;
 import io.kq.client.admin.TransactionDescription;
 import io.kq.client.admin.TransactionFilter;
@@ -138,6 +139,16 @@ final class AdminClient implements KqAdmin {
     @Override
     public CompletableFuture<List<TopicDescription>> listTopics() {
         return calls.listTopics();
+    }
+
+    @Override
+    public CompletableFuture<TopicPage> listTopicPage(String pageToken) {
+        return calls.listTopicPage(List.of(), pageToken);
+    }
+
+    @Override
+    public CompletableFuture<List<String>> listTopicNames(boolean includeInternal) {
+        return calls.listTopicNames(includeInternal);
     }
 
     @Override

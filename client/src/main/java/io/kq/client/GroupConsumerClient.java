@@ -203,6 +203,11 @@ final class GroupConsumerClient implements KqGroupConsumer {
             letGo(newest);
             followed = newest;
             starts.retain(newest.partitions().keySet());
+            // All at once: each topic that is added alone restarts the metadata stream.
+            newest.partitions().keySet().stream()
+                    .map(TopicPartition::topic)
+                    .distinct()
+                    .forEach(reader::follow);
         }
         if (starts.takeNews() || news || isTimeToTryAgain()) {
             begin(newest);

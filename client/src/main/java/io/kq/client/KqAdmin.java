@@ -21,6 +21,7 @@ import io.kq.client.admin.ReplicaDescription;
 import io.kq.client.admin.SchemaRegistry;
 import io.kq.client.admin.TopicCreated;
 import io.kq.client.admin.TopicDescription;
+import io.kq.client.admin.TopicPage;
 import io.kq.client.admin.TrafficCounts;
 import io.kq.client.admin.TransactionDescription;
 import io.kq.client.admin.TransactionFilter;
@@ -96,6 +97,26 @@ public interface KqAdmin extends AutoCloseable {
 
     /** All topics, sorted by name. */
     CompletableFuture<List<TopicDescription>> listTopics();
+
+    /**
+     * A page of {@link #listTopics}, for clusters whose partitions should not be in memory at once.
+     *
+     * @param pageToken empty for the first page
+     */
+    default CompletableFuture<TopicPage> listTopicPage(String pageToken) {
+        return listTopics().thenApply(all -> new TopicPage(all, ""));
+    }
+
+    /** The names of all topics, sorted. Their partitions are not transferred. */
+    default CompletableFuture<List<String>> listTopicNames(boolean includeInternal) {
+        return listTopics()
+                .thenApply(
+                        all ->
+                                all.stream()
+                                        .filter(topic -> includeInternal || !topic.internal())
+                                        .map(TopicDescription::name)
+                                        .toList());
+    }
 
     CompletableFuture<TopicDescription> describeTopic(String name);
 

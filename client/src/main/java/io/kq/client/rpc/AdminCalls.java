@@ -7,6 +7,7 @@ import io.kq.client.admin.NewTopic;
 import io.kq.client.admin.NodeAnswer;
 import io.kq.client.admin.TopicCreated;
 import io.kq.client.admin.TopicDescription;
+import io.kq.client.admin.TopicPage;
 import io.kq.client.admin.TrafficCounts;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.runtime.RandomSource;
@@ -21,9 +22,10 @@ import io.kq.v1.GetTopicRequest;
 import io.kq.v1.GetTrafficRequest;
 import io.kq.v1.ListBrokersRequest;
 import io.kq.v1.ListTopicsRequest;
+import io.kq.v1.ListTopicsResponse;
+import io.kq.v1.Topic;
 import io.kq.v1.TopicServiceGrpc;
 import io.kq.v1.TrafficServiceGrpc;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -121,31 +123,50 @@ public final class AdminCalls {
     }
 
     public CompletableFuture<List<TopicDescription>> listTopics() {
-        return listTopics(List.of(), new ArrayList<>(), "");
+        return listTopics(List.of());
+    }
+
+    private CompletableFuture<List<TopicDescription>> listTopics(List<String> names) {
+        return Pages.all(
+                token -> listTopicPage(names, token),
+                TopicPage::nextPageToken,
+                page -> page.topics().stream());
     }
 
     /**
-     * All pages.
+     * One page.
      *
      * @param names only these; empty: all
      */
-    private CompletableFuture<List<TopicDescription>> listTopics(
-            List<String> names, List<TopicDescription> before, String pageToken) {
-        ListTopicsRequest request =
-                ListTopicsRequest.newBuilder()
-                        .addAllNames(names)
-                        .setPageSize(PAGE_SIZE)
-                        .setPageToken(pageToken)
-                        .build();
-        return calls.call(TopicServiceGrpc.getListTopicsMethod(), request)
-                .thenCompose(
-                        page -> {
-                            page.getTopicsList()
-                                    .forEach(topic -> before.add(AdminMapping.topic(topic)));
-                            return page.getNextPageToken().isEmpty()
-                                    ? CompletableFuture.completedFuture(List.copyOf(before))
-                                    : listTopics(names, before, page.getNextPageToken());
-                        });
+    public CompletableFuture<TopicPage> listTopicPage(List<String> names, String pageToken) {
+        return calls.call(
+                        TopicServiceGrpc.getListTopicsMethod(),
+                        listing(pageToken).addAllNames(names).build())
+                .thenApply(
+                        page ->
+                                new TopicPage(
+                                        page.getTopicsList().stream()
+                                                .map(AdminMapping::topic)
+                                                .toList(),
+                                        page.getNextPageToken()));
+    }
+
+    /** What {@code KqAdmin.listTopicNames} says. */
+    public CompletableFuture<List<String>> listTopicNames(boolean includeInternal) {
+        return Pages.all(
+                token ->
+                        calls.call(
+                                TopicServiceGrpc.getListTopicsMethod(),
+                                listing(token)
+                                        .setExcludePartitions(true)
+                                        .setExcludeInternal(!includeInternal)
+                                        .build()),
+                ListTopicsResponse::getNextPageToken,
+                page -> page.getTopicsList().stream().map(Topic::getName));
+    }
+
+    private static ListTopicsRequest.Builder listing(String pageToken) {
+        return ListTopicsRequest.newBuilder().setPageSize(PAGE_SIZE).setPageToken(pageToken);
     }
 
     public CompletableFuture<TopicDescription> describeTopic(String name) {
@@ -161,7 +182,7 @@ public final class AdminCalls {
     }
 
     private CompletableFuture<Map<String, TopicDescription>> describePage(List<String> names) {
-        return listTopics(names, new ArrayList<>(), "")
+        return listTopics(names)
                 .thenApply(
                         topics ->
                                 topics.stream()
@@ -172,16 +193,26 @@ public final class AdminCalls {
     }
 
     public CompletableFuture<ClusterDescription> describeCluster() {
+        // An older node does not count the topics, so they have to be fetched.
         CompletableFuture<GetMetadataResponse> metadata =
-                calls.call(
-                        ClusterServiceGrpc.getGetMetadataMethod(),
-                        GetMetadataRequest.getDefaultInstance());
+                getMetadata(true)
+                        .thenCompose(
+                                brief ->
+                                        brief.hasTopicCount()
+                                                ? CompletableFuture.completedFuture(brief)
+                                                : getMetadata(false));
         return metadata.thenCompose(
                 cluster ->
                         calls.call(
                                         ClusterServiceGrpc.getListBrokersMethod(),
                                         ListBrokersRequest.getDefaultInstance())
                                 .thenApply(brokers -> AdminMapping.cluster(cluster, brokers)));
+    }
+
+    private CompletableFuture<GetMetadataResponse> getMetadata(boolean excludeTopics) {
+        return calls.call(
+                ClusterServiceGrpc.getGetMetadataMethod(),
+                GetMetadataRequest.newBuilder().setExcludeTopics(excludeTopics).build());
     }
 
     /** What {@code KqAdmin.traffic} says. */
@@ -198,10 +229,7 @@ public final class AdminCalls {
 
     /** What {@code KqAdmin.askNode} says. */
     public CompletableFuture<NodeAnswer> askNode() {
-        return calls.call(
-                        ClusterServiceGrpc.getGetMetadataMethod(),
-                        GetMetadataRequest.newBuilder().setExcludeTopics(true).build())
-                .thenApply(AdminMapping::answer);
+        return getMetadata(true).thenApply(AdminMapping::answer);
     }
 
     public CompletableFuture<ClusterDescription.Health> health() {

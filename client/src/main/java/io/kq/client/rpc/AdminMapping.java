@@ -111,7 +111,9 @@ final class AdminMapping {
                 metadata.getVersion(),
                 List.copyOf(described),
                 quorum(metadata.getCluster().getQuorum()),
-                metadata.getCluster().getTopicsCount(),
+                metadata.hasTopicCount()
+                        ? metadata.getTopicCount()
+                        : metadata.getCluster().getTopicsCount(),
                 brokers.getBrokersList().stream()
                         .map(BrokerDetail::getBroker)
                         .filter(Broker::getControllerOnly)

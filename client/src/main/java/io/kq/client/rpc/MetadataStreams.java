@@ -11,6 +11,7 @@ import io.kq.v1.WatchMetadataResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Opens {@code ClusterService.WatchMetadata} streams. On the loop. */
 public final class MetadataStreams implements MetadataFeed {
@@ -33,9 +34,21 @@ public final class MetadataStreams implements MetadataFeed {
                         loop, channels, node, ClusterServiceGrpc.getWatchMetadataMethod(), watch);
         watch.call = call;
         call.request(PREFETCH);
-        call.send(WatchMetadataRequest.newBuilder().addAllTopics(topics).build());
+        call.send(request(topics));
         call.halfClose();
         return call::cancel;
+    }
+
+    /**
+     * Nodes of version 0.1.0 ignore {@code exclude_topics} and take an empty list for all topics,
+     * so a watch of no topic also names one that cannot exist.
+     */
+    static WatchMetadataRequest request(Set<String> topics) {
+        return WatchMetadataRequest.newBuilder()
+                .addAllTopics(topics.isEmpty() ? Set.of("") : topics)
+                .setExcludeTopics(topics.isEmpty())
+                .setSplitUpdates(true)
+                .build();
     }
 
     private final class Watch implements StreamCall.Events<WatchMetadataResponse> {
@@ -43,6 +56,9 @@ public final class MetadataStreams implements MetadataFeed {
         private final NodeAddress node;
         private final Listener listener;
         private StreamCall<WatchMetadataRequest, WatchMetadataResponse> call;
+
+        /** The parts of an update whose last one has not arrived. */
+        private WatchMetadataResponse.@Nullable Builder partial;
 
         @SuppressWarnings("NullAway.Init") // set before the first event
         Watch(NodeAddress node, Listener listener) {
@@ -56,6 +72,20 @@ public final class MetadataStreams implements MetadataFeed {
         @Override
         public void onMessage(WatchMetadataResponse message) {
             call.request(1);
+            if (partial == null && !message.getHasMore()) {
+                onUpdate(message);
+                return;
+            }
+            // Merging concatenates the topics.
+            WatchMetadataResponse.Builder merged =
+                    partial == null ? message.toBuilder() : partial.mergeFrom(message);
+            partial = message.getHasMore() ? merged : null;
+            if (partial == null) {
+                onUpdate(merged.build());
+            }
+        }
+
+        private void onUpdate(WatchMetadataResponse message) {
             long version = message.getVersion();
             switch (message.getUpdateCase()) {
                 case SNAPSHOT -> {

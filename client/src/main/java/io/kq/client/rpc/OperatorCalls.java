@@ -31,6 +31,7 @@ import io.kq.v1.ExportMetadataRequest;
 import io.kq.v1.ListConfigChange;
 import io.kq.v1.ListOperation;
 import io.kq.v1.ListReassignmentsRequest;
+import io.kq.v1.ListReassignmentsResponse;
 import io.kq.v1.PartitionServiceGrpc;
 import io.kq.v1.PlanReassignmentsRequest;
 import io.kq.v1.RemoveVoterRequest;
@@ -177,14 +178,16 @@ public final class OperatorCalls {
     }
 
     public CompletableFuture<List<ReassignmentDescription>> listReassignments() {
-        return calls.call(
-                        PartitionServiceGrpc.getListReassignmentsMethod(),
-                        ListReassignmentsRequest.getDefaultInstance())
-                .thenApply(
-                        response ->
-                                response.getReassignmentsList().stream()
-                                        .map(OperatorMapping::reassignment)
-                                        .toList());
+        return Pages.all(
+                token ->
+                        calls.call(
+                                PartitionServiceGrpc.getListReassignmentsMethod(),
+                                ListReassignmentsRequest.newBuilder()
+                                        .setPageSize(Pages.SIZE)
+                                        .setPageToken(token)
+                                        .build()),
+                ListReassignmentsResponse::getNextPageToken,
+                page -> page.getReassignmentsList().stream().map(OperatorMapping::reassignment));
     }
 
     public CompletableFuture<SortedMap<TopicPartition, List<Integer>>> planReassignments(

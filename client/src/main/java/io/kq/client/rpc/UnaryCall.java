@@ -36,6 +36,9 @@ final class UnaryCall<Q, A> {
     /** A connection that is not ready for calls has failed when it was waited for so long. */
     private static final Duration CONNECT_MAX = Duration.ofSeconds(2);
 
+    /** Shared among hundreds of addresses, the search would leave none the time to connect. */
+    private static final int SEARCH_SHARES_MAX = 10;
+
     private static final Duration REFUSED_PAUSE_MIN = Duration.ofMillis(50);
     private static final Duration REFUSED_PAUSE_MAX = Duration.ofSeconds(1);
 
@@ -143,7 +146,9 @@ final class UnaryCall<Q, A> {
      */
     private Duration connectMax() {
         boolean searchingAgain = emptyRounds > 0 && refusal == null;
-        Duration share = (searchingAgain ? searchLeft() : searchMax()).dividedBy(round.size());
+        Duration share =
+                (searchingAgain ? searchLeft() : searchMax())
+                        .dividedBy(Math.min(round.size(), SEARCH_SHARES_MAX));
         return share.compareTo(CONNECT_MAX) < 0 ? share : CONNECT_MAX;
     }
 
