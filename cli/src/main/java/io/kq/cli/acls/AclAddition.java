@@ -3,7 +3,6 @@ package io.kq.cli.acls;
 import io.kq.cli.shell.Explanation;
 import io.kq.cli.shell.Session;
 import io.kq.client.admin.AclsCreated;
-import io.kq.client.admin.TopicDescription;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.Suggestion;
 import io.kq.protocol.acl.AclBinding;
@@ -79,10 +78,7 @@ final class AclAddition {
         if (named.isEmpty()) {
             return;
         }
-        List<String> topics =
-                session.await(session.admin().listTopics()).stream()
-                        .map(TopicDescription::name)
-                        .toList();
+        List<String> topics = session.await(session.admin().listTopicNames(true));
         for (String name : named) {
             Suggestion.nearest(name, topics)
                     .ifPresent(

@@ -8,10 +8,14 @@ import io.kq.cli.shell.Session;
 import io.kq.cli.shell.Shell;
 import io.kq.cli.shell.Terminal;
 import io.kq.client.admin.ClusterDescription;
+import io.kq.client.admin.ClusterDescription.BrokerDescription;
 import io.kq.client.admin.ClusterDescription.Health;
 import io.kq.client.admin.ClusterDescription.Quorum;
 import io.kq.client.admin.ClusterDescription.Voter;
 import io.kq.client.admin.HealthReport;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.ArgGroup;
@@ -33,6 +37,8 @@ import picocli.CommandLine.Command;
             "  kq cluster status -o json"
         })
 public final class ClusterStatusCommand implements Callable<Integer> {
+
+    private static final int BROKERS_MAX = 30;
 
     private final Shell shell;
 
@@ -91,7 +97,7 @@ public final class ClusterStatusCommand implements Callable<Integer> {
                     "  no metadata leader: the states below are the last known; brokers without"
                             + " DISK-USED do not respond");
         }
-        BrokerTable.print(terminal, cluster.brokers());
+        printBrokers(session, cluster.brokers());
         terminal.println(
                 "PARTITIONS "
                         + health.partitionCount()
@@ -102,6 +108,36 @@ public final class ClusterStatusCommand implements Callable<Integer> {
                         + " under-replicated, "
                         + health.underMinIsrCount()
                         + " under min ISR");
+    }
+
+    /** Of a large cluster only the first brokers, and first those that need attention. */
+    private static void printBrokers(Session session, List<BrokerDescription> brokers) {
+        Terminal terminal = session.terminal();
+        if (brokers.size() <= BROKERS_MAX || session.format() == OutputFormat.WIDE) {
+            BrokerTable.print(terminal, brokers);
+            return;
+        }
+        BrokerTable.print(
+                terminal,
+                brokers.stream()
+                        .sorted(
+                                Comparator.comparing(BrokerDescription::up)
+                                        .thenComparing(ClusterStatusCommand::isHealthy))
+                        .limit(BROKERS_MAX)
+                        .toList());
+        terminal.println(
+                String.format(
+                        Locale.ROOT,
+                        "... and %d more brokers; %d of %d are up (-o wide lists all)",
+                        brokers.size() - BROKERS_MAX,
+                        brokers.stream().filter(BrokerDescription::up).count(),
+                        brokers.size()));
+    }
+
+    private static boolean isHealthy(BrokerDescription broker) {
+        return !broker.draining()
+                && broker.underReplicatedCount() == 0
+                && !broker.directories().isEmpty();
     }
 
     private static String metadata(Quorum quorum) {

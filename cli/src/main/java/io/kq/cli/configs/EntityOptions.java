@@ -5,7 +5,6 @@ import io.kq.cli.shell.Session;
 import io.kq.client.admin.ClusterDescription.BrokerDescription;
 import io.kq.client.admin.ConfigResource;
 import io.kq.client.admin.GroupListing;
-import io.kq.client.admin.TopicDescription;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.quota.QuotaEntity;
 import java.util.ArrayList;
@@ -169,8 +168,7 @@ final class EntityOptions {
         }
         return switch (type) {
             case TOPIC ->
-                    session.await(session.admin().listTopics()).stream()
-                            .map(TopicDescription::name)
+                    session.await(session.admin().listTopicNames(true)).stream()
                             .map(ConfigResource::topic)
                             .toList();
             case GROUP ->

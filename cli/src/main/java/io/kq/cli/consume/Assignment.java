@@ -128,8 +128,7 @@ final class Assignment implements ReadPartitions {
         if (include == null) {
             return List.of();
         }
-        return session.await(session.admin().listTopics()).stream()
-                .filter(topic -> !topic.internal() && include.matcher(topic.name()).matches())
+        return MatchingTopics.describe(session, include).stream()
                 .flatMap(Assignment::partitions)
                 .toList();
     }

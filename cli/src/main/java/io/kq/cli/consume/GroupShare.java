@@ -13,6 +13,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -50,23 +51,19 @@ final class GroupShare implements ReadPartitions {
     @Override
     public void start() {
         atTheStart = new HashSet<>();
-        for (TopicDescription found : session.await(session.admin().listTopics())) {
-            Pattern pattern = include;
-            boolean wanted =
-                    pattern == null
-                            ? found.name().equals(topic)
-                            : !found.internal() && pattern.matcher(found.name()).matches();
-            if (wanted) {
-                IntStream.range(0, found.partitions().size())
-                        .forEach(i -> atTheStart.add(new TopicPartition(found.name(), i)));
-            }
-        }
         String name = topic;
+        Pattern pattern = include;
+        for (TopicDescription found :
+                pattern == null
+                        ? MatchingTopics.describe(session, List.of(String.valueOf(name)))
+                        : MatchingTopics.describe(session, pattern)) {
+            IntStream.range(0, found.partitions().size())
+                    .forEach(i -> atTheStart.add(new TopicPartition(found.name(), i)));
+        }
         if (name != null && atTheStart.isEmpty()) {
             throw Explanation.noTopic(
                     session, name, "kq topics --create --topic " + name + " --partitions 3");
         }
-        Pattern pattern = include;
         consumer.subscribe(
                 pattern == null
                         ? Subscription.topics(String.valueOf(name))

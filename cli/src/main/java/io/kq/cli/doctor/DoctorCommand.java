@@ -5,6 +5,7 @@ import io.kq.cli.doctor.bundle.SupportBundle;
 import io.kq.cli.doctor.check.Checks;
 import io.kq.cli.doctor.facts.Facts;
 import io.kq.cli.doctor.survey.Survey;
+import io.kq.cli.doctor.survey.SurveyLimits;
 import io.kq.cli.failure.CommandFailure;
 import io.kq.cli.failure.ExitCode;
 import io.kq.cli.shell.GlobalOptions;
@@ -74,6 +75,13 @@ public final class DoctorCommand implements Callable<Integer> {
         @Nullable Path config;
 
         @Option(
+                names = "--full",
+                description =
+                        "In a large cluster, try every broker's address, check every partition and"
+                            + " print every finding. Allow for it with --request-timeout.")
+        boolean full;
+
+        @Option(
                 names = "--bundle",
                 paramLabel = "FILE",
                 description = "Write a support bundle to this zip file.")
@@ -109,13 +117,17 @@ public final class DoctorCommand implements Callable<Integer> {
                 bundle(options.bundle).write(shell, session, runner);
                 return ExitCode.OK;
             }
+            SurveyLimits limits = options.full ? SurveyLimits.NONE : SurveyLimits.DEFAULT;
             Survey survey =
                     new Survey(
-                            shell.clients(), session.settings().client(), shell.terminal().clock());
+                            shell.clients(),
+                            session.settings().client(),
+                            shell.terminal().clock(),
+                            limits);
             Facts facts =
                     survey.take(
                             Optional.ofNullable(options.config), shell.terminal().environment());
-            DoctorReport report = new DoctorReport(facts, Checks.all(facts));
+            DoctorReport report = new DoctorReport(facts, Checks.all(facts), limits);
             if (session.format().isJson()) {
                 session.terminal().println(report.json());
             } else {

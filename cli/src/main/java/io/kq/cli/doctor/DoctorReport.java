@@ -4,12 +4,12 @@ import io.kq.cli.doctor.check.Checks;
 import io.kq.cli.doctor.check.ClusterState;
 import io.kq.cli.doctor.check.Finding;
 import io.kq.cli.doctor.facts.Facts;
+import io.kq.cli.doctor.survey.SurveyLimits;
 import io.kq.cli.failure.ExitCode;
 import io.kq.cli.shell.JsonText;
 import io.kq.cli.shell.Session;
 import io.kq.cli.shell.Terminal;
 import io.kq.client.admin.ClusterDescription;
-import io.kq.client.admin.TopicDescription;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,12 +18,15 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** What the checks came to, for people and for programs. */
-record DoctorReport(Facts facts, List<Checks.Result> results) {
+record DoctorReport(Facts facts, List<Checks.Result> results, SurveyLimits limits) {
 
     private static final String COMMAND = "kq ";
 
     /** Behind an indent of two. */
     private static final int COLUMNS = 78;
+
+    /** Findings that the text explains, the worst first. */
+    private static final int FINDINGS_MAX = 30;
 
     /** What could not be looked at is not well either. */
     private ClusterState state() {
@@ -43,7 +46,12 @@ record DoctorReport(Facts facts, List<Checks.Result> results) {
     void print(Session session) {
         Terminal terminal = session.terminal();
         terminal.println(state().colored(state().name(), session.color()) + "  " + what());
-        for (Finding finding : Checks.found(results)) {
+        List<Finding> found = Checks.found(results);
+        int shown =
+                limits.equals(SurveyLimits.NONE)
+                        ? found.size()
+                        : Math.min(found.size(), FINDINGS_MAX);
+        for (Finding finding : found.subList(0, shown)) {
             terminal.println("");
             String severity = finding.severity().name();
             String problem = fitted(terminal, severity + ": " + finding.problem());
@@ -54,8 +62,39 @@ record DoctorReport(Facts facts, List<Checks.Result> results) {
             finding.next().forEach(step -> terminal.println("  next: " + addressed(session, step)));
         }
         terminal.println("");
+        if (shown < found.size()) {
+            terminal.println(
+                    "not shown: "
+                            + (found.size() - shown)
+                            + " more finding(s); --full or -o json lists all");
+        }
         printFine(terminal);
         printUnknown(terminal);
+        samples().forEach(sample -> terminal.println("sampled: " + sample + "; --full checks all"));
+    }
+
+    /** The checks that looked at only a part of the cluster. */
+    private List<String> samples() {
+        List<String> samples = new ArrayList<>();
+        if (facts.nodes().size() > limits.addressesMax()) {
+            samples.add(
+                    "addresses and clocks of "
+                            + limits.addressesMax()
+                            + " of "
+                            + facts.nodes().size()
+                            + " nodes");
+        }
+        int listed = listedPartitionCount();
+        if (listed >= limits.partitionsMax()) {
+            samples.add("leaders and transactions of the first " + listed + " partitions");
+        }
+        return samples;
+    }
+
+    private int listedPartitionCount() {
+        return facts.topics().value().orElse(List.of()).stream()
+                .mapToInt(topic -> topic.partitions().size())
+                .sum();
     }
 
     /** A person gets lines that end between words, a program each sentence on one. */
@@ -85,8 +124,14 @@ record DoctorReport(Facts facts, List<Checks.Result> results) {
             return "no cluster found";
         }
         ClusterDescription cluster = facts.cluster().value().get();
-        List<TopicDescription> topics = facts.topics().value().orElse(List.of());
-        int partitions = topics.stream().mapToInt(topic -> topic.partitions().size()).sum();
+        int listed = listedPartitionCount();
+        int partitions =
+                listed < limits.partitionsMax() && facts.topics().isKnown()
+                        ? listed
+                        : facts.health()
+                                .value()
+                                .map(report -> report.summary().partitionCount())
+                                .orElse(listed);
         return "cluster "
                 + cluster.clusterId()
                 + ": "
@@ -150,6 +195,9 @@ record DoctorReport(Facts facts, List<Checks.Result> results) {
         json.name("clusterId")
                 .value(facts.cluster().value().map(ClusterDescription::clusterId).orElse(null));
         json.name("checks").array(results, result -> write(json, result));
+        if (!samples().isEmpty()) {
+            json.name("sampled").array(samples(), json::value);
+        }
         return json.endObject().toString();
     }
 

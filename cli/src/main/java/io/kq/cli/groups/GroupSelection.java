@@ -7,12 +7,18 @@ import io.kq.client.admin.GroupListing;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.Suggestion;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Option;
 
 /** Which groups are meant. */
 final class GroupSelection {
+
+    private static final int IN_FLIGHT_MAX = 32;
 
     @Option(
             names = {"-g", "--group"},
@@ -59,9 +65,15 @@ final class GroupSelection {
     /** All that are meant; one that was named and is not there is an error. */
     List<GroupDescription> describe(Session session) {
         List<GroupDescription> described = new ArrayList<>();
-        for (String name : names(session)) {
+        List<String> names = names(session);
+        Deque<CompletableFuture<GroupDescription>> asked = new ArrayDeque<>();
+        Iterator<String> unasked = names.iterator();
+        for (String name : names) {
+            while (unasked.hasNext() && asked.size() < IN_FLIGHT_MAX) {
+                asked.add(session.admin().describeGroup(unasked.next()));
+            }
             try {
-                described.add(session.await(session.admin().describeGroup(name)));
+                described.add(session.await(asked.remove()));
             } catch (RejectedException e) {
                 if (e.code() != ErrorCode.GROUP_NOT_FOUND) {
                     throw e;

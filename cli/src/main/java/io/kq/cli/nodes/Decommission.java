@@ -111,8 +111,8 @@ final class Decommission {
     /** Nobody could copy a partition that nobody leads: it would be waited for without an end. */
     private void requireSources() {
         SortedMap<TopicPartition, PartitionDescription> stuck =
-                PartitionLookup.describeAll(session);
-        stuck.values().removeIf(p -> p.leader() >= 0 || !p.replicas().contains(node));
+                PartitionLookup.describeAll(
+                        session, p -> p.leader() < 0 && p.replicas().contains(node));
         if (!stuck.isEmpty()) {
             throw CommandFailure.of(
                             ErrorCode.NO_LEADER,
@@ -132,7 +132,8 @@ final class Decommission {
     /** A node that is drained or down is never in sync: that would be waited for without an end. */
     private void requireTargets(
             SortedMap<TopicPartition, List<Integer>> plan, ClusterDescription cluster) {
-        SortedMap<TopicPartition, PartitionDescription> now = PartitionLookup.describeAll(session);
+        SortedMap<TopicPartition, PartitionDescription> now =
+                PartitionLookup.describeTopicsOf(session, plan.keySet());
         for (BrokerDescription broker : cluster.brokers()) {
             List<TopicPartition> waiting =
                     plan.entrySet().stream()

@@ -4,6 +4,7 @@ import io.kq.cli.failure.ExitCode;
 import io.kq.cli.shell.GlobalOptions;
 import io.kq.cli.shell.JsonText;
 import io.kq.cli.shell.OutputFormat;
+import io.kq.cli.shell.PagedTopics;
 import io.kq.cli.shell.Session;
 import io.kq.cli.shell.Shell;
 import io.kq.cli.shell.Terminal;
@@ -11,7 +12,6 @@ import io.kq.cli.shell.TextTable;
 import io.kq.client.admin.ClusterDescription;
 import io.kq.client.admin.ClusterDescription.BrokerDescription;
 import io.kq.client.admin.HealthReport;
-import io.kq.client.admin.TopicDescription;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -69,10 +69,10 @@ public final class NodeStatusCommand implements Callable<Integer> {
         ClusterDescription cluster = session.await(session.admin().describeCluster());
         List<BrokerDescription> nodes =
                 node.isGiven() ? List.of(node.of(session, cluster)) : cluster.brokers();
-        List<TopicDescription> topics = session.await(session.admin().listTopics());
+        StopCounts counts = new StopCounts(new PagedTopics(session));
         HealthReport health = session.await(report);
         Function<BrokerDescription, StopEffect> effects =
-                one -> StopEffect.of(one.id(), cluster.quorum(), health, topics);
+                one -> StopEffect.of(one.id(), cluster.quorum(), health, counts);
         print(session, nodes, effects);
         if (cluster.quorum().leader() < 0 || health.stale()) {
             session.notice(

@@ -3,11 +3,7 @@ package io.kq.cli.nodes;
 import io.kq.client.admin.ClusterDescription.Quorum;
 import io.kq.client.admin.HealthReport;
 import io.kq.client.admin.HealthReport.RaftGroup;
-import io.kq.client.admin.TopicDescription;
-import io.kq.client.admin.TopicDescription.PartitionDescription;
-import java.util.Collection;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * What partitions on a node come to if it stops now.
@@ -30,27 +26,7 @@ record StopEffect(
         List<Integer> shards,
         boolean known) {
 
-    static StopEffect of(
-            int node, Quorum quorum, HealthReport health, Collection<TopicDescription> topics) {
-        int arriving = 0;
-        int leaving = 0;
-        int offline = 0;
-        int readOnly = 0;
-        for (TopicDescription topic : topics) {
-            for (PartitionDescription partition : topic.partitions()) {
-                arriving += partition.adding().contains(node) ? 1 : 0;
-                leaving += partition.removing().contains(node) ? 1 : 0;
-                if (!partition.isr().contains(node) && !partition.elr().contains(node)) {
-                    continue;
-                }
-                List<Integer> inSync = partition.isr().stream().filter(i -> i != node).toList();
-                boolean led =
-                        Stream.concat(inSync.stream(), partition.elr().stream())
-                                .anyMatch(id -> id != node && !partition.offline().contains(id));
-                offline += led ? 0 : 1;
-                readOnly += led && inSync.size() < topic.minInsyncReplicas(partition) ? 1 : 0;
-            }
-        }
+    static StopEffect of(int node, Quorum quorum, HealthReport health, StopCounts counts) {
         boolean known = quorum.leader() >= 0 && !health.stale();
         List<RaftGroup> needing =
                 health.raftGroups().stream()
@@ -64,7 +40,13 @@ record StopEffect(
         List<Integer> shards =
                 needing.stream().filter(RaftGroup::isShard).map(RaftGroup::shard).toList();
         return new StopEffect(
-                arriving, leaving, offline, readOnly, known && majority, shards, known);
+                counts.arriving(node),
+                counts.leaving(node),
+                counts.offline(node),
+                counts.readOnly(node),
+                known && majority,
+                shards,
+                known);
     }
 
     private static boolean keepsMajority(int node, Quorum quorum) {

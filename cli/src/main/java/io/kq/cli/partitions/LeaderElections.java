@@ -59,7 +59,8 @@ final class LeaderElections {
         SortedMap<TopicPartition, PartitionDescription> leaderless =
                 new TreeMap<>(
                         all
-                                ? PartitionLookup.describeAll(session)
+                                ? PartitionLookup.describeAll(
+                                        session, partition -> partition.leader() < 0)
                                 : PartitionLookup.describe(session, partitions));
         leaderless.values().removeIf(partition -> partition.leader() >= 0);
         if (leaderless.isEmpty()) {

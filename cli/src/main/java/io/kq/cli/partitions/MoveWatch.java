@@ -139,7 +139,8 @@ public final class MoveWatch {
 
     /** Those of a topic that was deleted meanwhile are nowhere, which is fine. */
     private void requireTargets(SortedMap<TopicPartition, List<Integer>> targets) {
-        SortedMap<TopicPartition, PartitionDescription> now = PartitionLookup.describeAll(session);
+        SortedMap<TopicPartition, PartitionDescription> now =
+                PartitionLookup.describeTopicsOf(session, targets.keySet());
         List<TopicPartition> others =
                 targets.entrySet().stream()
                         .filter(

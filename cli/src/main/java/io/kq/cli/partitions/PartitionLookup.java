@@ -2,6 +2,7 @@ package io.kq.cli.partitions;
 
 import io.kq.cli.failure.CommandFailure;
 import io.kq.cli.shell.Explanation;
+import io.kq.cli.shell.PagedTopics;
 import io.kq.cli.shell.Session;
 import io.kq.client.admin.TopicDescription;
 import io.kq.client.admin.TopicDescription.PartitionDescription;
@@ -9,12 +10,16 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import java.util.Collection;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Finds what was named on the command line or in a file, or says that it is not there. */
 public final class PartitionLookup {
+
+    private static final int NAMES_MAX = 100;
 
     private PartitionLookup() {}
 
@@ -56,19 +61,37 @@ public final class PartitionLookup {
         return found;
     }
 
-    /** All that there are. */
-    public static SortedMap<TopicPartition, PartitionDescription> describeAll(Session session) {
+    /** Those partitions of the whole cluster that are wanted; the others are not kept in memory. */
+    public static SortedMap<TopicPartition, PartitionDescription> describeAll(
+            Session session, Predicate<PartitionDescription> wanted) {
+        return select(new PagedTopics(session), wanted);
+    }
+
+    /** All partitions of those topics of {@code named} that still exist. */
+    public static SortedMap<TopicPartition, PartitionDescription> describeTopicsOf(
+            Session session, Collection<TopicPartition> named) {
+        List<String> topics = named.stream().map(TopicPartition::topic).distinct().toList();
+        return select(session.await(session.admin().describeTopics(topics)).values(), any -> true);
+    }
+
+    private static SortedMap<TopicPartition, PartitionDescription> select(
+            Iterable<TopicDescription> topics, Predicate<PartitionDescription> wanted) {
         SortedMap<TopicPartition, PartitionDescription> found = new TreeMap<>();
-        for (TopicDescription topic : session.await(session.admin().listTopics())) {
-            topic.partitions()
+        for (TopicDescription topic : topics) {
+            topic.partitions().stream()
+                    .filter(wanted)
                     .forEach(p -> found.put(new TopicPartition(topic.name(), p.index()), p));
         }
         return found;
     }
 
-    /** {@code t-0, t-1}. */
+    /** {@code t-0, t-1}; after a hundred, {@code and 7 more}. */
     public static String names(Collection<TopicPartition> partitions) {
-        return partitions.stream().map(TopicPartition::toString).collect(Collectors.joining(", "));
+        int more = partitions.size() - NAMES_MAX;
+        return partitions.stream()
+                .limit(NAMES_MAX)
+                .map(TopicPartition::toString)
+                .collect(Collectors.joining(", ", "", more > 0 ? " and " + more + " more" : ""));
     }
 
     /** {@code 0,1,2}. */

@@ -1,7 +1,6 @@
 package io.kq.cli.shell;
 
 import io.kq.cli.failure.CommandFailure;
-import io.kq.client.admin.TopicDescription;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.Suggestion;
@@ -249,9 +248,7 @@ public final class Explanation {
     /** A suggestion is worth one more call, and never a second failure. */
     private static List<String> topicNames(Session session) {
         try {
-            return session.await(session.admin().listTopics()).stream()
-                    .map(TopicDescription::name)
-                    .toList();
+            return session.await(session.admin().listTopicNames(true));
         } catch (RejectedException e) {
             return List.of();
         }

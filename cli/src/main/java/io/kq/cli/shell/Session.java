@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,17 +130,28 @@ public final class Session implements AutoCloseable {
      * @param write an object for one of them
      */
     public <T> void printJson(String name, Collection<T> things, BiConsumer<JsonText, T> write) {
+        printJson(name, things.stream(), write);
+    }
+
+    /** The same, printed as the stream is read. If it fails midway, the document is not closed. */
+    public <T> void printJson(String name, Stream<T> things, BiConsumer<JsonText, T> write) {
         if (format == OutputFormat.JSON) {
             JsonText json = new JsonText();
-            json.beginObject().name(name).array(things, thing -> write.accept(json, thing));
-            terminal().println(markStale(json).endObject().toString());
+            json.beginObject().name(name).beginArray();
+            things.forEachOrdered(
+                    thing -> {
+                        write.accept(json, thing);
+                        terminal().print(json.take());
+                    });
+            terminal().println(markStale(json.endArray()).endObject().toString());
             return;
         }
-        for (T thing : things) {
-            JsonText json = new JsonText();
-            write.accept(json, thing);
-            terminal().println(json.toString());
-        }
+        things.forEachOrdered(
+                thing -> {
+                    JsonText json = new JsonText();
+                    write.accept(json, thing);
+                    terminal().println(json.toString());
+                });
     }
 
     /** Runs a read that prints a node's copy of the metadata, and warns if that may be stale. */

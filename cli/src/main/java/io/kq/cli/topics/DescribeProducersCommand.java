@@ -76,7 +76,7 @@ public final class DescribeProducersCommand implements Callable<Integer> {
                 Session.open(
                         shell, global, OutputFormat.TABLE, OutputFormat.JSON, OutputFormat.JSONL)) {
             List<ProducerDescription> producers = new ArrayList<>();
-            for (TopicDescription topic : selection.require(session)) {
+            for (TopicDescription topic : selection.require(session).toList()) {
                 for (TopicPartition partition : partitions(topic)) {
                     producers.addAll(session.await(session.admin().listProducers(partition)));
                 }

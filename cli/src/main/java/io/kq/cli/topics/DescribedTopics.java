@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * {@code --describe}, in the lines of Kafka 2.7: a line for the topic, then one for each partition,
@@ -17,20 +18,15 @@ final class DescribedTopics {
 
     private DescribedTopics() {}
 
-    static void print(Session session, List<TopicDescription> topics, DescribeFilter filter) {
+    static void print(Session session, Stream<TopicDescription> topics, DescribeFilter filter) {
         Terminal terminal = session.terminal();
-        List<TopicDescription> shown =
-                topics.stream().filter(filter::accepts).map(t -> filtered(t, filter)).toList();
+        Stream<TopicDescription> shown =
+                topics.filter(filter::accepts).map(t -> filtered(t, filter));
         switch (session.format()) {
             case JSON, JSONL ->
                     TopicJson.print(
                             session,
-                            shown.stream()
-                                    .filter(
-                                            t ->
-                                                    !filter.ofPartitions()
-                                                            || !t.partitions().isEmpty())
-                                    .toList());
+                            shown.filter(t -> !filter.ofPartitions() || !t.partitions().isEmpty()));
             case NAME -> shown.forEach(topic -> terminal.println(topic.name()));
             case TABLE -> shown.forEach(topic -> print(terminal, topic, filter, false));
             case WIDE -> shown.forEach(topic -> print(terminal, topic, filter, true));

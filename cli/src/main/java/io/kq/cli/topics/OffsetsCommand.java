@@ -12,10 +12,10 @@ import io.kq.cli.shell.Terminal;
 import io.kq.client.KqAdmin;
 import io.kq.client.KqConsumer.Position;
 import io.kq.client.admin.TopicDescription;
-import io.kq.client.admin.TopicDescription.PartitionDescription;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.TopicPartition;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,6 +24,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -46,6 +47,9 @@ import picocli.CommandLine.Option;
             "  kq offsets --time 2026-11-22T10:00:00Z -o json"
         })
 public final class OffsetsCommand implements Callable<Integer> {
+
+    /** Fits into one message, also with the longest topic names. */
+    private static final int BATCH_PARTITIONS_MAX = 10_000;
 
     private final Shell shell;
 
@@ -104,26 +108,48 @@ public final class OffsetsCommand implements Callable<Integer> {
             TopicSelection selection = new TopicSelection();
             selection.topic = options.topic;
             selection.excludeInternal = options.excludeInternal;
-            Set<TopicPartition> asked = new HashSet<>();
-            for (TopicDescription topic : selection.require(session)) {
-                for (PartitionDescription partition : topic.partitions()) {
-                    asked.add(new TopicPartition(topic.name(), partition.index()));
-                }
-            }
-            asked.removeIf(wanted.negate());
-            if (asked.isEmpty() && options.topicPartitions != null) {
+            Iterator<TopicPartition> asked =
+                    selection
+                            .require(session)
+                            .flatMap(OffsetsCommand::partitionsOf)
+                            .filter(wanted)
+                            .iterator();
+            if (!asked.hasNext() && options.topicPartitions != null) {
                 throw CommandFailure.of(
                                 ErrorCode.PARTITION_NOT_FOUND,
                                 "No partition matches '" + options.topicPartitions + "'.")
                         .next("kq topics --describe");
             }
-            Map<TopicPartition, Long> offsets =
-                    asked.isEmpty() ? Map.of() : session.await(lookup.find(session.admin(), asked));
-            Map<TopicPartition, Long> known = new TreeMap<>(offsets);
-            known.values().removeIf(offset -> offset < 0);
-            print(session, known);
+            print(
+                    session,
+                    batches(asked)
+                            .map(
+                                    batch ->
+                                            new TreeMap<>(
+                                                    session.await(
+                                                            lookup.find(session.admin(), batch))))
+                            .flatMap(offsets -> offsets.entrySet().stream())
+                            .filter(offset -> offset.getValue() >= 0));
         }
         return ExitCode.OK;
+    }
+
+    private static Stream<TopicPartition> partitionsOf(TopicDescription topic) {
+        return topic.partitions().stream()
+                .map(one -> new TopicPartition(topic.name(), one.index()));
+    }
+
+    private static Stream<Set<TopicPartition>> batches(Iterator<TopicPartition> partitions) {
+        return Stream.iterate(
+                batch(partitions), batch -> !batch.isEmpty(), previous -> batch(partitions));
+    }
+
+    private static Set<TopicPartition> batch(Iterator<TopicPartition> partitions) {
+        Set<TopicPartition> batch = new HashSet<>();
+        while (batch.size() < BATCH_PARTITIONS_MAX && partitions.hasNext()) {
+            batch.add(partitions.next());
+        }
+        return batch;
     }
 
     private Predicate<TopicPartition> wanted() {
@@ -169,31 +195,23 @@ public final class OffsetsCommand implements Callable<Integer> {
         return partitions;
     }
 
-    private static void print(Session session, Map<TopicPartition, Long> offsets) {
+    private static void print(Session session, Stream<Map.Entry<TopicPartition, Long>> offsets) {
         Terminal terminal = session.terminal();
         switch (session.format()) {
-            case JSON -> {
-                JsonText json = new JsonText();
-                json.beginObject().name("offsets").beginArray();
-                offsets.forEach((partition, offset) -> write(json, partition, offset));
-                terminal.println(json.endArray().endObject().toString());
-            }
-            case JSONL ->
-                    offsets.forEach(
-                            (partition, offset) -> {
-                                JsonText json = new JsonText();
-                                write(json, partition, offset);
-                                terminal.println(json.toString());
-                            });
+            case JSON, JSONL ->
+                    session.printJson(
+                            "offsets",
+                            offsets,
+                            (json, one) -> write(json, one.getKey(), one.getValue()));
             case TABLE, WIDE, NAME ->
                     offsets.forEach(
-                            (partition, offset) ->
+                            one ->
                                     terminal.println(
-                                            partition.topic()
+                                            one.getKey().topic()
                                                     + ":"
-                                                    + partition.partition()
+                                                    + one.getKey().partition()
                                                     + ":"
-                                                    + offset));
+                                                    + one.getValue()));
         }
     }
 

@@ -14,6 +14,7 @@ import io.kq.client.admin.TopicDescription;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -65,14 +66,19 @@ public final class ReplicasCommand implements Callable<Integer> {
                 Session.open(
                         shell, global, OutputFormat.TABLE, OutputFormat.JSON, OutputFormat.JSONL)) {
             List<String> topics = topics(session);
-            List<ReplicaDescription> replicas = new ArrayList<>();
-            for (int broker : brokers(session)) {
-                replicas.addAll(session.await(session.admin().listReplicas(broker, topics)));
-            }
+            Stream<ReplicaDescription> replicas =
+                    brokers(session).stream()
+                            .flatMap(
+                                    broker ->
+                                            session
+                                                    .await(
+                                                            session.admin()
+                                                                    .listReplicas(broker, topics))
+                                                    .stream());
             if (session.format().isJson()) {
                 session.printJson("replicas", replicas, ReplicasCommand::write);
             } else {
-                table(replicas).print(session.terminal());
+                table(replicas.toList()).print(session.terminal());
             }
         }
         return ExitCode.OK;
@@ -85,7 +91,7 @@ public final class ReplicasCommand implements Callable<Integer> {
         }
         TopicSelection selection = new TopicSelection();
         selection.topic = options.topic;
-        return selection.require(session).stream().map(TopicDescription::name).toList();
+        return selection.require(session).map(TopicDescription::name).toList();
     }
 
     private List<Integer> brokers(Session session) {

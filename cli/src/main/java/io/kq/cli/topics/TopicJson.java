@@ -5,6 +5,7 @@ import io.kq.cli.shell.Session;
 import io.kq.client.admin.TopicDescription;
 import io.kq.client.admin.TopicDescription.PartitionDescription;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Topics as JSON; {@code schema/topic.json} says what is in it. */
 final class TopicJson {
@@ -13,6 +14,11 @@ final class TopicJson {
 
     /** {@code {"topics":[...]}}, or a topic a line. */
     static void print(Session session, List<TopicDescription> topics) {
+        session.printJson("topics", topics, TopicJson::write);
+    }
+
+    /** The same, printed as the stream is read. */
+    static void print(Session session, Stream<TopicDescription> topics) {
         session.printJson("topics", topics, TopicJson::write);
     }
 

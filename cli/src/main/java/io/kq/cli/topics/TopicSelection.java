@@ -2,14 +2,23 @@ package io.kq.cli.topics;
 
 import io.kq.cli.failure.CommandFailure;
 import io.kq.cli.shell.Explanation;
+import io.kq.cli.shell.PagedTopics;
 import io.kq.cli.shell.Session;
 import io.kq.client.admin.TopicDescription;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicName;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -18,6 +27,8 @@ import picocli.CommandLine.Option;
  * could be a name is a name and never an expression: {@code a.b} must not delete {@code a_b}.
  */
 final class TopicSelection {
+
+    private static final int DESCRIBED_AT_ONCE = 100;
 
     @Option(
             names = {"-t", "--topic"},
@@ -36,15 +47,31 @@ final class TopicSelection {
                     "With --describe, --alter, --delete: succeed if the topic does not exist.")
     boolean ifExists;
 
-    /** What there is of it, by name; nothing is no error. */
-    List<TopicDescription> find(Session session) {
+    /** The selected topics, sorted by name, fetched as the stream is read; nothing is no error. */
+    Stream<TopicDescription> find(Session session) {
         String typed = topic;
         if (typed == null) {
-            return matching(session, null);
+            return new PagedTopics(session)
+                    .stream().filter(one -> !(excludeInternal && one.internal()));
         }
-        if (isExpression(typed)) {
-            return matching(session, pattern(typed));
+        return isExpression(typed)
+                ? describe(session, names(session))
+                : named(session, typed).stream();
+    }
+
+    /** Their names alone. */
+    List<String> names(Session session) {
+        String typed = topic;
+        if (typed != null && !isExpression(typed)) {
+            return named(session, typed).stream().map(TopicDescription::name).toList();
         }
+        Predicate<String> wanted = typed == null ? any -> true : pattern(typed).asMatchPredicate();
+        return session.await(session.admin().listTopicNames(!excludeInternal)).stream()
+                .filter(wanted)
+                .toList();
+    }
+
+    private static List<TopicDescription> named(Session session, String typed) {
         try {
             return List.of(session.await(session.admin().describeTopic(typed)));
         } catch (RejectedException e) {
@@ -56,11 +83,12 @@ final class TopicSelection {
     }
 
     /**
-     * The same; a topic that was named and does not exist is an error, unless {@code --if-exists}.
+     * As {@link #find}; a topic that was named and does not exist is an error, unless {@code
+     * --if-exists}.
      */
-    List<TopicDescription> require(Session session) {
-        List<TopicDescription> found = find(session);
-        if (found.isEmpty() && topic != null && !ifExists) {
+    Stream<TopicDescription> require(Session session) {
+        Iterator<TopicDescription> found = find(session).iterator();
+        if (!found.hasNext() && topic != null && !ifExists) {
             String next = "kq topics --list";
             if (isExpression(topic)) {
                 throw CommandFailure.of(
@@ -69,14 +97,18 @@ final class TopicSelection {
             }
             throw Explanation.noTopic(session, topic, next);
         }
-        return found;
+        return StreamSupport.stream(
+                Spliterators.spliteratorUnknownSize(found, Spliterator.ORDERED), false);
     }
 
-    private List<TopicDescription> matching(Session session, @Nullable Pattern pattern) {
-        return session.await(session.admin().listTopics()).stream()
-                .filter(t -> !(excludeInternal && t.internal()))
-                .filter(t -> pattern == null || pattern.matcher(t.name()).matches())
-                .toList();
+    private static Stream<TopicDescription> describe(Session session, List<String> names) {
+        return IntStream.iterate(0, from -> from < names.size(), from -> from + DESCRIBED_AT_ONCE)
+                .mapToObj(
+                        from ->
+                                names.subList(
+                                        from, Math.min(names.size(), from + DESCRIBED_AT_ONCE)))
+                .map(batch -> session.await(session.admin().describeTopics(batch)))
+                .flatMap(batch -> new TreeMap<>(batch).values().stream());
     }
 
     private static boolean isExpression(String typed) {

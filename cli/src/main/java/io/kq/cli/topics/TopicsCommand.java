@@ -87,16 +87,17 @@ public final class TopicsCommand implements Callable<Integer> {
             if (action.create) {
                 creation.run(session, topicFor("--create"), partitions);
             } else if (action.list) {
-                session.showMetadata(() -> TopicListing.print(session, selection.find(session)));
+                session.showMetadata(() -> TopicListing.print(session, selection));
             } else if (action.describe) {
                 session.showMetadata(
                         () -> DescribedTopics.print(session, selection.require(session), filter));
             } else if (action.alter) {
                 String typed = topicFor("--alter");
-                new TopicAlteration(session, partitions).run(typed, selection.require(session));
+                new TopicAlteration(session, partitions)
+                        .run(typed, selection.require(session).toList());
             } else {
                 String typed = topicFor("--delete");
-                TopicDeletion.run(session, typed, selection.require(session));
+                TopicDeletion.run(session, typed, selection.require(session).toList());
             }
         }
         return ExitCode.OK;

@@ -22,6 +22,7 @@ import io.kq.client.admin.PlacementWish;
 import io.kq.client.admin.ReassignmentDescription;
 import io.kq.client.admin.TopicCreated;
 import io.kq.client.admin.TopicDescription;
+import io.kq.client.admin.TopicPage;
 import io.kq.client.admin.TrafficCounts;
 import io.kq.client.admin.VoterChange;
 import io.kq.client.group.GroupOffset;
@@ -449,4 +450,18 @@ final class FakeAdmin implements KqAdmin {
 
     @Override
     public void close() {}
+
+    /** Pages of two topics, so that every command's test follows page tokens. */
+    @Override
+    public CompletableFuture<TopicPage> listTopicPage(String pageToken) {
+        int from = pageToken.isEmpty() ? 0 : Integer.parseInt(pageToken);
+        return listTopics()
+                .thenApply(
+                        all -> {
+                            int to = Math.min(all.size(), from + 2);
+                            return new TopicPage(
+                                    all.subList(from, to),
+                                    to < all.size() ? Integer.toString(to) : "");
+                        });
+    }
 }

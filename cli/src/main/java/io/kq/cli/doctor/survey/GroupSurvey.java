@@ -68,10 +68,27 @@ final class GroupSurvey {
         Set<TopicPartition> read = new HashSet<>();
         groups.forEach(group -> read.addAll(group.offsets().keySet()));
         List<CompletableFuture<Map<TopicPartition, GroupFacts.Log>>> asked =
-                LeaderOffsets.byLeader(topics, read).stream().map(this::ask).toList();
+                LeaderOffsets.byLeader(including(read, topics), read).stream()
+                        .map(this::ask)
+                        .toList();
         Map<TopicPartition, GroupFacts.Log> logs = new HashMap<>();
         asked.forEach(some -> deadline.await(some).value().ifPresent(logs::putAll));
         return logs;
+    }
+
+    /** In a large cluster, groups also read topics beyond those that were listed. */
+    private List<TopicDescription> including(
+            Set<TopicPartition> read, List<TopicDescription> listed) {
+        Set<String> missing = new HashSet<>();
+        read.forEach(partition -> missing.add(partition.topic()));
+        listed.forEach(topic -> missing.remove(topic.name()));
+        List<TopicDescription> all = new ArrayList<>(listed);
+        if (!missing.isEmpty()) {
+            deadline.await(admin.describeTopics(missing))
+                    .value()
+                    .ifPresent(found -> all.addAll(found.values()));
+        }
+        return all;
     }
 
     private CompletableFuture<Map<TopicPartition, GroupFacts.Log>> ask(List<TopicPartition> ids) {

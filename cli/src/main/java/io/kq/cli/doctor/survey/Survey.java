@@ -44,6 +44,7 @@ public final class Survey {
     private final Clients clients;
     private final ClientConfig config;
     private final Clock clock;
+    private final SurveyLimits limits;
     private final Deadline deadline;
     private final ExecutorService threads = Threads.bounded("kq-doctor", THREADS, WAITING_MAX);
 
@@ -68,7 +69,8 @@ public final class Survey {
     /**
      * Of the cluster of {@code config}, whose request timeout is the time that all of it may take.
      */
-    public Survey(Clients clients, ClientConfig config, Clock clock) {
+    public Survey(Clients clients, ClientConfig config, Clock clock, SurveyLimits limits) {
+        this.limits = limits;
         this.clients = clients;
         this.config = config;
         this.clock = clock;
@@ -151,13 +153,13 @@ public final class Survey {
         try (KqAdmin admin = clients.admin(there)) {
             var cluster = admin.describeCluster();
             var health = admin.healthReport();
-            var topics = admin.listTopics();
+            var topics = limits.topics(admin);
             var groups = admin.listGroups();
             TransactionSurvey transactions =
                     new TransactionSurvey(admin, deadline, clock.epochMillis());
             Learned<ClusterDescription> known = deadline.await(cluster);
             known.value().stream()
-                    .flatMap(description -> description.brokers().stream())
+                    .flatMap(description -> limits.brokers(description.brokers()).stream())
                     .forEach(node -> probe(node.address(), probes));
             Learned<List<TopicDescription>> described = deadline.await(topics);
             GroupSurvey readers = new GroupSurvey(admin, deadline, clock.epochMillis());
