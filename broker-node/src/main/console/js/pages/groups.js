@@ -1,9 +1,9 @@
 // All consumer groups, and how far they are behind.
-import { path, signedIn } from "../api.js";
+import { path, query, signedIn } from "../api.js";
 import { command, line } from "../command.js";
 import { h } from "../dom.js";
 import { count } from "../format.js";
-import { table } from "../table.js";
+import { ROWS, table, tokenPager } from "../table.js";
 
 const STATES = {
   GROUP_STATE_EMPTY: "No members",
@@ -26,13 +26,16 @@ export function typeOf(summary) {
 export default function groups(app) {
   const sorting = { by: "Group" };
   let search = "";
+  let tokens = [];
+  let typing = 0;
+  let answer;
+  const listing = () => `groups${query({ search, pageSize: ROWS, pageToken: tokens.at(-1) })}`;
   return {
     title: "Groups",
-    calls: () => ["groups", "history/groups"],
+    calls: () => [listing(), `history/${listing()}`],
     view() {
-      const answer = app.body("groups");
-      const lags = new Map((app.body("history/groups")?.lines ?? []).map((one) => [one.group, Number(one.values.at(-1))]));
-      const rows = (answer?.groups ?? []).filter((one) => one.group.toLowerCase().includes(search));
+      answer = app.body(listing()) ?? answer;
+      const lags = new Map((app.body(`history/${listing()}`)?.lines ?? []).map((one) => [one.group, Number(one.values.at(-1))]));
       return [
         h("h1", {}, "Groups"),
         command(line(["groups", "--list", "--state"], app.address())),
@@ -40,14 +43,17 @@ export default function groups(app) {
           type: "search",
           "aria-label": "Search groups",
           placeholder: "Search (press /)",
-          oninput: (event) => { search = event.target.value.trim().toLowerCase(); app.draw(); },
+          oninput: (event) => {
+            clearTimeout(typing);
+            typing = setTimeout(() => { search = event.target.value.trim(); tokens = []; app.watch(); }, 250);
+          },
         })),
-        app.refusal("groups") && h("p", { class: "refused" }, app.refusal("groups")),
+        app.refusal(listing()) && h("p", { class: "refused" }, app.refusal(listing())),
         answer && table({
           caption: "Consumer groups",
           state: sorting,
           draw: app.draw,
-          rows,
+          rows: answer.groups,
           key: (one) => one.group,
           empty: search ? `No groups match '${search}'.`
             : signedIn() ? "There are no groups that you are authorized to view." : "There are no groups yet: kq consume --group NAME creates one.",
@@ -60,7 +66,7 @@ export default function groups(app) {
             { name: "Coordinator", number: true, of: (one) => one.coordinatorId, show: (one) => one.coordinatorId },
           ],
         }),
-        answer?.nextPageToken && h("p", { class: "empty" }, `Only the first ${count(answer.groups.length)} are shown.`),
+        tokenPager(tokens, answer?.nextPageToken, app.watch),
       ];
     },
   };

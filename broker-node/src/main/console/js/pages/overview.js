@@ -7,6 +7,8 @@ import { details, headline } from "../health.js";
 import { History } from "../history.js";
 import { stateOf } from "./brokers.js";
 
+const BROKERS_MAX = 20;
+
 export default function overview(app) {
   const history = new History();
 
@@ -28,6 +30,8 @@ export default function overview(app) {
     view() {
       const health = app.body("health");
       const brokers = app.body("brokers")?.brokers ?? [];
+      const up = (one) => one.broker.state === "BROKER_STATE_UP";
+      const shown = brokers.length > BROKERS_MAX ? [...brokers].sort((a, b) => up(a) - up(b)).slice(0, BROKERS_MAX) : brokers;
       const state = headline(health, app.refusal("health"));
       return [
         h("h1", { class: `state ${state.level}` }, state.text),
@@ -51,11 +55,11 @@ export default function overview(app) {
             { measure: "MEASURE_LAG", label: "records behind", color: "--accent", width: 2 },
           ])),
         brokers.length > 0 && h("section", {},
-          h("h2", {}, h("a", { href: "#/brokers" }, "Brokers")),
+          h("h2", {}, h("a", { href: "#/brokers" }, shown === brokers ? "Brokers" : `Brokers (${BROKERS_MAX} of ${brokers.length})`)),
           h("div", { class: "wide" }, h("table", {},
             h("thead", {}, h("tr", {}, ["Id", "State", "Leaders", "Replicas", "Disk used"].map((name, i) =>
               h("th", { scope: "col", class: i < 2 ? null : "n" }, name)))),
-            h("tbody", {}, brokers.map((one) => h("tr", { key: one.broker.id },
+            h("tbody", {}, shown.map((one) => h("tr", { key: one.broker.id },
               h("td", {}, one.broker.id),
               h("td", {}, stateOf(one.broker)),
               h("td", { class: "n" }, count(one.leaderCount)),

@@ -6,7 +6,11 @@ import { ask, field } from "../dialog.js";
 import { h } from "../dom.js";
 import { count, perSecond, plural, short } from "../format.js";
 import { History } from "../history.js";
+import { ROWS, paged } from "../table.js";
 import { trouble } from "./topics.js";
+
+/** With more brokers, a row lists its replicas in one cell. */
+const COLUMNS_MAX = 16;
 
 /** What a replica is; the letter and the name say it without its colour. */
 const REPLICAS = {
@@ -25,6 +29,12 @@ function replica(partition, broker) {
   return partition.addingIds.includes(broker) ? "adding" : "lagging";
 }
 
+const summary = (partitions) => ({
+  offlineCount: partitions.filter((one) => one.leaderId < 0).length,
+  underReplicatedCount: partitions.filter((one) => one.isrIds.length < one.replicaIds.length - one.addingIds.length).length,
+  reassigningCount: partitions.filter((one) => one.addingIds.length + one.removingIds.length).length,
+});
+
 const mark = (kind) => h("span", { class: `replica ${kind}`, title: REPLICAS[kind][1] },
   h("span", { "aria-hidden": "true" }, REPLICAS[kind][0]), h("span", { class: "unseen" }, REPLICAS[kind][1]));
 
@@ -35,15 +45,19 @@ export function tabs(name, at) {
 
 export default function topic(app, name) {
   const own = path("topics", name);
-  const calls = [own, `${own}/offsets?position=earliest`, `${own}/offsets?position=latest`, `${own}/configs`, `history/${own}`];
+  const paging = { page: 0 };
+  const offsets = (position) => `${own}/offsets?position=${position}&firstPartition=${paging.page * ROWS}&partitionCount=${ROWS}`;
+  const calls = () => [own, offsets("earliest"), offsets("latest"), `${own}/configs`, `history/${own}`];
   const history = new History();
   let all = false;
 
   /** The grid: a row for each partition, a column for each broker. */
-  function map(partitions) {
+  function map(every) {
+    const [partitions, pages] = paged(every, paging, app.watch);
     const brokers = (app.body("cluster")?.cluster.brokers ?? []).map((broker) => broker.id);
-    const starts = app.body(calls[1])?.answers ?? [];
-    const ends = app.body(calls[2])?.answers ?? [];
+    const grid = brokers.length <= COLUMNS_MAX;
+    const starts = app.body(calls()[1])?.answers ?? [];
+    const ends = app.body(calls()[2])?.answers ?? [];
     const offset = (answer) => (!answer || answer.error ? null : Number(answer.offset));
     const records = (i) => (offset(ends[i]) === null || offset(starts[i]) === null ? null : offset(ends[i]) - offset(starts[i]));
     return h("div", { class: "wide" }, h("table", { class: "map" },
@@ -51,13 +65,14 @@ export default function topic(app, name) {
       h("thead", {},
         h("tr", {},
           h("th", { scope: "col", rowspan: 2 }, "Partition"),
-          h("th", { scope: "colgroup", class: "cell", colspan: brokers.length || 1 }, "Broker"),
+          h("th", { scope: "colgroup", class: "cell", colspan: (grid && brokers.length) || 1 }, "Broker"),
           ["Start offset", "End offset", "Offsets"].map((text) => h("th", { scope: "col", class: "n", rowspan: 2 }, text))),
-        h("tr", {}, brokers.map((id) => h("th", { scope: "col", class: "cell" }, id)))),
+        h("tr", {}, grid && brokers.map((id) => h("th", { scope: "col", class: "cell" }, id)))),
       h("tbody", {}, partitions.map((partition, i) => h("tr", { key: partition.index },
         h("th", { scope: "row" }, partition.index),
-        brokers.map((id) => h("td", { class: "cell" }, replica(partition, id) ? mark(replica(partition, id)) : "")),
-        [offset(starts[i]), offset(ends[i]), records(i)].map((value) => h("td", { class: "n" }, count(value))))))));
+        grid ? brokers.map((id) => h("td", { class: "cell" }, replica(partition, id) ? mark(replica(partition, id)) : ""))
+          : h("td", {}, partition.replicaIds.map((id) => h("span", {}, mark(replica(partition, id)), ` ${id} `))),
+        [offset(starts[i]), offset(ends[i]), records(i)].map((value) => h("td", { class: "n" }, count(value))))))), pages);
   }
 
   function legend(partitions) {
@@ -67,8 +82,8 @@ export default function topic(app, name) {
   }
 
   function configs() {
-    const entries = app.body(calls[3])?.entries;
-    const refused = app.refusal(calls[3]);
+    const entries = app.body(calls()[3])?.entries;
+    const refused = app.refusal(calls()[3]);
     if (refused) return h("section", {}, h("h2", {}, "Configs"), h("p", { class: "refused" }, refused));
     if (!entries) return null;
     const set = entries.filter((entry) => entry.source === "CONFIG_SOURCE_TOPIC");
@@ -133,9 +148,9 @@ export default function topic(app, name) {
 
   return {
     title: name,
-    calls: () => calls,
+    calls,
     take(call, body) {
-      if (call === calls[4]) history.add(body);
+      if (call === calls()[4]) history.add(body);
     },
     view() {
       const partitions = app.body(own)?.topic.partitions;
@@ -147,7 +162,7 @@ export default function topic(app, name) {
         app.refusal(own) && h("p", { class: "refused" }, app.refusal(own)),
         partitions && [
           h("div", { class: "row tools" },
-            h("span", { class: "lead" }, plural(partitions.length, "partition"), " ", trouble(app.body(own).topic)),
+            h("span", { class: "lead" }, plural(partitions.length, "partition"), " ", trouble(summary(partitions))),
             !app.about.readOnly && h("button", { type: "button", class: "quiet", onclick: () => grow(partitions) }, "Add partitions…"),
             !app.about.readOnly && h("button", { type: "button", class: "quiet", onclick: remove }, "Delete…")),
           map(partitions),

@@ -4,17 +4,13 @@ import { command, line } from "../command.js";
 import { ask, field } from "../dialog.js";
 import { h } from "../dom.js";
 import { bytes, count, duration, perSecond, plural } from "../format.js";
-import { table } from "../table.js";
-
-const PAGE = 200;
+import { ROWS, table, tokenPager } from "../table.js";
 
 /** What is wrong with a topic's partitions, or nothing. */
-export function trouble(topic) {
-  const offline = topic.partitions.filter((one) => one.leaderId < 0).length;
-  const missing = topic.partitions.filter((one) => one.isrIds.length < one.replicaIds.length - one.addingIds.length).length;
-  if (offline) return h("span", { class: "is bad" }, `${plural(offline, "partition")} offline`);
-  if (missing) return h("span", { class: "is warn" }, `${count(missing)} under-replicated`);
-  return topic.partitions.some((one) => one.addingIds.length + one.removingIds.length) ? h("span", { class: "is" }, "Reassigning") : "";
+export function trouble({ offlineCount, underReplicatedCount, reassigningCount }) {
+  if (offlineCount) return h("span", { class: "is bad" }, `${plural(offlineCount, "partition")} offline`);
+  if (underReplicatedCount) return h("span", { class: "is warn" }, `${count(underReplicatedCount)} under-replicated`);
+  return reassigningCount ? h("span", { class: "is" }, "Reassigning") : "";
 }
 
 export default function topics(app) {
@@ -22,21 +18,23 @@ export default function topics(app) {
   let search = "";
   let typing = 0;
   let answer;
+  let tokens = [];
 
-  const listing = () => `topics${query({ search, pageSize: PAGE })}`;
+  const listing = () => `topics${query({ search, pageSize: ROWS, pageToken: tokens.at(-1), excludePartitions: true })}`;
 
   function typed(event) {
     clearTimeout(typing);
     const text = event.target.value.trim();
     typing = setTimeout(() => {
       search = text;
+      tokens = [];
       app.watch();
     }, 250);
   }
 
   /** A number of now, by topic. */
   function now(measure) {
-    const lines = app.body("history/topics")?.lines ?? [];
+    const lines = app.body(`history/${listing()}`)?.lines ?? [];
     return new Map(lines.filter((one) => one.measure === measure).map((one) => [one.topic, Number(one.values.at(-1))]));
   }
 
@@ -72,7 +70,7 @@ export default function topics(app) {
 
   return {
     title: "Topics",
-    calls: () => [listing(), "history/topics"],
+    calls: () => [listing(), `history/${listing()}`],
     view() {
       answer = app.body(listing()) ?? answer;
       const rates = now("MEASURE_RECORDS_IN");
@@ -94,15 +92,15 @@ export default function topics(app) {
             : signedIn() ? "There are no topics that you are authorized to view." : "There are no topics yet.",
           columns: [
             { name: "Topic", of: (topic) => topic.name, show: (topic) => h("a", { class: "mono", href: `#/${path("topics", topic.name)}` }, topic.name) },
-            { name: "Partitions", number: true, of: (topic) => topic.partitions.length, show: (topic) => count(topic.partitions.length) },
+            { name: "Partitions", number: true, of: (topic) => topic.partitionSummary.partitionCount, show: (topic) => count(topic.partitionSummary.partitionCount) },
             { name: "Replicas", number: true, of: (topic) => topic.replicationFactor, show: (topic) => count(topic.replicationFactor) },
             { name: "Produced", number: true, of: (topic) => rates.get(topic.name), show: (topic) => perSecond(rates.get(topic.name)) },
             { name: "Size", number: true, title: "Size of one replica of each partition", of: (topic) => sizes.get(topic.name), show: (topic) => bytes(sizes.get(topic.name)) },
             { name: "Retention", title: "From the topic's overrides", show: (topic) => kept(topic.configs) },
-            { name: "State", show: (topic) => trouble(topic) || h("span", { class: "muted" }, "in sync") },
+            { name: "State", show: (topic) => trouble(topic.partitionSummary) || h("span", { class: "muted" }, "in sync") },
           ],
         }),
-        answer?.nextPageToken && h("p", { class: "empty" }, `Only the first ${count(answer.topics.length)} are shown. Use the search to find others.`),
+        tokenPager(tokens, answer?.nextPageToken, app.watch),
       ];
     },
   };
