@@ -18,7 +18,7 @@ record CommandCosts(Report report, String launcher, String address) {
         run("topic_describe", "topics --describe --topic " + topic);
         run("groups_list", "groups --list");
         run("cluster_status", "cluster status");
-        run("cluster_health", "cluster health");
+
         run("doctor", "doctor");
         run("topics_describe_all", "topics --describe");
     }

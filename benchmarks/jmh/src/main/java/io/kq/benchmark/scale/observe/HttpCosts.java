@@ -12,6 +12,8 @@ record HttpCosts(Report report, String address) {
     private static final String PAGE = "?pageSize=100&excludePartitions=true";
 
     void measure(String topic) {
+        // Loads the HTTP and JSON classes at both ends.
+        report.attempt("console", () -> get("/api/v1/cluster"));
         console("cluster", "cluster");
         console("health", "health");
         console("brokers", "brokers");
@@ -22,6 +24,8 @@ record HttpCosts(Report report, String address) {
         report.attempt(
                 "metrics",
                 () -> {
+                    // Scrapes repeat, and the first one also scans the topics that changed.
+                    get("/metrics");
                     String text = new String(timed("metrics", "/metrics"), StandardCharsets.UTF_8);
                     report.print(
                             "metrics_series",
@@ -34,9 +38,7 @@ record HttpCosts(Report report, String address) {
         report.attempt(call, () -> timed("console_" + name, "/api/v1/" + call));
     }
 
-    /** Pages and scrapes repeat, so the second request is the one that is timed. */
     private byte[] timed(String figure, String path) throws IOException {
-        get(path);
         long start = System.nanoTime();
         byte[] body = get(path);
         report.printTime(figure + "_time", start);
