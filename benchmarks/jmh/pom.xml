@@ -8,6 +8,10 @@
   <description>Measurements of hot loops, the log store and failover. The build compiles them; the scripts in benchmarks run them.</description>
   <dependencies>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId></dependency>
+    <dependency>
+      <!-- For the lightweight brokers. Their script adds the distribution's jar, so the node's logging stays off the other class paths. -->
+      <groupId>io.kq</groupId><artifactId>kq-broker-node</artifactId><scope>provided</scope>
+    </dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-client</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-kafka-messages</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-log-store</artifactId></dependency>

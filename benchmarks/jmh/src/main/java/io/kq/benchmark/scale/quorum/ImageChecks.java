@@ -1,0 +1,49 @@
+package io.kq.benchmark.scale.quorum;
+
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.PartitionImage;
+import io.kq.metadata.image.TopicImage;
+
+/** What must hold of an image, however fast the cluster is. */
+final class ImageChecks {
+
+    private ImageChecks() {}
+
+    /** All partitions exist, each with a live leader and all of its live replicas in sync. */
+    static void requireLed(MetadataImage image, int partitionCount) {
+        int count = 0;
+        for (TopicImage topic : image.topics().values()) {
+            for (PartitionImage partition : topic.partitions()) {
+                count++;
+                if (!isLed(partition, image)) {
+                    throw new IllegalStateException(
+                            "a partition of " + topic.name() + " is " + partition);
+                }
+            }
+        }
+        require(count == partitionCount, count + " partitions instead of " + partitionCount);
+    }
+
+    private static boolean isLed(PartitionImage partition, MetadataImage image) {
+        if (partition.replicas().size() != Topics.REPLICATION_FACTOR
+                || !image.isUp(partition.leader())) {
+            return false;
+        }
+        for (Integer replica : partition.replicas()) {
+            if (image.isUp(replica) != partition.isr().contains(replica)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    static void requireSameTopics(MetadataImage expected, MetadataImage actual, String source) {
+        require(expected.topics().equals(actual.topics()), source + " has other topics");
+    }
+
+    static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw new IllegalStateException(problem);
+        }
+    }
+}
