@@ -7,7 +7,7 @@
 #   --kafka-client   Kafka's Java client against both products, with shorter rounds; see docs/benchmarks-kafka-client.md
 #   --transactions   transactions and Kafka Streams, with that client against both; see docs/benchmarks-transactions.md
 #   --fsync          every row, with flush=fsync on all kq nodes
-#   --growth         cost with more partitions, topics, producers and nodes
+#   --growth         cost with more partitions, topics, producers, groups and nodes, and with keys or TLS
 #   --machine        kq compared with a bare log that has only sockets, checksums and files
 #   --bound          that bare log compared with Kafka
 #   --nats           latency compared with NATS JetStream; needs nats-server
@@ -83,7 +83,7 @@ rows_file=$([[ $kind == compare || $kind == fsync ]] && echo rows.txt || echo "$
 work=$(mktemp -d "${TMPDIR:-/tmp}/kq-compare.XXXXXX")
 
 failed=()
-declare -A boot pid count topics partitions class_path program client ask hear # by product; pid by node
+declare -A boot pid ca count topics partitions class_path program client ask hear # by product; pid by node
 for part in "$parts"/*.sh; do
   # shellcheck source=/dev/null
   . "$part"
@@ -234,6 +234,7 @@ run_case() { # run_case CASE: in turn, as often as there are rounds
   case=$1
   IFS=- read -r -a words <<< "$case"
   if [[ " ${rows[*]} " == *" $case-fsync "* ]]; then synced=1; fi
+  select_tls "$case" "${words[1]}"
   [[ $case =~ ^(start|idle|memory|fresh)- ]] || clusters "${words[1]}" # those have nodes of their own
   # More and shorter rounds are fairer where a machine's speed varies, or one pause of a collector or compiler is much of a figure.
   if [[ ! $quick && $kind != kafka-client && $case =~ ^(write|latency|paced|topics|idle)- && $kind-$case != fsync-write-* ]]; then short=2; fi

@@ -9,7 +9,8 @@ kafka_name() { basename "$kafka"/target/lib/kafka-clients-*.jar .jar | sed 's/.*
 kafka_build() { build_adapter kafka KafkaProduct; }
 
 kafka_configure() { # kafka_configure ID COUNT
-  local id voters='' addresses='' in_sync=$(($2 > 1 ? 2 : 1)) directory=$work/kafka-$1
+  local id voters='' addresses='' in_sync=$(($2 > 1 ? 2 : 1)) directory=$work/kafka-$1 listener=PLAINTEXT
+  if [[ ${COMPARE_TLS_CA:-} ]]; then listener=SSL; fi
   for ((id = 0; id < $2; id++)); do
     voters+="${voters:+,}$id@127.0.0.1:$(port "$id" 101)"
     addresses+="${addresses:+,}127.0.0.1:$(port "$id" 100)"
@@ -19,7 +20,7 @@ kafka_configure() { # kafka_configure ID COUNT
 process.roles=broker,controller
 node.id=$1
 controller.quorum.voters=$voters
-listeners=PLAINTEXT://127.0.0.1:$(port "$1" 100),CONTROLLER://127.0.0.1:$(port "$1" 101)
+listeners=$listener://127.0.0.1:$(port "$1" 100),CONTROLLER://127.0.0.1:$(port "$1" 101)
 controller.listener.names=CONTROLLER
 log.dirs=$directory/data
 min.insync.replicas=$in_sync
@@ -29,6 +30,7 @@ transaction.state.log.min.isr=$in_sync
 log.segment.bytes=1073741824
 log.segment.delete.delay.ms=1000
 END
+  if [[ $listener == SSL ]]; then kafka_tls_settings "$1" >> "$directory/server.properties"; fi
   if [[ ${KAFKA_SOCKET_BYTES:-} ]]; then
     printf "%s.buffer.bytes=$KAFKA_SOCKET_BYTES\n" socket.send socket.receive replica.socket.receive >> "$directory/server.properties"
   fi

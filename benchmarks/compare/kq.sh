@@ -17,6 +17,7 @@ admin.listener=127.0.0.1:$(port "$3" $(($2 + 3)))
 metadata.peers=$peers
 flush=$([[ $kind == fsync ]] && echo fsync || echo os)
 END
+  if [[ ${COMPARE_TLS_CA:-} ]]; then kq_tls_settings "$3" >> "$work/$1-$3/kq.properties"; fi
 }
 
 run_distribution() { # run_distribution PRODUCT LAUNCHER ID

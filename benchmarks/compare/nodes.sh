@@ -38,7 +38,7 @@ end_cluster() { # end_cluster PRODUCT: and its data
 start_cluster() { # start_cluster PRODUCT COUNT: a new one, warm
   local id
   end_cluster "$1"
-  count[$1]=$2 topics[$1]=''
+  count[$1]=$2 topics[$1]='' ca[$1]=${COMPARE_TLS_CA:-}
   for ((id = 0; id < $2; id++)); do
     mkdir -p "$work/$1-$id"
     "$1_configure" "$id" "$2"
@@ -66,7 +66,7 @@ filled() { # filled PRODUCT TOPIC PARTITIONS RECORD_BYTES READ_RECORDS: creates 
 clusters() { # clusters COUNT: of both products, warm
   local product
   for product in "$other" "$own"; do
-    [[ ${count[$product]:-0} != "$1" ]] || continue
+    [[ ${count[$product]:-0} != "$1" || ${ca[$product]:-} != "${COMPARE_TLS_CA:-}" ]] || continue
     say "starting $product with $1 node(s)"
     start_cluster "$product" "$1"
     warm "$product"
@@ -83,6 +83,8 @@ warm() { # warm PRODUCT: writes until the optimizing compilers of its nodes and 
     warm_writes "$1" 1024 default 0 "$NODES_WARM_UP"
   elif [[ $kind == transactions ]]; then
     warm_transactions "$1"
+  elif [[ $kind == growth ]]; then
+    warm_writes "$1" 1024 tuned 100000 "$NODES_WARM_UP"
   else
     filled "$1" first 6 1024 $((READ_RECORDS / 4))
     filled "$1" second 6 100 "$READ_RECORDS"

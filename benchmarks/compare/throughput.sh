@@ -9,7 +9,7 @@ warm_writes() { # warm_writes PRODUCT RECORD_BYTES BATCHING PER_SECOND SECONDS
   for ((left = $5; left > 0; left -= piece)); do
     piece=$((left < 10 ? left : 10))
     turn "$1" create "warm-$((++ready))" 6 "${count[$1]}"
-    turn "$1" write "warm-$ready" "$2" "$3" 1 "$4" 0 "$piece" "${nodes[@]}"
+    turn "$1" "write${keyed:+-keyed}" "warm-$ready" "$2" "$3" 1 "$4" 0 "$piece" "${nodes[@]}"
     turn "$1" delete "warm-$ready"
   done
 }
@@ -41,7 +41,7 @@ case_write() { # case_write PRODUCT NODES RECORD_BYTES BATCHING [PER_SECOND]
   turn "$1" create "$topic" 6 "$2" ${flush:+"flush=$flush"}
   full_memory
   before=$(compiler_ticks "${nodes[@]}")
-  turn "$1" write "$topic" "$3" "$4" 1 "${5:-0}" 2 "$SECONDS_EACH" "${nodes[@]}"
+  turn "$1" "write${keyed:+-keyed}" "$topic" "$3" "$4" 1 "${5:-0}" 2 "$SECONDS_EACH" "${nodes[@]}"
   found "$1" "$told"
   found "$1" "$(compiling "$before" "${nodes[@]}")"
   read_back "$1" "$topic" "$told"
@@ -62,13 +62,15 @@ case_fresh() { # case_fresh PRODUCT NODES RECORD_BYTES BATCHING: in the first ha
 
 case_paced() { case_write "$1" "$2" 1024 "${3:-default}" 10000; } # case_paced PRODUCT NODES [BATCHING]
 
-case_many() { # case_many PRODUCT NODES REPLICAS TOPICS PARTITIONS PRODUCERS PER_SECOND: so many partitions in each topic
+case_keyed() { keyed=1 case_write "$@"; } # case_keyed PRODUCT NODES RECORD_BYTES BATCHING
+
+case_many() { # case_many PRODUCT NODES REPLICAS TOPICS PARTITIONS PRODUCERS PER_SECOND [BATCHING]: so many partitions in each topic
   local names nodes figures
   names=$(seq -s , -f "many-$round-%g" "$4")
   mapfile -t nodes < <(pids "$1")
   measure "$1" create "$names" "$5" "$3" > /dev/null
   full_memory
-  figures=$(measure "$1" write "$names" 1024 default "$6" "$7" "$WARM_UP" "$SECONDS_EACH" "${nodes[@]}") || true # `found` tells of it
+  figures=$(measure "$1" write "$names" 1024 "${8:-default}" "$6" "$7" "$WARM_UP" "$SECONDS_EACH" "${nodes[@]}") || true # `found` tells of it
   found "$1" "$figures"
   read_back "$1" "$names" "$figures"
   measure "$1" delete "$names" > /dev/null
@@ -114,5 +116,16 @@ case_read() { # case_read PRODUCT NODES RECORD_BYTES cache|disk
   fi
   mapfile -t nodes < <(pids "$1")
   turn "$1" read first "$topic" "$READ_RECORDS" "${nodes[@]}"
+  found "$1" "$told"
+}
+
+case_fanout() { # case_fanout PRODUCT NODES GROUPS: each group reads the whole topic, from the page cache
+  local nodes records=$((READ_RECORDS / 6))
+  filled "$1" fanout 6 1024 "$records"
+  if ((round == 1)); then turn "$1" read-groups fanout "$records" fanout-warm-up- "$3"; fi
+  full_memory
+  find "$work/$1"-*/data -name '*.log' -exec cat {} + > /dev/null
+  mapfile -t nodes < <(pids "$1")
+  turn "$1" read-groups fanout "$records" "fanout-$round-" "$3" "${nodes[@]}"
   found "$1" "$told"
 }

@@ -20,12 +20,7 @@ final class KqAdministration implements Administration {
     private final KqAdmin admin;
 
     KqAdministration(ClientConfig client) {
-        this.admin =
-                KqAdmin.open(
-                        new ClientConfig(
-                                client.bootstrapServers(),
-                                client.clientId(),
-                                Duration.ofSeconds(60)));
+        this.admin = KqAdmin.open(client.to(client.bootstrapServers(), Duration.ofSeconds(60)));
     }
 
     @Override

@@ -15,9 +15,12 @@ import io.kq.client.group.GroupConfig;
 import io.kq.client.group.Subscription;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
+import io.kq.protocol.rpc.tls.TlsFiles;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,7 +31,10 @@ public final class KqProduct implements Product {
     private final ClientConfig client;
 
     private KqProduct(String bootstrap) {
-        this.client = ClientConfig.of(bootstrap);
+        ClientConfig plain = ClientConfig.of(bootstrap);
+        String ca = System.getenv(TLS_CA_VARIABLE);
+        this.client =
+                ca == null ? plain : plain.withTls(new TlsFiles(Path.of(ca), Optional.empty()));
     }
 
     public static void main(String[] args) throws IOException, InterruptedException {
@@ -41,6 +47,7 @@ public final class KqProduct implements Product {
         ProducerConfig config =
                 switch (batching) {
                     case TUNED -> with(defaults, Duration.ofMillis(5), 256 * 1024);
+                    case MATCHED -> with(defaults, Duration.ofMillis(5), 16 * 1024);
                     case PROMPT -> with(defaults, Duration.ZERO, defaults.batchBytesMax());
                     case DEFAULT -> defaults;
                 };
@@ -73,13 +80,20 @@ public final class KqProduct implements Product {
 
     @Override
     public Reader member(String topic, String group) {
+        return member(topic, group, ConsumerConfig.Reset.LATEST);
+    }
+
+    @Override
+    public Reader memberFromStart(String topic, String group) {
+        return member(topic, group, ConsumerConfig.Reset.EARLIEST);
+    }
+
+    private Reader member(String topic, String group, ConsumerConfig.Reset reset) {
         ConsumerConfig defaults = ConsumerConfig.defaults();
-        ConsumerConfig latest =
+        ConsumerConfig config =
                 new ConsumerConfig(
-                        defaults.partitionBytesMax(),
-                        defaults.prefetchBytesMax(),
-                        ConsumerConfig.Reset.LATEST);
-        KqGroupConsumer consumer = KqGroupConsumer.open(client, latest, GroupConfig.of(group));
+                        defaults.partitionBytesMax(), defaults.prefetchBytesMax(), reset);
+        KqGroupConsumer consumer = KqGroupConsumer.open(client, config, GroupConfig.of(group));
         consumer.subscribe(Subscription.topics(topic));
         return new KqRecords(consumer);
     }
@@ -93,6 +107,11 @@ public final class KqProduct implements Product {
         @Override
         public void send(String topic, int partition, byte[] value, Ack ack) {
             producer.send(ProducerRecord.to(topic, partition, null, value), new Told(ack));
+        }
+
+        @Override
+        public void sendKeyed(String topic, byte[] key, byte[] value, Ack ack) {
+            producer.send(ProducerRecord.to(topic, -1, key, value), new Told(ack));
         }
 
         @Override

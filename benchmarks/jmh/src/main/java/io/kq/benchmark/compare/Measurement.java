@@ -31,8 +31,10 @@ public final class Measurement {
         String[] rest = Arrays.copyOfRange(args, 2, args.length);
         Figures found =
                 switch (args[1]) {
-                    case "write" -> write(product, rest);
+                    case "write" -> write(product, rest, false);
+                    case "write-keyed" -> write(product, rest, true);
                     case "read" -> read(product, rest);
+                    case "read-groups" -> readGroups(product, rest);
                     case "fill" -> fill(product, rest);
                     case "end-to-end" -> endToEnd(product, rest);
                     case "gap" -> gap(product, rest);
@@ -59,11 +61,13 @@ public final class Measurement {
     }
 
     /** TOPIC[,TOPIC...] RECORD_BYTES BATCHING CLIENTS PER_SECOND WARM_UP_SECONDS SECONDS NODE... */
-    private static Figures write(Product product, String[] args) throws InterruptedException {
+    private static Figures write(Product product, String[] args, boolean keyed)
+            throws InterruptedException {
         WriteLoad.Plan plan =
                 new WriteLoad.Plan(
                         List.of(args[0].split(",")),
                         Integer.parseInt(args[1]),
+                        keyed,
                         Batching.valueOf(args[2].toUpperCase(Locale.ROOT)),
                         Integer.parseInt(args[3]),
                         Double.parseDouble(args[4]),
@@ -133,6 +137,12 @@ public final class Measurement {
     /** WARM_UP_TOPIC TOPIC[,TOPIC...] RECORDS NODE... */
     private static Figures read(Product product, String[] args) {
         return new ReadLoad(product).run(args[0], args[1], Long.parseLong(args[2]), pids(args, 3));
+    }
+
+    /** TOPIC RECORDS GROUP_PREFIX GROUPS NODE... */
+    private static Figures readGroups(Product product, String[] args) throws InterruptedException {
+        return new GroupReadLoad(product, args[0], Long.parseLong(args[1]))
+                .run(args[2], Integer.parseInt(args[3]), pids(args, 4));
     }
 
     /** TOPIC[,TOPIC...] PARTITIONS REPLICAS [KEY=VALUE]: and waits until they are ready. */

@@ -1,5 +1,8 @@
 package io.kq.benchmark.compare;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.kq.benchmark.compare.Product.Ack;
 import io.kq.benchmark.compare.Product.Batching;
 import io.kq.benchmark.compare.Product.Writer;
 import java.util.ArrayList;
@@ -7,6 +10,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
 import org.HdrHistogram.ConcurrentHistogram;
 
 /**
@@ -17,17 +21,20 @@ import org.HdrHistogram.ConcurrentHistogram;
 final class WriteLoad {
 
     private static final int VALUES_BYTES = 16 << 20;
+    private static final int KEYS = 10_000;
 
     /**
      * The load.
      *
      * @param topics written to in turn
+     * @param keyed whether records have one of {@value #KEYS} keys of 16 bytes, used in turn
      * @param clients producers, each with connections of its own
      * @param perSecond of all of them; 0: as fast as it goes
      */
     record Plan(
             List<String> topics,
             int recordBytes,
+            boolean keyed,
             Batching batching,
             int clients,
             double perSecond,
@@ -36,6 +43,7 @@ final class WriteLoad {
 
     private final Plan plan;
     private final byte[][] values;
+    private final byte[][] keys;
     private final LongAdder acknowledged = new LongAdder();
     private final LongAdder failed = new LongAdder();
     private final ConcurrentHistogram latencies = new ConcurrentHistogram(3);
@@ -45,6 +53,10 @@ final class WriteLoad {
     WriteLoad(Plan plan) {
         this.plan = plan;
         this.values = letters(plan.recordBytes());
+        this.keys =
+                IntStream.range(0, plan.keyed() ? KEYS : 0)
+                        .mapToObj(i -> "customer-%07d".formatted(i).getBytes(US_ASCII))
+                        .toArray(byte[][]::new);
     }
 
     /** Made beforehand: what is measured is the client and the cluster. */
@@ -115,17 +127,21 @@ final class WriteLoad {
         for (long now = pace.next(); now < untilNanos; now = pace.next()) {
             long moment = now;
             boolean timed = plan.perSecond() > 0 && moment >= fromNanos;
-            writers.get(sent % writers.size())
-                    .send(
-                            plan.topics().get(sent % plan.topics().size()),
-                            -1,
-                            values[sent % values.length],
-                            well -> {
-                                (well ? acknowledged : failed).increment();
-                                if (timed) {
-                                    latencies.recordValue(System.nanoTime() - moment);
-                                }
-                            });
+            Ack ack =
+                    well -> {
+                        (well ? acknowledged : failed).increment();
+                        if (timed) {
+                            latencies.recordValue(System.nanoTime() - moment);
+                        }
+                    };
+            Writer writer = writers.get(sent % writers.size());
+            String topic = plan.topics().get(sent % plan.topics().size());
+            byte[] value = values[sent % values.length];
+            if (plan.keyed()) {
+                writer.sendKeyed(topic, keys[sent % keys.length], value, ack);
+            } else {
+                writer.send(topic, -1, value, ack);
+            }
             sent = sent == Integer.MAX_VALUE ? 0 : sent + 1;
         }
     }

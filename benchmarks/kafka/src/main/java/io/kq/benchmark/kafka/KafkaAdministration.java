@@ -26,10 +26,10 @@ final class KafkaAdministration implements Administration {
 
     private final Admin admin;
 
-    KafkaAdministration(String bootstrap) {
-        this.admin =
-                Admin.create(
-                        Map.of("bootstrap.servers", bootstrap, "request.timeout.ms", "60000"));
+    KafkaAdministration(Map<String, Object> connection) {
+        Map<String, Object> config = new HashMap<>(connection);
+        config.put("request.timeout.ms", "60000");
+        this.admin = Admin.create(config);
     }
 
     @Override

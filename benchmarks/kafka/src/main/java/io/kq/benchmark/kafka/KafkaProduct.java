@@ -51,6 +51,12 @@ public final class KafkaProduct implements Product {
         if (!bytes.isEmpty()) {
             config.putAll(Map.of("send.buffer.bytes", bytes, "receive.buffer.bytes", bytes));
         }
+        String ca = System.getenv(TLS_CA_VARIABLE);
+        if (ca != null) {
+            config.put("security.protocol", "SSL");
+            config.put("ssl.truststore.type", "PEM");
+            config.put("ssl.truststore.location", ca);
+        }
         return config;
     }
 
@@ -60,6 +66,7 @@ public final class KafkaProduct implements Product {
         config.putAll(connection());
         switch (batching) {
             case TUNED -> config.putAll(Map.of("batch.size", 256 * 1024, "linger.ms", 5));
+            case MATCHED -> config.putAll(Map.of("batch.size", 16 * 1024, "linger.ms", 5));
             case PROMPT -> config.put("linger.ms", 0);
             case DEFAULT -> {}
         }
@@ -94,13 +101,22 @@ public final class KafkaProduct implements Product {
 
     @Override
     public Reader member(String topic, String group) {
+        return member(topic, group, "latest");
+    }
+
+    @Override
+    public Reader memberFromStart(String topic, String group) {
+        return member(topic, group, "earliest");
+    }
+
+    private Reader member(String topic, String group, String reset) {
         KafkaConsumer<byte[], byte[]> consumer =
                 consumer(
                         Map.of(
                                 "group.id",
                                 group,
                                 "auto.offset.reset",
-                                "latest",
+                                reset,
                                 "group.protocol",
                                 System.getenv().getOrDefault("KAFKA_GROUP_PROTOCOL", "classic")));
         consumer.subscribe(List.of(topic));
@@ -109,7 +125,7 @@ public final class KafkaProduct implements Product {
 
     @Override
     public Administration administration() {
-        return new KafkaAdministration(bootstrap);
+        return new KafkaAdministration(connection());
     }
 
     @Override
@@ -125,8 +141,17 @@ public final class KafkaProduct implements Product {
     private record KafkaWriter(KafkaProducer<byte[], byte[]> producer) implements Writer {
         @Override
         public void send(String topic, int partition, byte[] value, Ack ack) {
+            send(new ProducerRecord<>(topic, partition < 0 ? null : partition, null, value), ack);
+        }
+
+        @Override
+        public void sendKeyed(String topic, byte[] key, byte[] value, Ack ack) {
+            send(new ProducerRecord<>(topic, key, value), ack);
+        }
+
+        private void send(ProducerRecord<byte[], byte[]> record, Ack ack) {
             producer.send(
-                    new ProducerRecord<>(topic, partition < 0 ? null : partition, null, value),
+                    record,
                     (metadata, failure) -> {
                         if (failure != null) {
                             System.err.println("error: " + failure);
