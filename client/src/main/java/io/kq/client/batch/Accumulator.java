@@ -244,7 +244,14 @@ public final class Accumulator implements ClusterListener {
         }
         return key != null
                 ? KeyHash.partition(key, count)
-                : queues.roundRobin().next(queues.queues(), budget.usedBytes() == 0);
+                : queues.roundRobin().next(queues.queues(), load());
+    }
+
+    private RoundRobin.Load load() {
+        if (sender.isLingering()) {
+            return RoundRobin.Load.LINGERING;
+        }
+        return budget.usedBytes() == 0 ? RoundRobin.Load.IDLE : RoundRobin.Load.BUSY;
     }
 
     private void checkSize(

@@ -14,6 +14,8 @@ import java.time.Duration;
  *   <li>Where records have come so densely that several would join within {@code linger}, a batch
  *       waits for them, up to that long. It ends as soon as nothing comes and nothing is answered:
  *       threads that each wait for their own record to be acknowledged send no other one before.
+ *   <li>Records that were each alone in flight do not count as dense, since their sender may be
+ *       such a thread. A {@link LingerProbe} finds out whether it is.
  * </ul>
  *
  * <p>Knows no clock; stepped by the {@link Sender} on the loop.
@@ -51,9 +53,18 @@ final class Gathering {
     /** How long nothing comes or is answered before nobody waits for more. */
     private final long quietNanos;
 
+    private final LingerProbe probe;
+
     private long countedSinceNanos;
+    private long sentRecords;
+
+    /** Those of {@link #sentRecords} whose sender did not wait for an acknowledgement. */
     private long countedRecords;
+
     private boolean dense;
+
+    /** Whether the last look found that records are waited for and keep coming. */
+    private boolean filling;
 
     private long usedBytes;
     private long usedSinceNanos;
@@ -63,6 +74,7 @@ final class Gathering {
         this.countNanos =
                 COUNTED_LINGERS * Math.min(lingerNanos, COUNTED_MAX_NANOS / COUNTED_LINGERS);
         this.quietNanos = lingerNanos / DENSE_RECORDS;
+        this.probe = new LingerProbe(lingerNanos);
         this.countedSinceNanos = nowNanos;
         this.usedSinceNanos = nowNanos;
     }
@@ -74,17 +86,39 @@ final class Gathering {
      *     goes
      */
     void look(long bytes, long nowNanos) {
+        boolean wasEmpty = usedBytes == 0;
         if (bytes != usedBytes) {
             usedBytes = bytes;
             usedSinceNanos = nowNanos;
         }
-        long countedNanos = nowNanos - countedSinceNanos;
-        if (countedNanos >= countNanos) {
-            double joining = (double) countedRecords * lingerNanos / Math.max(1, countedNanos);
-            dense = joining >= DENSE_RECORDS;
-            countedRecords = 0;
-            countedSinceNanos = nowNanos;
+        if (nowNanos - countedSinceNanos >= countNanos) {
+            endWindow(nowNanos);
+        } else if (probe.isRunning()) {
+            dense = probe.step(wasEmpty, nowNanos - usedSinceNanos, nowNanos);
         }
+        filling = isLingering() && !isQuiet(nowNanos);
+    }
+
+    private void endWindow(long nowNanos) {
+        long windowNanos = Math.max(1, nowNanos - countedSinceNanos);
+        double windowsPerLinger = (double) lingerNanos / windowNanos;
+        dense = countedRecords * windowsPerLinger >= DENSE_RECORDS;
+        probe.endWindow(dense);
+        if (!dense && sentRecords * windowsPerLinger >= DENSE_RECORDS) {
+            probe.startIfDue(windowNanos / sentRecords, nowNanos);
+        }
+        sentRecords = 0;
+        countedRecords = 0;
+        countedSinceNanos = nowNanos;
+    }
+
+    /** Whether partial batches wait for more records, as of the last look. */
+    boolean isLingering() {
+        return dense || probe.isRunning();
+    }
+
+    private boolean isQuiet(long nowNanos) {
+        return nowNanos - usedSinceNanos >= quietNanos;
     }
 
     /**
@@ -93,7 +127,8 @@ final class Gathering {
      * @param alone whether nothing else was under way, as when each record waits for the last one
      */
     void sent(int records, boolean alone) {
-        countedRecords += alone ? records - 1 : records;
+        sentRecords += records;
+        countedRecords += alone && !filling ? records - 1 : records;
     }
 
     /**
@@ -103,9 +138,8 @@ final class Gathering {
      * @param unansweredMessages of its node
      */
     long partialBeforeNanos(boolean settled, int unansweredMessages, long nowNanos) {
-        if (dense) {
-            boolean quiet = nowNanos - usedSinceNanos >= quietNanos;
-            return quiet ? nowNanos : nowNanos - lingerNanos;
+        if (isLingering()) {
+            return isQuiet(nowNanos) ? nowNanos : nowNanos - lingerNanos;
         }
         if (settled && unansweredMessages < BUSY_MESSAGES) {
             return nowNanos;
@@ -121,7 +155,7 @@ final class Gathering {
     Duration tick(int partitions) {
         long cheap =
                 Math.max(lingerNanos / TICKS_PER_LINGER, partitions * TICK_PER_PARTITION_NANOS);
-        return dense && cheap < TICK_MAX.toNanos() ? Duration.ofNanos(cheap) : TICK_MAX;
+        return isLingering() && cheap < TICK_MAX.toNanos() ? Duration.ofNanos(cheap) : TICK_MAX;
     }
 
     /**

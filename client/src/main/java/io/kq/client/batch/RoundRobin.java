@@ -11,7 +11,25 @@ package io.kq.client.batch;
  */
 final class RoundRobin {
 
+    /** What the producer is doing when a record arrives. */
+    enum Load {
+        /** It has no unacknowledged records. */
+        IDLE,
+        /** It has some. */
+        BUSY,
+        /**
+         * Its batches wait for more records, which only helps if those go to the same partition.
+         */
+        LINGERING
+    }
+
     private static final int RUN_MAX = 1 << 20;
+
+    /**
+     * While batches linger, runs double after at most this many switches. A cycle through thousands
+     * of partitions would cost the broker a write for each record.
+     */
+    private static final int LINGERING_SWITCHES_MAX = 16;
 
     private int current;
     private int run = 1;
@@ -27,20 +45,20 @@ final class RoundRobin {
     }
 
     /** The partition's index in {@code queues}. */
-    int next(PartitionQueue[] queues, boolean nothingUnderWay) {
+    int next(PartitionQueue[] queues, Load load) {
         // Without the lock, which would be a tenth of what a record costs its thread: where two
         // threads get in each other's way, a run is some records shorter or longer.
         int here = current;
         int rest = left;
-        if (rest > 0 && !nothingUnderWay && isFilling(queues, here)) {
+        if (rest > 0 && load != Load.IDLE && isFilling(queues, here)) {
             left = rest - 1;
             return here;
         }
-        return choose(queues, nothingUnderWay);
+        return choose(queues, load);
     }
 
-    private synchronized int choose(PartitionQueue[] queues, boolean nothingUnderWay) {
-        if (nothingUnderWay) {
+    private synchronized int choose(PartitionQueue[] queues, Load load) {
+        if (load == Load.IDLE) {
             run = 1;
             left = 0;
             switches = 0;
@@ -50,7 +68,9 @@ final class RoundRobin {
             return current;
         }
         current = following(queues);
-        if (++switches >= queues.length) {
+        switches++;
+        if (switches >= queues.length
+                || (load == Load.LINGERING && switches >= LINGERING_SWITCHES_MAX)) {
             switches = 0;
             run = Math.min(run * 2, RUN_MAX);
         }

@@ -74,6 +74,9 @@ final class Sender implements ClusterListener {
     /** When a node said the last time that this producer is over its quota. */
     private volatile long throttledNanos;
 
+    /** {@link Gathering#isLingering}, for the threads that send. */
+    private volatile boolean lingering;
+
     private boolean closed;
     private long correlationIds;
 
@@ -174,6 +177,9 @@ final class Sender implements ClusterListener {
             active.add(next);
         }
         gathering.look(budget.usedBytes(), nowNanos);
+        if (lingering != gathering.isLingering()) { // a write would evict it from their caches
+            lingering = gathering.isLingering();
+        }
         List<PartitionSender> resting = new ArrayList<>();
         for (PartitionSender partition : active) {
             sendWhatMayGo(partition, nowNanos);
@@ -290,6 +296,11 @@ final class Sender implements ClusterListener {
                     done.complete(null);
                 });
         return done;
+    }
+
+    /** Whether partial batches wait for more records. Any thread. */
+    boolean isLingering() {
+        return lingering;
     }
 
     /** Whether room comes late only as a quota says so. Any thread. */

@@ -3,6 +3,9 @@ package io.kq.client.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Until when a batch waits that is not full. Times in microseconds. */
@@ -51,9 +54,66 @@ class GatheringTest {
 
     @Test
     void whoWaitsForEachRecordToBeAcknowledgedIsNotHeldUp() {
-        records(200, 100, true);
+        List<Long> waits = synchronousWaits(gathering, 50_000);
 
-        assertThat(wait(true, 0)).isZero();
+        // Probes: eight while backing off, then one in 257 windows of a hundred records.
+        assertThat(waits).filteredOn(wait -> wait > 0).hasSizeBetween(1, 10);
+        assertThat(waits).allMatch(wait -> wait <= LINGER / 4);
+    }
+
+    @Test
+    void aProbeIsShortHoweverLongTheLinger() {
+        Gathering patient = new Gathering(Duration.ofSeconds(60), 0);
+
+        assertThat(Collections.max(synchronousWaits(patient, 50_000))).isBetween(1L, 5_000L);
+    }
+
+    @Test
+    void aSteadyStreamLingersEvenIfEachRecordIsAcknowledgedBeforeTheNext() {
+        int recordCount = 10_000;
+        int requests = 0;
+        long batchBegun = 0;
+        for (int i = 0; i < recordCount; i++) {
+            now += 100;
+            batchBegun = unacknowledged == 0 ? now : batchBegun;
+            gathering.look(++unacknowledged, now * 1000);
+            if (now - batchBegun >= wait(true, 0)) {
+                gathering.sent((int) unacknowledged, true);
+                requests++;
+                unacknowledged = 0;
+                gathering.look(0, (now + 50) * 1000);
+            }
+        }
+
+        assertThat(requests).isLessThan(recordCount / 9);
+    }
+
+    @Test
+    void batchesOfOneRecordKeepLingeringWhileRecordsKeepComing() {
+        records(200, 100, false);
+        for (int i = 0; i < 1000; i++) {
+            records(1, 100, true);
+
+            assertThat(gathering.isLingering()).isTrue();
+        }
+    }
+
+    /** How long each record waits whose sender awaits its acknowledgement, which takes 100 µs. */
+    private List<Long> synchronousWaits(Gathering subject, int recordCount) {
+        List<Long> waits = new ArrayList<>();
+        for (int i = 0; i < recordCount; i++) {
+            long begun = now;
+            subject.look(1, now * 1000);
+            while (subject.partialBeforeNanos(true, 0, now * 1000) < begun * 1000) {
+                now += subject.tick(1).toNanos() / 1000;
+                subject.look(1, now * 1000);
+            }
+            waits.add(now - begun);
+            subject.sent(1, true);
+            now += 100;
+            subject.look(0, now * 1000);
+        }
+        return waits;
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.kq.client.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.client.batch.RoundRobin.Load;
 import io.kq.client.batch.memory.BuilderPool;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.ManualClock;
@@ -58,7 +59,7 @@ class RoundRobinTest {
                 .parallel()
                 .forEach(
                         i -> {
-                            int partition = roundRobin.next(queues, false);
+                            int partition = roundRobin.next(queues, Load.BUSY);
                             taken.incrementAndGet(partition);
                             PartitionQueue.Appended unused = append(queues[partition]);
                         });
@@ -71,10 +72,24 @@ class RoundRobinTest {
     @Test
     void withNothingUnderWayEachRecordGoesToTheNext() {
         for (int i = 0; i < 3 * PARTITIONS; i++) {
-            records[roundRobin.next(queues, true)]++;
+            records[roundRobin.next(queues, Load.IDLE)]++;
         }
 
         assertThat(records).containsOnly(3);
+    }
+
+    @Test
+    void lingeringFillsBatchesLongBeforeAllPartitionsWereVisited() {
+        PartitionQueue[] many =
+                IntStream.range(0, 2000)
+                        .mapToObj(i -> new PartitionQueue(i, BATCH_BYTES, clock, pool()))
+                        .toArray(PartitionQueue[]::new);
+        for (int i = 0; i < 10_000; i++) {
+            PartitionQueue.Appended unused = append(many[roundRobin.next(many, Load.LINGERING)]);
+        }
+
+        assertThat(Arrays.stream(many).filter(PartitionQueue::isBehind).count()).isGreaterThan(70);
+        assertThat(Arrays.stream(many).filter(PartitionQueue::hasOpen).count()).isLessThan(130);
     }
 
     @Test
@@ -95,7 +110,7 @@ class RoundRobinTest {
 
     private void send(int count) {
         for (int i = 0; i < count; i++) {
-            int partition = roundRobin.next(queues, false);
+            int partition = roundRobin.next(queues, Load.BUSY);
             records[partition]++;
             PartitionQueue.Appended unused = append(queues[partition]);
         }
