@@ -13,7 +13,6 @@ import java.security.PublicKey;
 import java.security.Signature;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
-import java.security.spec.ECGenParameterSpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -35,9 +34,12 @@ final class PrivateKeys {
     /** For error messages. */
     private static final String SUPPORTED = "RSA, ECDSA (P-256, P-384, P-521), Ed25519 and Ed448";
 
-    /** The curves of TLS 1.3 (RFC 8446, 4.2.3), by object identifier. */
+    /**
+     * The curves of TLS 1.3 (RFC 8446, 4.2.3), as DER object identifiers in hexadecimal. Their
+     * names are of no use: Java 17 reports the identifier as the name, and Java 25 does not.
+     */
     private static final Set<String> CURVES =
-            Set.of("1.2.840.10045.3.1.7", "1.3.132.0.34", "1.3.132.0.35");
+            Set.of("06082a8648ce3d030107", "06052b81040022", "06052b81040023");
 
     private static final Set<String> PBES2 = Set.of("PBES2", "1.2.840.113549.1.5.13");
 
@@ -58,12 +60,10 @@ final class PrivateKeys {
                 case "RSA", "EdDSA", "Ed25519", "Ed448" -> true;
                 case "EC" ->
                         CURVES.contains(
-                                curve((ECPublicKey) key)
-                                        .getParameterSpec(ECGenParameterSpec.class)
-                                        .getName());
+                                HexFormat.of().formatHex(curve((ECPublicKey) key).getEncoded()));
                 default -> false;
             };
-        } catch (GeneralSecurityException unknownCurve) {
+        } catch (GeneralSecurityException | IOException unknownCurve) {
             return false;
         }
     }
