@@ -6,7 +6,8 @@ select_tls() { # select_tls CASE NODES
   unset COMPARE_TLS_CA
   [[ $1 == tls-* ]] || return 0
   certs=$work/certs-$2
-  if [[ ! -d $certs ]]; then "$KQ" certs dev --dir "$certs" --nodes "$2" --host 127.0.0.1 > /dev/null; fi
+  [[ -d $certs ]] || "$KQ" certs dev --dir "$certs" --nodes "$2" --host 127.0.0.1 > "$work/error" 2>&1 ||
+    refuse "cannot create certificates: $(< "$work/error")" "check that the JDK has keytool"
   export COMPARE_TLS_CA=$certs/ca.pem
 }
 
