@@ -83,8 +83,8 @@ warm() { # warm PRODUCT: writes until the optimizing compilers of its nodes and 
     warm_writes "$1" 1024 default 0 "$NODES_WARM_UP"
   elif [[ $kind == transactions ]]; then
     warm_transactions "$1"
-  elif [[ $kind == growth ]]; then
-    warm_writes "$1" 1024 tuned 100000 "$NODES_WARM_UP"
+  elif [[ $kind == growth ]]; then # small batches too, at a rate that leaves the compilers a CPU
+    warm_writes "$1" 1024 matched 40000 "$NODES_WARM_UP"
   else
     filled "$1" first 6 1024 $((READ_RECORDS / 4))
     filled "$1" second 6 100 "$READ_RECORDS"
