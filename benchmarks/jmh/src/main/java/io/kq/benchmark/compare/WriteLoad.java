@@ -81,6 +81,10 @@ final class WriteLoad {
                     connect(writers.get(i));
                 }
             }
+            if (plan.clients() > 1) {
+                // Otherwise the next young collections copy all these clients, in measured time.
+                System.gc();
+            }
             fromNanos = System.nanoTime() + (long) (plan.warmUpSeconds() * 1e9);
             untilNanos = fromNanos + (long) (plan.seconds() * 1e9);
             Thread sender = new Thread(() -> send(writers), "sender");
