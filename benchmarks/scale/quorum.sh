@@ -39,6 +39,8 @@ class_path="$root/benchmarks/jmh/target/classes:$root/benchmarks/jmh/target/lib/
 
 # The smallest heap whose default max.partitions admits a million partitions.
 voter_heap=-Xmx4g
+# With C2, four JVMs on a small machine spend the whole run compiling, and larger sizes run on better code than smaller ones.
+compiler=-XX:TieredStopAtLevel=1
 archive=without
 [[ ! -f ${distribution}lib/server.jsa ]] || archive=with
 work=$(mktemp -d "${TMPDIR:-/tmp}/kq-scale-quorum.XXXXXX")
@@ -46,7 +48,7 @@ work=$(mktemp -d "${TMPDIR:-/tmp}/kq-scale-quorum.XXXXXX")
 {
   printf '# %s: %s, %s CPUs, %s GiB, Java %s, ' "$(git -C "$root" rev-parse --short HEAD)" "$(date -u +%Y-%m-%d)" "$(nproc)" \
     "$(awk '/^MemTotal/ { printf "%.0f", $2 / 1048576 }' /proc/meminfo)" "$(java -version 2>&1 | awk -F '"' '/version/ { print $2 }')"
-  printf '3 controller-only voters with %s and default settings, %s a class archive, RF 3, brokers/partitions %s\n' \
+  printf '3 controller-only voters with %s and default settings, C1 compiler only, %s a class archive, RF 3, brokers/partitions %s\n' \
     "$voter_heap" "$archive" "${sizes[*]}"
 } | tee "$work/results"
 
@@ -54,7 +56,8 @@ unobserved=()
 for size in "${sizes[@]}"; do
   status=0
   directory=$(mktemp -d "$work/${size/\//-}.XXXXXX")
-  KQ_HEAP_OPTS=$voter_heap java -Xms1g -Xmx4g -XX:+UseG1GC -XX:MaxTenuringThreshold=1 -Dio.netty.leakDetection.level=disabled \
+  KQ_HEAP_OPTS=$voter_heap KQ_JVM_OPTS="$compiler ${KQ_JVM_OPTS-}" \
+    java "$compiler" -Xms1g -Xmx4g -XX:+UseG1GC -XX:MaxTenuringThreshold=1 -Dio.netty.leakDetection.level=disabled \
     -cp "$class_path" io.kq.benchmark.scale.quorum.QuorumScale \
     "${distribution}bin/kq" "$directory" "${size%/*}" "${size#*/}" "${observer[@]}" | tee -a "$work/results" || status=$?
   case $status in

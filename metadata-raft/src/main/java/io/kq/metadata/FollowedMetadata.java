@@ -24,8 +24,13 @@ public final class FollowedMetadata implements MetadataSource, AutoCloseable {
      * @param faults told of a subscriber that throws
      */
     public FollowedMetadata(MetadataImage known, FaultHandler faults) {
+        this(known, EventLoop.start("kq-metadata-publish", faults));
+    }
+
+    /** The same with subscribers told on {@code loop}, which {@link #close} closes. */
+    public FollowedMetadata(MetadataImage known, EventLoop loop) {
         this.followed = new FollowedImage(known);
-        this.loop = EventLoop.start("kq-metadata-publish", faults);
+        this.loop = loop;
         this.publisher = new ImagePublisher(loop);
         publisher.publish(MetadataDelta.between(MetadataImage.EMPTY, known));
     }

@@ -4,13 +4,13 @@ import io.kq.metadata.MetadataSource;
 import io.kq.metadata.image.MetadataDelta;
 import io.kq.metadata.image.MetadataImage;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -25,13 +25,15 @@ final class Cluster implements AutoCloseable {
     /** Above 127, so that no id is one of the JVM's cached {@code Integer}s, at any size. */
     private static final int FIRST_BROKER_ID = 1_000;
 
+    private static final int STARTED_TOGETHER = 50;
+
     private final List<Voter> voters;
     private final Queue<Throwable> faults = new ConcurrentLinkedQueue<>();
     private final Host skipping;
     private final Host decoding;
     private final Subscriber witness;
-    private final TrafficReports traffic = new TrafficReports();
-    private final List<LightBroker> brokers = new ArrayList<>();
+
+    private final List<LightBroker> brokers = new CopyOnWriteArrayList<>();
 
     /** Nodes that the benchmark has stopped and that are not back. Read by the witness. */
     private final Set<Integer> stopped = ConcurrentHashMap.newKeySet();
@@ -43,8 +45,13 @@ final class Cluster implements AutoCloseable {
         this.voters = voters;
         this.skipping = Host.start("light", voters, false, (where, cause) -> faults.add(cause));
         this.decoding = Host.start("full", voters, true, (where, cause) -> faults.add(cause));
-        this.witness = new Subscriber(UNREGISTERED_ID, decoding);
+        this.witness = new Subscriber(UNREGISTERED_ID, decoding).follow();
         var unused = witness.metadata().subscribe(this::noteFencing);
+        unused = witness.metadata().subscribeController(controller -> skipToWitness());
+    }
+
+    private void skipToWitness() {
+        brokers.forEach(broker -> broker.feed().skipTo(witness.metadata()));
     }
 
     private void noteFencing(MetadataDelta delta) {
@@ -65,15 +72,36 @@ final class Cluster implements AutoCloseable {
                 () -> voters.stream().allMatch(voter -> image().isUp(voter.id())));
     }
 
-    /** Returns the milliseconds until all are unfenced. */
-    double startBrokers(int count) throws IOException {
-        Stopwatch watch = Stopwatch.start();
+    /**
+     * Starts brokers that keep a session but open no feed yet: sending every partition to every
+     * broker while the cluster is filled would take one machine minutes.
+     */
+    void startBrokers(int count) throws IOException {
         for (int i = 0; i < count; i++) {
-            brokers.add(
-                    new LightBroker(
-                            FIRST_BROKER_ID + i, image().cluster().id(), skipping, traffic));
+            brokers.add(new LightBroker(FIRST_BROKER_ID + i, image().cluster().id(), skipping));
+            // In groups, as fenced brokers send many heartbeats.
+            if (brokers.size() % STARTED_TOGETHER == 0 || brokers.size() == count) {
+                awaitUnfencing();
+            }
         }
-        return awaitSessions(watch, 0);
+    }
+
+    private void awaitUnfencing() {
+        await(
+                Stopwatch.start(),
+                "new brokers",
+                () -> {
+                    List<LightBroker> waiting =
+                            brokers.stream().filter(broker -> !broker.isActiveSince(0)).toList();
+                    waiting.forEach(broker -> broker.feed().skipTo(witness.metadata()));
+                    return waiting.isEmpty();
+                });
+    }
+
+    /** Every broker opens its feed at the witness's index. */
+    void openFeeds() {
+        skipToWitness();
+        brokers.forEach(broker -> broker.feed().follow());
     }
 
     /** Waits until all live brokers are unfenced in a session of this term or a later one. */
@@ -82,6 +110,11 @@ final class Cluster implements AutoCloseable {
                 watch,
                 "the brokers' sessions",
                 () -> brokers.stream().allMatch(broker -> broker.isActiveSince(term)));
+    }
+
+    /** Waits until the witness has the metadata up to {@code index}. */
+    double awaitWitness(Stopwatch watch, long index) {
+        return await(watch, "the witness", () -> witness.hasApplied(index));
     }
 
     /** Waits until the witness and all live brokers have the metadata up to {@code index}. */
@@ -137,10 +170,6 @@ final class Cluster implements AutoCloseable {
     /** A voter that is not the active controller. */
     Voter standby() {
         return voters.get((controller().id() + 1) % voters.size());
-    }
-
-    TrafficReports traffic() {
-        return traffic;
     }
 
     Host skippingHost() {

@@ -41,13 +41,12 @@ final class LightBroker {
     /** The controller term that it knew of when its newest session was accepted. */
     private volatile long sessionTerm;
 
-    LightBroker(int id, String clusterId, Host host, TrafficReports reports) throws IOException {
+    LightBroker(int id, String clusterId, Host host) throws IOException {
         UUID incarnationId = UUID.randomUUID();
         this.id = id;
         this.feed = new Subscriber(id, host);
         this.port =
-                new NodePort(id, incarnationId, clusterId, feed.metadata(), reports)
-                        .open(host.sockets());
+                new NodePort(id, incarnationId, clusterId, feed.metadata()).open(host.sockets());
         Registration registration =
                 new Registration(
                         id,

@@ -25,13 +25,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.UUID;
 
-/** Answers the voters' calls to a broker as one that is healthy and has empty logs. */
-record NodePort(
-        int nodeId,
-        UUID incarnationId,
-        String clusterId,
-        MetadataSource metadata,
-        TrafficReports reports) {
+/** Answers the voters' calls to a broker as one that is healthy and has no open log. */
+record NodePort(int nodeId, UUID incarnationId, String clusterId, MetadataSource metadata) {
 
     private static final long FREE_BYTES = 1L << 40;
 
@@ -89,13 +84,13 @@ record NodePort(
         };
     }
 
-    private HistoryServiceImplBase traffic() {
+    private static HistoryServiceImplBase traffic() {
         return new HistoryServiceImplBase() {
             @Override
             public void describeTraffic(
                     DescribeTrafficRequest request,
                     StreamObserver<DescribeTrafficResponse> caller) {
-                reply(caller, reports.answer(nodeId, request));
+                reply(caller, DescribeTrafficResponse.getDefaultInstance());
             }
         };
     }

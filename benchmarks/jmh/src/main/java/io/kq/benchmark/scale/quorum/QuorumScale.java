@@ -19,9 +19,9 @@ import java.util.Set;
 public final class QuorumScale {
 
     private static final int OBSERVER_FAILED = 3;
-    private static final Duration IDLE_TIME = Duration.ofSeconds(10);
+    private static final Duration IDLE_TIME = Duration.ofSeconds(5);
 
-    private static final int SNAPSHOT_ROUNDS = 5;
+    private static final int SNAPSHOT_ROUNDS = 3;
     private static final double MIB = 1 << 20;
 
     private final Cluster cluster;
@@ -70,7 +70,7 @@ public final class QuorumScale {
     private void build(int brokers) throws IOException, InterruptedException {
         cluster.startVoters();
         figures.print("brokers", brokers, "brokers");
-        figures.print("join-all-brokers", cluster.startBrokers(brokers), "ms");
+        cluster.startBrokers(brokers);
         // A standby has the same image and feed, and a full collection there starts no election.
         Voter standby = cluster.standby();
         long emptyBytes;
@@ -79,10 +79,9 @@ public final class QuorumScale {
             steps.warmUp();
             emptyBytes = standby.liveHeapBytes();
             steps.load();
+            cluster.openFeeds();
             steps.timeCreation();
         }
-        cluster.traffic().prepare(cluster.image());
-        cluster.await(Stopwatch.start(), "a sample of the history", cluster.traffic()::wereSampled);
         measureIdleCpu();
         double addedBytes = (double) (standby.liveHeapBytes() - emptyBytes);
         figures.print("heap-per-partition", addedBytes / figures.partitions(), "bytes");

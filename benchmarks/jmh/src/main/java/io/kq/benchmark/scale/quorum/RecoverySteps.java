@@ -17,13 +17,13 @@ record RecoverySteps(Cluster cluster, Figures figures) {
         Host light = cluster.skippingHost();
         Stopwatch alone = Stopwatch.start();
         try (Host host = Host.start("new", light.voters(), true, light.faults());
-                Subscriber follower = new Subscriber(Cluster.UNREGISTERED_ID, host)) {
+                Subscriber follower = new Subscriber(Cluster.UNREGISTERED_ID, host).follow()) {
             figures.print("catch-up", awaitAll(alone, List.of(follower), expected), "ms");
             ImageChecks.requireSameTopics(expected, follower.metadata().image(), "a new follower");
         }
         Stopwatch together = Stopwatch.start();
         List<Subscriber> followers =
-                Stream.generate(() -> new Subscriber(Cluster.UNREGISTERED_ID, light))
+                Stream.generate(() -> new Subscriber(Cluster.UNREGISTERED_ID, light).follow())
                         .limit(SIMULTANEOUS_FOLLOWERS)
                         .toList();
         figures.print("image-download-by-20", awaitAll(together, followers, expected), "ms");

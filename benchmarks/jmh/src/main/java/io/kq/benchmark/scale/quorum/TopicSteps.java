@@ -11,15 +11,17 @@ record TopicSteps(Cluster cluster, Topics topics, Figures figures) {
 
     private static final int TOPICS_PER_REQUEST = 100;
     private static final int SMALL_TOPIC_PARTITIONS = 12;
-    private static final int WARM_UP_TOPICS = 100;
-    private static final int TIMED_TOPICS = 51;
+    private static final int WARM_UP_TOPICS = 60;
+    private static final int TIMED_TOPICS = 41;
 
     static String name(int number) {
         return String.format(Locale.ROOT, "topic-%05d", number);
     }
 
     void warmUp() {
-        createAndDelete(WARM_UP_TOPICS);
+        List<String> names = smallTopics(WARM_UP_TOPICS);
+        names.forEach(name -> topics.create(List.of(name), SMALL_TOPIC_PARTITIONS));
+        delete(names);
     }
 
     void load() {
@@ -33,34 +35,35 @@ record TopicSteps(Cluster cluster, Topics topics, Figures figures) {
                             .toList();
             index = topics.create(names, PARTITIONS_PER_TOPIC);
         }
-        figures.print("create-all-topics", cluster.awaitDelivery(watch, index), "ms");
+        figures.print("create-all-topics", cluster.awaitWitness(watch, index), "ms");
         ImageChecks.requireLed(cluster.image(), figures.partitions());
     }
 
     void timeCreation() {
-        Medians medians = createAndDelete(TIMED_TOPICS);
-        figures.print("create-topic", medians.response(), "ms");
-        figures.print("create-topic-delivered", medians.delivery(), "ms");
-    }
-
-    /** Milliseconds until the client has its response, and until every broker has the topic. */
-    private record Medians(double response, double delivery) {}
-
-    private Medians createAndDelete(int count) {
-        List<String> names = IntStream.range(0, count).mapToObj(i -> "small-" + i).toList();
-        double[] responses = new double[count];
-        double[] deliveries = new double[count];
-        for (int i = 0; i < count; i++) {
+        List<String> names = smallTopics(TIMED_TOPICS);
+        double[] responses = new double[names.size()];
+        double[] deliveries = new double[names.size()];
+        for (int i = 0; i < names.size(); i++) {
             Stopwatch watch = Stopwatch.start();
             long index = topics.create(List.of(names.get(i)), SMALL_TOPIC_PARTITIONS);
             responses[i] = watch.millis();
             deliveries[i] = cluster.awaitDelivery(watch, index);
         }
-        names.forEach(topics::delete);
-        String last = names.get(count - 1);
-        cluster.await(
-                Stopwatch.start(), "the deletions", () -> cluster.image().topic(last).isEmpty());
+        figures.print("create-topic", Stopwatch.median(responses), "ms");
+        figures.print("create-topic-delivered", Stopwatch.median(deliveries), "ms");
+        delete(names);
         cluster.awaitDelivery(Stopwatch.start(), cluster.image().index());
-        return new Medians(Stopwatch.median(responses), Stopwatch.median(deliveries));
+    }
+
+    private static List<String> smallTopics(int count) {
+        return IntStream.range(0, count).mapToObj(i -> "small-" + i).toList();
+    }
+
+    private void delete(List<String> names) {
+        names.forEach(topics::delete);
+        cluster.await(
+                Stopwatch.start(),
+                "the deletions",
+                () -> names.stream().allMatch(name -> cluster.image().topic(name).isEmpty()));
     }
 }
