@@ -11,7 +11,7 @@ part=brokers
 
 sizes=(3 10 30) settle_seconds=8 idle_seconds=15 load_seconds=3 acked_min=1000
 if [[ $quick ]]; then sizes=(3 6) settle_seconds=1 idle_seconds=2 load_seconds=1 acked_min=100; fi
-readonly PARTITIONS_PER_BROKER=30 STARTS_AT_ONCE=3 PROTOCOLS=(grpc kafka)
+readonly PARTITIONS_PER_BROKER=30 STARTS_AT_ONCE=3 PROTOCOLS=(kafka grpc)
 export KQ_HEAP_OPTS='-Xms64m -Xmx256m'
 
 tests=$root/system-tests/target
@@ -84,15 +84,18 @@ start_workloads() { # broker N is the preferred leader of partition N of both to
     main=(io.kq.system.driver.DriverMain)
     if [[ $protocol == kafka ]]; then main=(io.kq.system.faults.KafkaDriverMain cooperative); fi
     mkfifo "$work/$protocol.commands" "$work/$protocol.answers"
-    "${checker[@]}" "${main[@]}" "$logs/$protocol-history.jsonl" "$(address 0),$(address 1),$(address 2)" \
+    "${checker[@]}" "${main[@]}" "$logs/$protocol-history.jsonl" "$(address 0),$(address 1)" \
       --topic "$protocol" --assign "$assignment" --acks all,all --pause 400 \
       < "$work/$protocol.commands" > "$work/$protocol.answers" 2> "$logs/$protocol-workload.log" &
     exec {fd}> "$work/$protocol.commands"
     commands[$protocol]=$fd
     exec {fd}< "$work/$protocol.answers"
     answers[$protocol]=$fd
+    await_answer "$protocol" start
+    # Every broker loads Kafka's classes for its first Kafka client, which needs the CPUs more than the other workload does.
+    echo 'writes 100' >&"${commands[$protocol]}"
+    await_answer "$protocol" 'writes 100'
   done
-  for protocol in "${PROTOCOLS[@]}"; do await_answer "$protocol" start; done
 }
 
 await_answer() { # await_answer PROTOCOL COMMAND: leaves it in $answer
@@ -139,7 +142,6 @@ done
 
 say "starting the workloads"
 start_workloads
-ask writes 60
 ask commits 60
 kill_and_restart $((size - 1))
 kill_and_restart $((size / 2))
