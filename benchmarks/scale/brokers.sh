@@ -13,6 +13,8 @@ sizes=(3 10 30) settle_seconds=8 idle_seconds=15 load_seconds=3 acked_min=1000
 if [[ $quick ]]; then sizes=(3 6) settle_seconds=1 idle_seconds=2 load_seconds=1 acked_min=100; fi
 readonly PARTITIONS_PER_BROKER=30 STARTS_AT_ONCE=3 PROTOCOLS=(kafka grpc)
 export KQ_HEAP_OPTS='-Xms64m -Xmx256m'
+# Thirty cold JVMs on two CPUs stall each other for seconds. A killed broker is still fenced at once, by its closed port.
+node_settings=(broker.session.timeout=15s replica.lag.time.max=30s)
 
 tests=$root/system-tests/target
 kafka_jar=$tests/kafka/kafka-clients-$(sed -n 's|.*<kafka.version>\(.*\)</kafka.version>.*|\1|p' "$root/pom.xml").jar
@@ -151,4 +153,4 @@ kill_and_restart "$answer"
 ask commits 60
 ask final
 for protocol in "${PROTOCOLS[@]}"; do check_history "$protocol"; done
-store_results "heap 256 MiB, default timeouts"
+store_results "heap 256 MiB, ${node_settings[*]}"
