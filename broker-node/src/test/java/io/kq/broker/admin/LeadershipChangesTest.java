@@ -54,6 +54,7 @@ class LeadershipChangesTest {
                 empty.groupConfigs(),
                 empty.quotas(),
                 empty.users(),
+                empty.balancer(),
                 empty.requests());
     }
 

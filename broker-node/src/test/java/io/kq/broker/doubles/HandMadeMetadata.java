@@ -191,6 +191,7 @@ public final class HandMadeMetadata implements MetadataSource {
                 old.groupConfigs(),
                 old.quotas(),
                 old.users(),
+                old.balancer(),
                 old.requests());
     }
 }

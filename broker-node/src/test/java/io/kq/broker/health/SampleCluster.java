@@ -228,6 +228,7 @@ final class SampleCluster {
                 base.groupConfigs(),
                 base.quotas(),
                 base.users(),
+                base.balancer(),
                 base.requests());
     }
 

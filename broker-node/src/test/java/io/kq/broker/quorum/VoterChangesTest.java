@@ -2,6 +2,7 @@ package io.kq.broker.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.broker.continuity.core.VoterStatus;
 import io.kq.broker.doubles.HandMadeMetadata;
 import io.kq.metadata.Coordination;
 import io.kq.metadata.MetadataQuorum;
@@ -298,6 +299,7 @@ class VoterChangesTest {
                     image.groupConfigs(),
                     image.quotas(),
                     image.users(),
+                    image.balancer(),
                     image.requests());
         }
 

@@ -109,6 +109,10 @@ final class FromProto {
             case QUOTA_CHANGED -> quotaChanged(known(record.getQuotaChanged()));
             case SCRAM_CREDENTIAL_CHANGED ->
                     scramCredentialChanged(known(record.getScramCredentialChanged()));
+            case BALANCER_POLICY -> BalancerCodec.policyChanged(known(record.getBalancerPolicy()));
+            case BALANCER_RUN -> BalancerCodec.runChanged(known(record.getBalancerRun()));
+            case PARTITIONS_PINNED ->
+                    BalancerCodec.partitionsPinned(known(record.getPartitionsPinned()));
             case NO_OP -> new NoOp();
             case RECORD_NOT_SET ->
                     throw new UnknownRecordException(

@@ -33,6 +33,8 @@ import io.kq.internal.v1.TopicDeletedRecord;
 import io.kq.internal.v1.VotersChangedRecord;
 import io.kq.metadata.record.MetadataRecord.AclCreated;
 import io.kq.metadata.record.MetadataRecord.AclDeleted;
+import io.kq.metadata.record.MetadataRecord.BalancerPolicyChanged;
+import io.kq.metadata.record.MetadataRecord.BalancerRunChanged;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.metadata.record.MetadataRecord.BrokerFenced;
 import io.kq.metadata.record.MetadataRecord.BrokerRegistered;
@@ -49,6 +51,7 @@ import io.kq.metadata.record.MetadataRecord.GroupConfigChanged;
 import io.kq.metadata.record.MetadataRecord.NoOp;
 import io.kq.metadata.record.MetadataRecord.PartitionChanged;
 import io.kq.metadata.record.MetadataRecord.PartitionsAdded;
+import io.kq.metadata.record.MetadataRecord.PartitionsPinned;
 import io.kq.metadata.record.MetadataRecord.ProducerIdsAllocated;
 import io.kq.metadata.record.MetadataRecord.QuotaChanged;
 import io.kq.metadata.record.MetadataRecord.RequestAnswered;
@@ -362,6 +365,27 @@ enum ToProto implements Visitor<MetadataRecord> {
                                 .setChange(
                                         ScramCodec.toProto(
                                                 record.mechanism(), record.credential())))
+                .build();
+    }
+
+    @Override
+    public MetadataRecord onBalancerPolicyChanged(BalancerPolicyChanged record) {
+        return MetadataRecord.newBuilder()
+                .setBalancerPolicy(BalancerCodec.encode(record.policy()))
+                .build();
+    }
+
+    @Override
+    public MetadataRecord onBalancerRunChanged(BalancerRunChanged record) {
+        return MetadataRecord.newBuilder()
+                .setBalancerRun(BalancerCodec.encode(record.run()))
+                .build();
+    }
+
+    @Override
+    public MetadataRecord onPartitionsPinned(PartitionsPinned record) {
+        return MetadataRecord.newBuilder()
+                .setPartitionsPinned(BalancerCodec.encode(record))
                 .build();
     }
 

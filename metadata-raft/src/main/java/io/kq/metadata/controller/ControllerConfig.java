@@ -21,6 +21,7 @@ import java.time.Duration;
  * @param assumedCapacity of a broker that has not reported its own
  * @param uncleanElectionDefault {@code unclean.leader.election.enable} where neither a topic nor
  *     the cluster sets it
+ * @param automaticBalancing whether a cluster that this controller bootstraps balances itself
  */
 public record ControllerConfig(
         TopicDefaults topicDefaults,
@@ -32,7 +33,8 @@ public record ControllerConfig(
         Duration requestTtl,
         int requestCountMax,
         BrokerCapacity assumedCapacity,
-        boolean uncleanElectionDefault) {
+        boolean uncleanElectionDefault,
+        boolean automaticBalancing) {
 
     /** One partition, one replica, one coordination shard, sessions of 3 s. */
     public static final ControllerConfig DEFAULT =
@@ -46,7 +48,8 @@ public record ControllerConfig(
                     Duration.ofMinutes(10),
                     10_000,
                     BrokerCapacity.UNLIMITED,
-                    false);
+                    false,
+                    true);
 
     /** The same with other defaults for new topics. */
     public ControllerConfig withTopicDefaults(TopicDefaults defaults) {
@@ -60,7 +63,8 @@ public record ControllerConfig(
                 requestTtl,
                 requestCountMax,
                 assumedCapacity,
-                uncleanElectionDefault);
+                uncleanElectionDefault,
+                automaticBalancing);
     }
 
     /** The same with another number of coordination shards. */
@@ -75,7 +79,8 @@ public record ControllerConfig(
                 requestTtl,
                 requestCountMax,
                 assumedCapacity,
-                uncleanElectionDefault);
+                uncleanElectionDefault,
+                automaticBalancing);
     }
 
     /** The same with another capacity for brokers that have not reported theirs. */
@@ -90,7 +95,8 @@ public record ControllerConfig(
                 requestTtl,
                 requestCountMax,
                 capacity,
-                uncleanElectionDefault);
+                uncleanElectionDefault,
+                automaticBalancing);
     }
 
     /** The same with another session. */
@@ -105,7 +111,8 @@ public record ControllerConfig(
                 requestTtl,
                 requestCountMax,
                 assumedCapacity,
-                uncleanElectionDefault);
+                uncleanElectionDefault,
+                automaticBalancing);
     }
 
     /** The same with another default for {@code unclean.leader.election.enable}. */
@@ -120,6 +127,23 @@ public record ControllerConfig(
                 requestTtl,
                 requestCountMax,
                 assumedCapacity,
+                enabled,
+                automaticBalancing);
+    }
+
+    /** The same with another choice for a new cluster's balancer. */
+    public ControllerConfig withAutomaticBalancing(boolean enabled) {
+        return new ControllerConfig(
+                topicDefaults,
+                coordinationShardCount,
+                brokerSession,
+                preferredLeaderPause,
+                idleNoOp,
+                commitStall,
+                requestTtl,
+                requestCountMax,
+                assumedCapacity,
+                uncleanElectionDefault,
                 enabled);
     }
 }

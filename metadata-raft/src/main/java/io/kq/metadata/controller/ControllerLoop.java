@@ -270,7 +270,11 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
                 PendingOperation.internal(
                         (image, turn) ->
                                 ClusterDecisions.create(
-                                        clusterId, config.coordinationShardCount(), image, turn),
+                                        clusterId,
+                                        config.coordinationShardCount(),
+                                        config.automaticBalancing(),
+                                        image,
+                                        turn),
                         Outcome.ignored()));
         tenure.enqueue(
                 PendingOperation.internal(

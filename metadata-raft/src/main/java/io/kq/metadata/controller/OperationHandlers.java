@@ -1,5 +1,6 @@
 package io.kq.metadata.controller;
 
+import io.kq.metadata.decision.BalanceOperation;
 import io.kq.metadata.decision.BrokerDecisions;
 import io.kq.metadata.decision.ClusterDecisions;
 import io.kq.metadata.decision.ConfigDecisions;
@@ -165,6 +166,11 @@ final class OperationHandlers {
             return new Handler<>(
                     RequestReplies.REPLICAS_ALTERED,
                     (image, turn) -> reassignments.alter(operation, image));
+        }
+
+        @Override
+        public Handler<Integer> onBalance(BalanceOperation operation) {
+            return new Handler<>(RequestReplies.BALANCER, operation::decide);
         }
 
         @Override

@@ -143,6 +143,7 @@ final class RequestReplies {
     static final Kind<Integer> SCRAM_CREDENTIALS = count(16);
 
     static final Kind<Integer> GROUP_CONFIGS = count(17);
+    static final Kind<Integer> BALANCER = count(18);
 
     private static Kind<Integer> count(int number) {
         return new Kind<>(

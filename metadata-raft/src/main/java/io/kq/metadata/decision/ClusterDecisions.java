@@ -5,8 +5,10 @@ import io.kq.metadata.decision.MetadataOperation.WriteCoordinators;
 import io.kq.metadata.decision.MetadataOperation.WriteVoters;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.record.BalancerPolicy;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord;
+import io.kq.metadata.record.MetadataRecord.BalancerPolicyChanged;
 import io.kq.metadata.record.MetadataRecord.ClusterCreated;
 import io.kq.metadata.record.MetadataRecord.CoordinationFounded;
 import io.kq.metadata.record.MetadataRecord.CoordinatorChanged;
@@ -29,7 +31,11 @@ public final class ClusterDecisions {
 
     /** The first records of a cluster. */
     public static Decision<Boolean> create(
-            String clusterId, int coordinationShardCount, MetadataImage image, Turn turn) {
+            String clusterId,
+            int coordinationShardCount,
+            boolean automaticBalancing,
+            MetadataImage image,
+            Turn turn) {
         if (!image.cluster().id().isEmpty()) {
             return Decision.nothing(false);
         }
@@ -37,7 +43,9 @@ public final class ClusterDecisions {
                 List.of(
                         new ClusterCreated(clusterId, turn.nowMillis(), coordinationShardCount, 0),
                         new FeatureLevelChanged(
-                                FeatureLevel.METADATA, FeatureLevel.METADATA_LATEST)),
+                                FeatureLevel.METADATA, FeatureLevel.METADATA_LATEST),
+                        new BalancerPolicyChanged(
+                                BalancerPolicy.OFF.withAutomatic(automaticBalancing))),
                 true);
     }
 

@@ -4,10 +4,14 @@ import io.kq.metadata.decision.MetadataOperation.DrainBroker;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.ImageTransition;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.record.BalancerPolicy;
+import io.kq.metadata.record.MetadataRecord;
+import io.kq.metadata.record.MetadataRecord.BalancerPolicyChanged;
 import io.kq.metadata.record.MetadataRecord.BrokerResumed;
 import io.kq.metadata.record.MetadataRecord.BrokerUnregistered;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import java.util.ArrayList;
 import java.util.List;
 
 /** What operators do with brokers: drain, resume, forget. Pure. */
@@ -55,13 +59,15 @@ public final class DrainDecisions {
     /** The broker stays. */
     public Decision<Integer> resume(int brokerId, MetadataImage image, Turn turn) {
         BrokerImage broker = require(brokerId, image);
-        return broker.shuttingDown()
-                ? Decision.of(
-                        List.of(
-                                new BrokerResumed(
-                                        brokerId, broker.brokerEpoch(), turn.nowMillis())),
-                        brokerId)
-                : Decision.nothing(brokerId);
+        List<MetadataRecord> records = new ArrayList<>();
+        if (broker.shuttingDown()) {
+            records.add(new BrokerResumed(brokerId, broker.brokerEpoch(), turn.nowMillis()));
+        }
+        BalancerPolicy policy = image.balancer().policy();
+        if (policy.excluded().contains(brokerId)) {
+            records.add(new BalancerPolicyChanged(policy.including(brokerId)));
+        }
+        return Decision.of(records, brokerId);
     }
 
     /** Nobody speaks of the broker any more, and nobody will: it is forgotten. */

@@ -24,7 +24,7 @@ import java.util.UUID;
  *
  * @param <R> the reply
  */
-public sealed interface MetadataOperation<R> {
+public interface MetadataOperation<R> {
 
     /** Calls the visitor's method for this kind of operation. */
     <T> T accept(Visitor<T> visitor);
@@ -70,6 +70,8 @@ public sealed interface MetadataOperation<R> {
         T onAlterQuotas(AlterQuotas operation);
 
         T onAlterScramCredentials(AlterScramCredentials operation);
+
+        T onBalance(BalanceOperation operation);
     }
 
     /**
@@ -271,8 +273,10 @@ public sealed interface MetadataOperation<R> {
      *
      * <p>Refusals: TOPIC_NOT_FOUND, PARTITION_NOT_FOUND, INVALID_REPLICA_ASSIGNMENT,
      * NO_REASSIGNMENT_IN_PROGRESS, INELIGIBLE_REPLICA (nobody in sync would be left).
+     *
+     * @param planned the cluster chose the targets, so they do not pin their partitions
      */
-    record AlterReplicas(List<Reassignment> reassignments, boolean validateOnly)
+    record AlterReplicas(List<Reassignment> reassignments, boolean validateOnly, boolean planned)
             implements MetadataOperation<Integer> {
 
         /** Of one operation: its records fit into one batch. */

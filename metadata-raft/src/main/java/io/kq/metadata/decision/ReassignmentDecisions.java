@@ -9,10 +9,16 @@ import io.kq.metadata.placement.BrokerLoads;
 import io.kq.metadata.placement.BrokerStates;
 import io.kq.metadata.placement.PartitionChange;
 import io.kq.metadata.placement.ReplicaRules;
+import io.kq.metadata.record.MetadataRecord;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.IntStream;
 
 /** Begins and cancels reassignments (rule 32); all of one operation or none of it. Pure. */
 public final class ReassignmentDecisions {
@@ -71,8 +77,28 @@ public final class ReassignmentDecisions {
         if (operation.validateOnly()) {
             return Decision.nothing(changed);
         }
+        Decision<Integer> decision = Decision.of(edits.records(), changed);
+        return operation.planned() ? decision : pinning(decision, operation, image);
+    }
 
-        return Decision.of(edits.records(), changed);
+    private static Decision<Integer> pinning(
+            Decision<Integer> decision, AlterReplicas operation, MetadataImage image) {
+        Map<UUID, IntStream.Builder> explicit = new TreeMap<>();
+        for (Reassignment reassignment : operation.reassignments()) {
+            if (reassignment.target().isPresent()) {
+                TopicPartition id = reassignment.partition();
+                explicit.computeIfAbsent(
+                                image.topic(id.topic()).orElseThrow().id(),
+                                topic -> IntStream.builder())
+                        .add(id.partition());
+            }
+        }
+        List<MetadataRecord> records = new ArrayList<>(decision.records());
+        explicit.forEach(
+                (topicId, partitions) ->
+                        BalanceDecisions.pins(topicId, partitions.build(), image)
+                                .ifPresent(records::add));
+        return Decision.of(records, decision.reply());
     }
 
     private static PartitionChange change(

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
 /** Creation and deletion of topics. Pure but for the ids of new topics. */
 public final class TopicDecisions {
@@ -73,18 +74,22 @@ public final class TopicDecisions {
         }
 
         UUID id = unusedId(image, turn);
-        return Decision.of(
-                List.of(
-                        new TopicCreated(
-                                id,
-                                name,
-                                assignments.stream()
-                                        .map(r -> Assignments.firstState(r, image))
-                                        .toList(),
-                                configs,
-                                internal,
-                                turn.nowMillis())),
-                new TopicCreation(id, name, true, assignments));
+        Decision<TopicCreation> created =
+                Decision.of(
+                        List.of(
+                                new TopicCreated(
+                                        id,
+                                        name,
+                                        assignments.stream()
+                                                .map(r -> Assignments.firstState(r, image))
+                                                .toList(),
+                                        configs,
+                                        internal,
+                                        turn.nowMillis())),
+                        new TopicCreation(id, name, true, assignments));
+        return BalanceDecisions.pins(id, IntStream.range(0, operation.assignments().size()), image)
+                .map(created::and)
+                .orElse(created);
     }
 
     /** Adds partitions to a topic; those that it has stay where they are. */
@@ -121,17 +126,17 @@ public final class TopicDecisions {
 
         TopicCreation reply =
                 new TopicCreation(topic.id(), topic.name(), !operation.validateOnly(), assignments);
-        return operation.validateOnly()
-                ? Decision.nothing(reply)
-                : Decision.of(
-                        List.of(
-                                new PartitionsAdded(
-                                        topic.id(),
-                                        present,
-                                        assignments.stream()
-                                                .map(r -> Assignments.firstState(r, image))
-                                                .toList())),
-                        reply);
+        if (operation.validateOnly()) {
+            return Decision.nothing(reply);
+        }
+        PartitionsAdded record =
+                new PartitionsAdded(
+                        topic.id(),
+                        present,
+                        assignments.stream().map(r -> Assignments.firstState(r, image)).toList());
+        IntStream explicit = IntStream.range(present, present + operation.assignments().size());
+        Decision<TopicCreation> grown = Decision.of(List.of(record), reply);
+        return BalanceDecisions.pins(topic.id(), explicit, image).map(grown::and).orElse(grown);
     }
 
     private static void checkGrowth(AddPartitions operation, int present) {

@@ -49,6 +49,7 @@ public final class ImageRecords {
                         image.brokerConfigs().toRecords(),
                         image.groupConfigs().toRecords(),
                         topics,
+                        image.balancer().toRecords(),
                         acls,
                         image.quotas().toRecords(),
                         image.users().toRecords(),

@@ -7,6 +7,8 @@ import io.kq.metadata.record.MetadataBatch;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.AclCreated;
 import io.kq.metadata.record.MetadataRecord.AclDeleted;
+import io.kq.metadata.record.MetadataRecord.BalancerPolicyChanged;
+import io.kq.metadata.record.MetadataRecord.BalancerRunChanged;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.metadata.record.MetadataRecord.BrokerFenced;
 import io.kq.metadata.record.MetadataRecord.BrokerRegistered;
@@ -22,6 +24,7 @@ import io.kq.metadata.record.MetadataRecord.GroupConfigChanged;
 import io.kq.metadata.record.MetadataRecord.NoOp;
 import io.kq.metadata.record.MetadataRecord.PartitionChanged;
 import io.kq.metadata.record.MetadataRecord.PartitionsAdded;
+import io.kq.metadata.record.MetadataRecord.PartitionsPinned;
 import io.kq.metadata.record.MetadataRecord.ProducerIdsAllocated;
 import io.kq.metadata.record.MetadataRecord.QuotaChanged;
 import io.kq.metadata.record.MetadataRecord.RequestAnswered;
@@ -59,6 +62,7 @@ public final class ImageTransition {
     private GroupConfigsImage groupConfigs;
     private QuotasImage quotas;
     private UsersImage users;
+    private BalancerImage balancer;
     private PSortedMap<UUID, RequestResult> requests;
 
     private ImageTransition(MetadataImage before) {
@@ -74,6 +78,7 @@ public final class ImageTransition {
         this.groupConfigs = before.groupConfigs();
         this.quotas = before.quotas();
         this.users = before.users();
+        this.balancer = before.balancer();
         this.requests = before.requests();
     }
 
@@ -155,6 +160,7 @@ public final class ImageTransition {
                         groupConfigs,
                         quotas,
                         users,
+                        balancer,
                         requests);
         return new MetadataDelta(
                 before,
@@ -229,6 +235,7 @@ public final class ImageTransition {
             boolean known = brokers.unregister(record);
             if (known) {
                 brokerConfigs = brokerConfigs.without(record.brokerId());
+                balancer = balancer.withPolicy(balancer.policy().including(record.brokerId()));
             }
             return known;
         }
@@ -250,6 +257,7 @@ public final class ImageTransition {
 
         @Override
         public Boolean onTopicDeleted(TopicDeleted record) {
+            balancer = balancer.withPinned(balancer.pinned().without(record.topicId()));
             return topics.delete(record.topicId());
         }
 
@@ -355,6 +363,28 @@ public final class ImageTransition {
                     Optional.ofNullable(users.of(record.user()).get(record.mechanism()));
             users = users.with(record);
             return !old.equals(record.credential());
+        }
+
+        @Override
+        public Boolean onBalancerPolicyChanged(BalancerPolicyChanged record) {
+            balancer = balancer.withPolicy(record.policy());
+            return true;
+        }
+
+        @Override
+        public Boolean onBalancerRunChanged(BalancerRunChanged record) {
+            balancer = balancer.withRun(record.run());
+            return true;
+        }
+
+        @Override
+        public Boolean onPartitionsPinned(PartitionsPinned record) {
+            if (!topics.names().containsKey(record.topicId())
+                    || record.partitions().stream().anyMatch(index -> index < 0)) {
+                return false;
+            }
+            balancer = balancer.withPinned(balancer.pinned().with(record));
+            return true;
         }
 
         @Override

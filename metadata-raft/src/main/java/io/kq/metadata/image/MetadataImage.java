@@ -2,6 +2,7 @@ package io.kq.metadata.image;
 
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.VoterSet;
+import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.acl.AclRules;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,6 +35,7 @@ import org.pcollections.TreePMap;
  * @param groupConfigs configs of consumer groups
  * @param quotas how much clients may write and read
  * @param users who can log in with a password
+ * @param balancer the balancer's policy, its run and the pinned partitions
  * @param requests results of recent mutating requests by request id, for repeated ones
  */
 public record MetadataImage(
@@ -52,6 +54,7 @@ public record MetadataImage(
         GroupConfigsImage groupConfigs,
         QuotasImage quotas,
         UsersImage users,
+        BalancerImage balancer,
         PSortedMap<UUID, RequestResult> requests) {
 
     /** Before the first record. */
@@ -72,6 +75,7 @@ public record MetadataImage(
                     GroupConfigsImage.EMPTY,
                     QuotasImage.EMPTY,
                     UsersImage.EMPTY,
+                    BalancerImage.EMPTY,
                     TreePMap.empty());
 
     /** The same state at another place of the log. */
@@ -92,6 +96,7 @@ public record MetadataImage(
                 groupConfigs,
                 quotas,
                 users,
+                balancer,
                 requests);
     }
 
@@ -136,6 +141,12 @@ public record MetadataImage(
             }
         }
         return found;
+    }
+
+    public Optional<PartitionImage> partition(TopicIdPartition id) {
+        return topic(id.topicId())
+                .filter(topic -> id.partition() < topic.partitions().size())
+                .map(topic -> topic.partitions().get(id.partition()));
     }
 
     public Optional<BrokerImage> broker(int id) {

@@ -80,6 +80,12 @@ public sealed interface MetadataRecord {
 
         R onScramCredentialChanged(ScramCredentialChanged record);
 
+        R onBalancerPolicyChanged(BalancerPolicyChanged record);
+
+        R onBalancerRunChanged(BalancerRunChanged record);
+
+        R onPartitionsPinned(PartitionsPinned record);
+
         R onNoOp(NoOp record);
     }
 
@@ -429,6 +435,46 @@ public sealed interface MetadataRecord {
         @Override
         public int readableFrom() {
             return FeatureLevel.METADATA_KAFKA;
+        }
+    }
+
+    /** The balancer's policy, whole. */
+    record BalancerPolicyChanged(BalancerPolicy policy) implements MetadataRecord {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onBalancerPolicyChanged(this);
+        }
+
+        @Override
+        public int readableFrom() {
+            return FeatureLevel.METADATA_SCALE;
+        }
+    }
+
+    /** The balancer's run, whole. */
+    record BalancerRunChanged(BalancerRun run) implements MetadataRecord {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onBalancerRunChanged(this);
+        }
+
+        @Override
+        public int readableFrom() {
+            return FeatureLevel.METADATA_SCALE;
+        }
+    }
+
+    /** The balancer does not move pinned partitions. Of no effect unless the topic exists. */
+    record PartitionsPinned(UUID topicId, List<Integer> partitions, boolean pinned)
+            implements MetadataRecord {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onPartitionsPinned(this);
+        }
+
+        @Override
+        public int readableFrom() {
+            return FeatureLevel.METADATA_SCALE;
         }
     }
 

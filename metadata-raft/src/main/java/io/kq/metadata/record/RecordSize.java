@@ -2,6 +2,8 @@ package io.kq.metadata.record;
 
 import io.kq.metadata.record.MetadataRecord.AclCreated;
 import io.kq.metadata.record.MetadataRecord.AclDeleted;
+import io.kq.metadata.record.MetadataRecord.BalancerPolicyChanged;
+import io.kq.metadata.record.MetadataRecord.BalancerRunChanged;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.metadata.record.MetadataRecord.BrokerFenced;
 import io.kq.metadata.record.MetadataRecord.BrokerRegistered;
@@ -18,6 +20,7 @@ import io.kq.metadata.record.MetadataRecord.GroupConfigChanged;
 import io.kq.metadata.record.MetadataRecord.NoOp;
 import io.kq.metadata.record.MetadataRecord.PartitionChanged;
 import io.kq.metadata.record.MetadataRecord.PartitionsAdded;
+import io.kq.metadata.record.MetadataRecord.PartitionsPinned;
 import io.kq.metadata.record.MetadataRecord.ProducerIdsAllocated;
 import io.kq.metadata.record.MetadataRecord.QuotaChanged;
 import io.kq.metadata.record.MetadataRecord.RequestAnswered;
@@ -252,6 +255,26 @@ public final class RecordSize {
                                                     + one.serverKey().length)
                             .orElse(0);
             return FRAME + text(record.user()) + SMALL_NUMBER + credential;
+        }
+
+        @Override
+        public Integer onBalancerPolicyChanged(BalancerPolicyChanged record) {
+            return 2 * SMALL_NUMBER + members(record.policy().excluded());
+        }
+
+        @Override
+        public Integer onBalancerRunChanged(BalancerRunChanged record) {
+            int bytes = 4 * NUMBER;
+            for (PartitionMove move : record.run().moves()) {
+                bytes += FRAME + ID + 2 * SMALL_NUMBER + NUMBER + text(move.explanation());
+                bytes += members(move.before()) + members(move.after());
+            }
+            return bytes;
+        }
+
+        @Override
+        public Integer onPartitionsPinned(PartitionsPinned record) {
+            return ID + SMALL_NUMBER + members(record.partitions());
         }
 
         @Override

@@ -2,9 +2,12 @@ package io.kq.metadata.restore;
 
 import io.kq.metadata.image.ImageRecords;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.record.BalancerPolicy;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.AclCreated;
 import io.kq.metadata.record.MetadataRecord.AclDeleted;
+import io.kq.metadata.record.MetadataRecord.BalancerPolicyChanged;
+import io.kq.metadata.record.MetadataRecord.BalancerRunChanged;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.metadata.record.MetadataRecord.BrokerFenced;
 import io.kq.metadata.record.MetadataRecord.BrokerRegistered;
@@ -20,6 +23,7 @@ import io.kq.metadata.record.MetadataRecord.GroupConfigChanged;
 import io.kq.metadata.record.MetadataRecord.NoOp;
 import io.kq.metadata.record.MetadataRecord.PartitionChanged;
 import io.kq.metadata.record.MetadataRecord.PartitionsAdded;
+import io.kq.metadata.record.MetadataRecord.PartitionsPinned;
 import io.kq.metadata.record.MetadataRecord.ProducerIdsAllocated;
 import io.kq.metadata.record.MetadataRecord.QuotaChanged;
 import io.kq.metadata.record.MetadataRecord.RequestAnswered;
@@ -32,6 +36,7 @@ import io.kq.metadata.record.MetadataRecord.VotersChanged;
 import io.kq.metadata.record.PartitionState;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.backup.ClusterBackup;
+import io.kq.protocol.backup.ClusterBackup.Balancing;
 import io.kq.protocol.backup.ClusterBackup.BrokerSetting;
 import io.kq.protocol.backup.ClusterBackup.GroupConfig;
 import io.kq.protocol.backup.ClusterBackup.Partition;
@@ -41,7 +46,9 @@ import io.kq.protocol.backup.ClusterBackup.UserCredential;
 import io.kq.protocol.quota.Quota;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * What of the agreed metadata a backup has, by the records that a snapshot of them consists of. So
@@ -65,7 +72,8 @@ public final class MetadataBackup {
                         contents.quotas,
                         contents.settings,
                         contents.credentials,
-                        contents.groupConfigs),
+                        contents.groupConfigs,
+                        contents.balancing.withPinned(contents.pinned)),
                 contents.topics,
                 List.of());
     }
@@ -80,6 +88,8 @@ public final class MetadataBackup {
         private final List<UserCredential> credentials = new ArrayList<>();
         private final List<GroupConfig> groupConfigs = new ArrayList<>();
         private final List<Topic> topics = new ArrayList<>();
+        private final Map<UUID, List<Integer>> pinned = new TreeMap<>();
+        private Balancing balancing = Balancing.OFF;
 
         @Override
         public Boolean onFeatureLevelChanged(FeatureLevelChanged record) {
@@ -140,6 +150,26 @@ public final class MetadataBackup {
             record.credential()
                     .ifPresent(one -> credentials.add(new UserCredential(record.user(), one)));
             return true;
+        }
+
+        @Override
+        public Boolean onBalancerPolicyChanged(BalancerPolicyChanged record) {
+            BalancerPolicy policy = record.policy();
+            balancing =
+                    new Balancing(policy.automatic(), policy.paused(), policy.excluded(), Map.of());
+            return true;
+        }
+
+        @Override
+        public Boolean onPartitionsPinned(PartitionsPinned record) {
+            pinned.put(record.topicId(), record.partitions());
+            return true;
+        }
+
+        /** Its moves come back as ordinary reassignments, and the rest is planned again. */
+        @Override
+        public Boolean onBalancerRunChanged(BalancerRunChanged record) {
+            return false;
         }
 
         // The restored cluster has its own: an id, voters, coordinators.

@@ -6,13 +6,16 @@ import io.kq.metadata.group.KnownTopics;
 import io.kq.metadata.image.ImageRecords;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
+import io.kq.metadata.record.BalancerPolicy;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.AclCreated;
+import io.kq.metadata.record.MetadataRecord.BalancerPolicyChanged;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.metadata.record.MetadataRecord.ClusterCreated;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.metadata.record.MetadataRecord.GroupConfigChanged;
+import io.kq.metadata.record.MetadataRecord.PartitionsPinned;
 import io.kq.metadata.record.MetadataRecord.ProducerIdsAllocated;
 import io.kq.metadata.record.MetadataRecord.QuotaChanged;
 import io.kq.metadata.record.MetadataRecord.ScramCredentialChanged;
@@ -27,6 +30,7 @@ import io.kq.metadata.shard.ShardRecord.TopicsKnown;
 import io.kq.metadata.snapshot.FirstState;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.backup.ClusterBackup;
+import io.kq.protocol.backup.ClusterBackup.Balancing;
 import io.kq.protocol.backup.ClusterBackup.BrokerSetting;
 import io.kq.protocol.backup.ClusterBackup.Group;
 import io.kq.protocol.backup.ClusterBackup.GroupConfig;
@@ -131,6 +135,7 @@ public final class RestoredCluster {
                             topic.internal(),
                             topic.createdAtMillis()));
         }
+        addBalancing(records);
         return ImageRecords.restore(records, FirstState.INDEX, FirstState.TERM);
     }
 
@@ -157,6 +162,21 @@ public final class RestoredCluster {
         }
         for (UserCredential user : rules.credentials()) {
             records.add(ScramCredentialChanged.of(user.user(), user.credential()));
+        }
+    }
+
+    /** Follows the topics, which pins refer to. */
+    private void addBalancing(List<MetadataRecord> records) {
+        Balancing balancing = backup.rules().balancing();
+        records.add(
+                new BalancerPolicyChanged(
+                        new BalancerPolicy(
+                                balancing.automatic(), balancing.paused(), balancing.excluded())));
+        for (Topic topic : backup.topics()) {
+            List<Integer> pinned = balancing.pinned().get(topic.id());
+            if (pinned != null) {
+                records.add(new PartitionsPinned(topic.id(), pinned, true));
+            }
         }
     }
 

@@ -1,8 +1,12 @@
 package io.kq.metadata.codec;
 
+import io.kq.metadata.record.BalancerPolicy;
+import io.kq.metadata.record.BalancerRun;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.AclCreated;
 import io.kq.metadata.record.MetadataRecord.AclDeleted;
+import io.kq.metadata.record.MetadataRecord.BalancerPolicyChanged;
+import io.kq.metadata.record.MetadataRecord.BalancerRunChanged;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.metadata.record.MetadataRecord.BrokerFenced;
 import io.kq.metadata.record.MetadataRecord.BrokerRegistered;
@@ -19,6 +23,7 @@ import io.kq.metadata.record.MetadataRecord.GroupConfigChanged;
 import io.kq.metadata.record.MetadataRecord.NoOp;
 import io.kq.metadata.record.MetadataRecord.PartitionChanged;
 import io.kq.metadata.record.MetadataRecord.PartitionsAdded;
+import io.kq.metadata.record.MetadataRecord.PartitionsPinned;
 import io.kq.metadata.record.MetadataRecord.ProducerIdsAllocated;
 import io.kq.metadata.record.MetadataRecord.QuotaChanged;
 import io.kq.metadata.record.MetadataRecord.RequestAnswered;
@@ -28,15 +33,18 @@ import io.kq.metadata.record.MetadataRecord.TopicConfigChanged;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.MetadataRecord.TopicDeleted;
 import io.kq.metadata.record.MetadataRecord.VotersChanged;
+import io.kq.metadata.record.PartitionMove;
 import io.kq.metadata.record.PartitionState;
 import io.kq.metadata.record.VoterSet;
 import io.kq.metadata.record.VoterSet.Voter;
+import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.AclOperation;
 import io.kq.protocol.acl.AclPermission;
 import io.kq.protocol.acl.PatternType;
 import io.kq.protocol.acl.Principal;
 import io.kq.protocol.acl.ResourceType;
+import io.kq.protocol.balance.MoveReason;
 import io.kq.protocol.quota.QuotaEntity;
 import io.kq.protocol.scram.ScramCredential;
 import io.kq.protocol.scram.ScramMechanism;
@@ -66,6 +74,16 @@ final class SampleRecords {
         all.add(new BrokerShuttingDown(Integer.MAX_VALUE, HUGE, HUGE));
         all.add(new BrokerResumed(Integer.MAX_VALUE, HUGE, HUGE));
         all.add(new BrokerUnregistered(7, 9));
+        List<Integer> ids = List.of(0, 7, Integer.MAX_VALUE);
+        all.add(new BalancerPolicyChanged(new BalancerPolicy(true, true, ids)));
+        all.add(new PartitionsPinned(ID, ids, true));
+        for (MoveReason reason : MoveReason.values()) {
+            TopicIdPartition partition = new TopicIdPartition(ID, Integer.MAX_VALUE);
+            PartitionMove move = new PartitionMove(partition, ids, ids, reason, "r\u4e2dck", HUGE);
+            all.add(
+                    new BalancerRunChanged(
+                            new BalancerRun(true, HUGE, List.of(move, move), HUGE, HUGE)));
+        }
         all.add(topic(1));
         all.add(topic(500));
         all.add(new PartitionChanged(ID, 99_999, state(3)));

@@ -218,6 +218,7 @@ class ControllerLoopTest {
                                         new AlterReplicas.Reassignment(
                                                 new TopicPartition("t", 0),
                                                 Optional.of(List.of(1)))),
+                                false,
                                 false),
                         new CreateAcls(List.of(rule("alice"), rule("CN=b, O=c")), false),
                         new DeleteAcls(List.of(AclFilter.ALL), false),

@@ -130,7 +130,8 @@ class MetadataSimulationTest {
                             Duration.ofMinutes(1),
                             60,
                             BrokerCapacity.UNLIMITED,
-                            false);
+                            false,
+                            true);
             quorum = new SimulatedQuorum(3, config, random, 7);
             quorum.nodes.forEach(node -> checkers.add(new InvariantChecker()));
             quorum.onApplied(

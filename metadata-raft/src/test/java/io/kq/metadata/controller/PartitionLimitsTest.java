@@ -100,7 +100,8 @@ class PartitionLimitsTest {
                 List.of(
                         new Reassignment(
                                 new TopicPartition(topic, 0), Optional.of(List.of(brokerId)))),
-                validateOnly);
+                validateOnly,
+                false);
     }
 
     @Test

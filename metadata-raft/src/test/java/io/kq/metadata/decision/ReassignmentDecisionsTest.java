@@ -50,7 +50,7 @@ class ReassignmentDecisionsTest {
 
     private static AlterReplicas one(Optional<List<Integer>> target, boolean validateOnly) {
         return new AlterReplicas(
-                List.of(new Reassignment(new TopicPartition("t", 0), target)), validateOnly);
+                List.of(new Reassignment(new TopicPartition("t", 0), target)), validateOnly, false);
     }
 
     private MetadataImage after(MetadataImage image, AlterReplicas operation) {
@@ -195,9 +195,9 @@ class ReassignmentDecisionsTest {
                 new Reassignment(new TopicPartition("t", 1), Optional.of(List.of(3)));
         Reassignment noTopic =
                 new Reassignment(new TopicPartition("u", 0), Optional.of(List.of(3)));
-        assertThat(refused(image, new AlterReplicas(List.of(good, noPartition), false)))
+        assertThat(refused(image, new AlterReplicas(List.of(good, noPartition), false, false)))
                 .isEqualTo(ErrorCode.PARTITION_NOT_FOUND);
-        assertThat(refused(image, new AlterReplicas(List.of(good, noTopic), false)))
+        assertThat(refused(image, new AlterReplicas(List.of(good, noTopic), false, false)))
                 .isEqualTo(ErrorCode.TOPIC_NOT_FOUND);
     }
 

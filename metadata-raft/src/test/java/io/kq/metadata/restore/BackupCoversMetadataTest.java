@@ -64,6 +64,7 @@ class BackupCoversMetadataTest {
                     RecordCase.COORDINATION_FOUNDED,
                     RecordCase.COORDINATOR_CHANGED,
                     RecordCase.PRODUCER_IDS,
+                    RecordCase.BALANCER_RUN,
                     RecordCase.REQUEST_RESULT);
 
     /**

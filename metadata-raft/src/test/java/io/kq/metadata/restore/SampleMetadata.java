@@ -2,12 +2,15 @@ package io.kq.metadata.restore;
 
 import io.kq.metadata.image.ImageRecords;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.record.BalancerPolicy;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord.AclCreated;
+import io.kq.metadata.record.MetadataRecord.BalancerPolicyChanged;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.metadata.record.MetadataRecord.ClusterCreated;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.metadata.record.MetadataRecord.GroupConfigChanged;
+import io.kq.metadata.record.MetadataRecord.PartitionsPinned;
 import io.kq.metadata.record.MetadataRecord.QuotaChanged;
 import io.kq.metadata.record.MetadataRecord.ScramCredentialChanged;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
@@ -66,6 +69,9 @@ final class SampleMetadata {
                                     Map.of("cleanup.policy", "compact,delete"),
                                     true,
                                     5),
+                            new PartitionsPinned(ORDERS, List.of(1), true),
+                            new BalancerPolicyChanged(
+                                    new BalancerPolicy(true, true, List.of(2, 4))),
                             new AclCreated(
                                     new AclBinding(
                                             ResourceType.GROUP,

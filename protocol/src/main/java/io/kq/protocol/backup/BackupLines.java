@@ -9,6 +9,7 @@ import io.kq.protocol.acl.AclPermission;
 import io.kq.protocol.acl.PatternType;
 import io.kq.protocol.acl.Principal;
 import io.kq.protocol.acl.ResourceType;
+import io.kq.protocol.backup.ClusterBackup.Balancing;
 import io.kq.protocol.backup.ClusterBackup.BrokerSetting;
 import io.kq.protocol.backup.ClusterBackup.Group;
 import io.kq.protocol.backup.ClusterBackup.GroupConfig;
@@ -47,6 +48,8 @@ final class BackupLines {
     private final List<BrokerSetting> settings = new ArrayList<>();
     private final List<UserCredential> credentials = new ArrayList<>();
     private final List<GroupConfig> groupConfigs = new ArrayList<>();
+    private Balancing balancing = Balancing.OFF;
+    private final Map<UUID, List<Integer>> pinned = new HashMap<>();
     private final List<Topic> topics = new ArrayList<>();
     private final List<Group> groups = new ArrayList<>();
     private final List<RegistryRecord> schemas = new ArrayList<>();
@@ -89,7 +92,8 @@ final class BackupLines {
                         read.quotas,
                         read.settings,
                         read.credentials,
-                        read.groupConfigs),
+                        read.groupConfigs,
+                        read.balancing.withPinned(read.pinned)),
                 read.topics,
                 read.groups,
                 read.schemas);
@@ -109,6 +113,10 @@ final class BackupLines {
             case "setting" -> settings.add(setting(field));
             case "group-config" ->
                     groupConfigs.add(new GroupConfig(field.get(0), field.get(1), field.get(2)));
+            case "balancer" -> balancing = balancing(field);
+            case "pinned" ->
+                    pinned.put(
+                            UUID.fromString(field.get(0)), numbers(field.subList(1, field.size())));
             case "topic", "group" -> {
                 finish();
                 open = new ArrayList<>(List.of(kind));
@@ -153,6 +161,14 @@ final class BackupLines {
         partitions.clear();
         configs.clear();
         offsets.clear();
+    }
+
+    private static Balancing balancing(List<String> field) {
+        return new Balancing(
+                Boolean.parseBoolean(field.get(0)),
+                Boolean.parseBoolean(field.get(1)),
+                numbers(field.subList(2, field.size())),
+                Map.of());
     }
 
     private static AclBinding acl(List<String> field) {

@@ -3,6 +3,7 @@ package io.kq.protocol.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kq.protocol.acl.AclBinding;
+import io.kq.protocol.backup.ClusterBackup.Balancing;
 import io.kq.protocol.backup.ClusterBackup.BrokerSetting;
 import io.kq.protocol.backup.ClusterBackup.Group;
 import io.kq.protocol.backup.ClusterBackup.GroupConfig;
@@ -47,6 +48,7 @@ public final class BackupText {
         BackupText text = new BackupText();
         text.line("cluster", backup.clusterId(), backup.takenAtMillis());
         text.write(backup.rules());
+        text.write(backup.rules().balancing());
         backup.topics().stream().sorted(Comparator.comparing(Topic::name)).forEach(text::write);
         backup.groups().stream().sorted(Comparator.comparing(Group::id)).forEach(text::write);
         backup.schemas().stream()
@@ -124,6 +126,23 @@ public final class BackupText {
                     hex.formatHex(credential.storedKey()),
                     hex.formatHex(credential.serverKey()));
         }
+    }
+
+    private void write(Balancing balancing) {
+        if (balancing.equals(Balancing.OFF)) {
+            return;
+        }
+        List<Object> policy = new ArrayList<>(List.of(balancing.automatic(), balancing.paused()));
+        policy.addAll(balancing.excluded());
+        line("balancer", policy.toArray());
+        balancing
+                .pinned()
+                .forEach(
+                        (topicId, partitions) -> {
+                            List<Object> fields = new ArrayList<>(List.of(topicId));
+                            fields.addAll(partitions);
+                            line("pinned", fields.toArray());
+                        });
     }
 
     private void write(Topic topic) {

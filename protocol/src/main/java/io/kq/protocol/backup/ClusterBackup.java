@@ -50,6 +50,7 @@ public record ClusterBackup(
      *
      * @param featureLevels which kinds of metadata there may be, {@code metadata.version} first
      * @param credentials of the users who log in with a password
+     * @param balancing the balancer's policy and the pinned partitions
      */
     public record Rules(
             SortedMap<String, Integer> featureLevels,
@@ -57,7 +58,8 @@ public record ClusterBackup(
             List<Quota> quotas,
             List<BrokerSetting> brokerSettings,
             List<UserCredential> credentials,
-            List<GroupConfig> groupConfigs) {
+            List<GroupConfig> groupConfigs,
+            Balancing balancing) {
 
         public static final Rules NONE =
                 new Rules(new TreeMap<>(), List.of(), List.of(), List.of());
@@ -71,6 +73,24 @@ public record ClusterBackup(
             groupConfigs = List.copyOf(groupConfigs);
         }
 
+        /** With the balancer off and no pinned partitions. */
+        public Rules(
+                SortedMap<String, Integer> featureLevels,
+                List<AclBinding> acls,
+                List<Quota> quotas,
+                List<BrokerSetting> brokerSettings,
+                List<UserCredential> credentials,
+                List<GroupConfig> groupConfigs) {
+            this(
+                    featureLevels,
+                    acls,
+                    quotas,
+                    brokerSettings,
+                    credentials,
+                    groupConfigs,
+                    Balancing.OFF);
+        }
+
         /** Without users or group configs. */
         public Rules(
                 SortedMap<String, Integer> featureLevels,
@@ -78,6 +98,31 @@ public record ClusterBackup(
                 List<Quota> quotas,
                 List<BrokerSetting> brokerSettings) {
             this(featureLevels, acls, quotas, brokerSettings, List.of(), List.of());
+        }
+    }
+
+    /**
+     * What operators have told the balancer.
+     *
+     * @param excluded brokers that are being decommissioned
+     * @param pinned the partitions with an explicit assignment, by topic id
+     */
+    public record Balancing(
+            boolean automatic,
+            boolean paused,
+            List<Integer> excluded,
+            Map<UUID, List<Integer>> pinned) {
+
+        public static final Balancing OFF = new Balancing(false, false, List.of(), Map.of());
+
+        public Balancing {
+            excluded = List.copyOf(excluded);
+            pinned = Collections.unmodifiableSortedMap(new TreeMap<>(pinned));
+        }
+
+        /** The same with these pinned partitions. */
+        public Balancing withPinned(Map<UUID, List<Integer>> partitions) {
+            return new Balancing(automatic, paused, excluded, partitions);
         }
     }
 

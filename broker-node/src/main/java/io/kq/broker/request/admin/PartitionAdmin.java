@@ -129,7 +129,7 @@ public final class PartitionAdmin {
                                 changes.submit(
                                         context,
                                         changes.newRequestId(),
-                                        new AlterReplicas(batch, false)))
+                                        new AlterReplicas(batch, false, false)))
                 .thenCompose(
                         outcome -> {
                             Optional<RejectedException> error = outcome.error();

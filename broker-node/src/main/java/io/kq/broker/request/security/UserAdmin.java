@@ -14,6 +14,7 @@ import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.backup.ClusterBackup;
+import io.kq.protocol.backup.ClusterBackup.Balancing;
 import io.kq.protocol.backup.ClusterBackup.Rules;
 import io.kq.protocol.scram.ScramCredentialInfo;
 import java.util.List;
@@ -96,7 +97,8 @@ public final class UserAdmin {
      * The part of a backup that a client gets. Passwords can be guessed from the users' keys, so
      * exporting those needs the permission to replace them.
      *
-     * @param withCredentials false for a client that can read neither them nor group configs
+     * @param withCredentials false for a client that cannot read them, group configs or the
+     *     balancer's state
      */
     public static ClusterBackup exported(
             RequestContext context, ClusterBackup backup, boolean withCredentials) {
@@ -104,12 +106,15 @@ public final class UserAdmin {
         if (withCredentials && !rules.credentials().isEmpty()) {
             context.require(Operation.ALTER_USERS);
         }
-        if (withCredentials || (rules.credentials().isEmpty() && rules.groupConfigs().isEmpty())) {
+        if (withCredentials
+                || (rules.credentials().isEmpty()
+                        && rules.groupConfigs().isEmpty()
+                        && rules.balancing().equals(Balancing.OFF))) {
             return backup;
         }
         LOG.warn(
-                "Exported a backup without SCRAM users and group configs: upgrade the client that"
-                        + " takes it principal={} address={}",
+                "Exported a backup without SCRAM users, group configs and balancer state: upgrade"
+                        + " the client that takes it principal={} address={}",
                 context.caller().principal(),
                 context.caller().address());
         return new ClusterBackup(

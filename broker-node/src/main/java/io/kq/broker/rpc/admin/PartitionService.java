@@ -88,7 +88,8 @@ public final class PartitionService extends PartitionServiceImplBase {
                         request.getReassignmentsList().stream()
                                 .map(PartitionService::reassignment)
                                 .toList(),
-                        request.getValidateOnly());
+                        request.getValidateOnly(),
+                        request.getPlanned());
         Answers.unary(
                 observer,
                 () -> admin.partitions().reassign(Access.current().context(), id, operation),

@@ -92,6 +92,7 @@ final class ClusterOperations {
                                                 .map(ClusterOperations::toProto)
                                                 .toList())
                                 .setValidateOnly(operation.validateOnly())
+                                .setPlanned(operation.planned())
                                 .build(),
                 (operation, response) ->
                         new Applied<>(response.getChangedCount(), response.getVersion()));

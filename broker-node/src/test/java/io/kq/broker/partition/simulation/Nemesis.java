@@ -282,6 +282,7 @@ final class Nemesis {
                                 new Reassignment(
                                         new TopicPartition(World.TOPIC, partition),
                                         begin ? Optional.of(target) : Optional.empty())),
+                        false,
                         false));
     }
 

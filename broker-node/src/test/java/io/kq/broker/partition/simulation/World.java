@@ -132,7 +132,8 @@ final class World {
                 Duration.ofMinutes(10),
                 100,
                 BrokerCapacity.UNLIMITED,
-                false);
+                false,
+                true);
     }
 
     private final class NodeDisks implements PartitionTruth.Disks {
