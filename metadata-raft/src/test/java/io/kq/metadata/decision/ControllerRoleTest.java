@@ -120,6 +120,7 @@ class ControllerRoleTest {
                         List.of(
                                 new Reassignment(
                                         new TopicPartition("t", 0), Optional.of(wrong.get(0)))),
+                        false,
                         false);
         ReassignmentDecisions reassignments =
                 new ReassignmentDecisions(ReplicaRules.STRICT, limits);

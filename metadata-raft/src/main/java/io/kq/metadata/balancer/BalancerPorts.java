@@ -1,0 +1,53 @@
+package io.kq.metadata.balancer;
+
+import io.kq.metadata.balance.BalanceConfig;
+import io.kq.metadata.balance.BrokerUsage;
+import io.kq.metadata.balance.ClusterUsage;
+import io.kq.metadata.decision.BalanceOperation;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.runtime.Clock;
+import io.kq.runtime.EventLoop;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * What the balancer is given.
+ *
+ * @param image the newest committed one, which includes every step that {@code controller} has
+ *     completed
+ * @param controller submits a step to this node's controller
+ */
+public record BalancerPorts(
+        EventLoop loop,
+        Clock clock,
+        Supplier<MetadataImage> image,
+        Supplier<BalanceConfig> config,
+        UsageProbe probe,
+        Function<BalanceOperation, CompletableFuture<Integer>> controller) {
+
+    /** Asks a broker for its disk use. */
+    @FunctionalInterface
+    public interface UsageProbe {
+        /** Never blocks. Fails if the broker does not respond in time. */
+        CompletableFuture<BrokerUsage> describe(int brokerId, boolean withSizes);
+    }
+
+    /** Asks the brokers at once. Completes on the loop, without those that did not respond. */
+    CompletableFuture<ClusterUsage> survey(Collection<Integer> brokerIds, boolean withSizes) {
+        Map<Integer, BrokerUsage> reports = new ConcurrentHashMap<>();
+        CompletableFuture<?>[] calls =
+                brokerIds.stream()
+                        .map(
+                                id ->
+                                        probe.describe(id, withSizes)
+                                                .thenAccept(usage -> reports.put(id, usage))
+                                                .exceptionally(unreachable -> null))
+                        .toArray(CompletableFuture<?>[]::new);
+        return CompletableFuture.allOf(calls)
+                .thenApplyAsync(done -> new ClusterUsage(reports, withSizes), loop::submit);
+    }
+}

@@ -1,0 +1,257 @@
+package io.kq.metadata.balancer;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.kq.metadata.balance.BalanceConfig;
+import io.kq.metadata.balance.ClusterUsage;
+import io.kq.metadata.balance.DiskGuard;
+import io.kq.metadata.balance.MoveSchedule;
+import io.kq.metadata.decision.BalanceDecisions;
+import io.kq.metadata.decision.BalanceOperation;
+import io.kq.metadata.image.BalancerImage;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.placement.MoveRules;
+import io.kq.metadata.record.BalancerRun;
+import io.kq.metadata.record.PartitionMove;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.balance.BalanceStatus;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The balancer during one controller term: one step at a time, all on the loop. */
+final class BalancerTerm {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BalancerTerm.class);
+
+    private static final Duration IDLE_TICK = Duration.ofSeconds(1);
+    private static final Duration RUN_TICK = Duration.ofMillis(250);
+    private static final Duration DISK_CHECK_INTERVAL = Duration.ofSeconds(2);
+
+    private final BalancerPorts ports;
+    private final PlanPreview preview;
+    private final long beganNanos;
+
+    private @Nullable Planning planning;
+    private long nextDiskCheckNanos;
+    private volatile boolean over;
+
+    BalancerTerm(BalancerPorts ports) {
+        this.ports = ports;
+        this.preview = new PlanPreview(ports);
+        this.beganNanos = ports.clock().nanoTime();
+        this.nextDiskCheckNanos = beganNanos;
+    }
+
+    /** Any thread. */
+    void end() {
+        over = true;
+    }
+
+    void tick() {
+        if (over) {
+            return;
+        }
+        CompletableFuture<Void> unused =
+                completedFuture(ports.image().get())
+                        .thenCompose(this::step)
+                        .whenCompleteAsync(
+                                (done, failure) -> stepped(failure), ports.loop()::submit);
+    }
+
+    private void stepped(@Nullable Throwable failure) {
+        Duration pause =
+                planning != null && ports.image().get().balancer().run().active()
+                        ? RUN_TICK
+                        : IDLE_TICK;
+        if (failure != null) {
+            // The outcome of the step is unknown, so the next one plans from the image again.
+            planning = null;
+            if (failure.getCause() instanceof RejectedException rejection) {
+                LOG.debug("A balancing step was rejected cause={}", rejection.getMessage());
+                pause = IDLE_TICK;
+            } else {
+                // A cluster works without its balancer, so a bug here does not stop the controller.
+                LOG.error("A balancing step failed", failure);
+                pause = Duration.ofMinutes(1);
+            }
+        }
+        ports.loop().schedule(pause, this::tick);
+    }
+
+    private CompletableFuture<Void> step(MetadataImage image) {
+        BalancerImage balancer = image.balancer();
+        if (!balancer.isEnabled()) {
+            planning = null;
+            return balancer.run().moves().isEmpty()
+                    ? completedFuture(null)
+                    : advance(new Planning(ports, inputs(image)), image);
+        }
+        Planning current = planningFor(inputs(image));
+        return current.isCheckDue()
+                ? current.check(balancer.run().active())
+                : advance(current, image);
+    }
+
+    private PlanInputs inputs(MetadataImage image) {
+        Duration age = Duration.ofNanos(ports.clock().nanoTime() - beganNanos);
+        return PlanInputs.of(image, ports.config().get(), ports.clock().epochMillis(), age);
+    }
+
+    private Planning planningFor(PlanInputs inputs) {
+        Planning current = planning;
+        if (current == null || !current.inputs().equals(inputs)) {
+            current = new Planning(ports, inputs);
+            planning = current;
+        }
+        return current;
+    }
+
+    private CompletableFuture<Void> advance(Planning current, MetadataImage image) {
+        BalanceConfig config = current.inputs().config();
+        BalancerRun run = image.balancer().run();
+        List<PartitionMove> inProgress = MoveRules.inProgress(image);
+        List<PartitionMove> candidates = current.schedule().take(image, inProgress, config);
+        return ports.survey(brokersToCheck(candidates, inProgress, image), false)
+                .thenCompose(
+                        usage -> {
+                            List<PartitionMove> start =
+                                    DiskGuard.admit(candidates, inProgress, usage, config);
+                            List<TopicIdPartition> revert =
+                                    toRevert(inProgress, usage, current.inputs(), image);
+                            Optional<BalancerRun> finish =
+                                    Optional.of(run)
+                                            .filter(
+                                                    seen ->
+                                                            seen.active()
+                                                                    && seen.moves().isEmpty()
+                                                                    && current.isDone());
+                            if (start.size() < candidates.size()) {
+                                current.movesDropped();
+                            }
+                            boolean anyEnded = inProgress.size() < run.moves().size();
+                            return start.isEmpty()
+                                            && revert.isEmpty()
+                                            && finish.isEmpty()
+                                            && !anyEnded
+                                    ? completedFuture(null)
+                                    : submit(
+                                            new BalanceOperation.Advance(start, revert, finish),
+                                            anyEnded,
+                                            current);
+                        });
+    }
+
+    private Set<Integer> brokersToCheck(
+            List<PartitionMove> candidates, List<PartitionMove> inProgress, MetadataImage image) {
+        Set<Integer> brokers = new TreeSet<>();
+        candidates.forEach(move -> brokers.addAll(move.targets()));
+        long now = ports.clock().nanoTime();
+        if (now - nextDiskCheckNanos >= 0) {
+            nextDiskCheckNanos = now + DISK_CHECK_INTERVAL.toNanos();
+            inProgress.forEach(move -> brokers.addAll(move.targets()));
+        }
+        brokers.removeIf(id -> !image.isUp(id));
+        return brokers;
+    }
+
+    /** Moves to a broker that is lost, is being decommissioned, or is running out of disk. */
+    private static List<TopicIdPartition> toRevert(
+            List<PartitionMove> inProgress,
+            ClusterUsage usage,
+            PlanInputs inputs,
+            MetadataImage image) {
+        return inProgress.stream()
+                .filter(
+                        move ->
+                                !Collections.disjoint(move.targets(), inputs.roles().lost())
+                                        || !Collections.disjoint(
+                                                move.targets(), inputs.policy().excluded())
+                                        || DiskGuard.endangers(move, usage, inputs.config()))
+                .map(PartitionMove::partition)
+                .filter(id -> MoveRules.canRevert(image.partition(id).orElseThrow()))
+                .toList();
+    }
+
+    private CompletableFuture<Void> submit(
+            BalanceOperation.Advance step, boolean anyEnded, Planning current) {
+        return ports.controller()
+                .apply(step)
+                .thenAcceptAsync(
+                        started -> {
+                            MetadataImage image = ports.image().get();
+                            log(step, image);
+                            if (started < step.start().size() || !step.revert().isEmpty()) {
+                                current.movesDropped();
+                            }
+                            boolean progressed =
+                                    started > 0 || anyEnded || !step.revert().isEmpty();
+                            if (progressed && image.balancer().run().moves().isEmpty()) {
+                                current.checkNow();
+                            }
+                        },
+                        ports.loop()::submit);
+    }
+
+    private static void log(BalanceOperation.Advance step, MetadataImage image) {
+        for (PartitionMove move : step.start()) {
+            if (image.partition(move.partition())
+                    .filter(now -> now.targetReplicas().equals(move.after()))
+                    .isPresent()) {
+                LOG.info(
+                        "Balancer started a move partition={}-{} before={} after={} reason={}: {}",
+                        image.topicNames().get(move.partition().topicId()),
+                        move.partition().partition(),
+                        move.before(),
+                        move.after(),
+                        move.reason(),
+                        move.explanation());
+            }
+        }
+        if (!step.revert().isEmpty()) {
+            LOG.warn(
+                    "Balancer reverts moves whose target is lost, excluded or nearly full count={}",
+                    step.revert().size());
+        }
+        BalancerRun run = image.balancer().run();
+        if (step.finish().isPresent() && !run.active()) {
+            LOG.info(
+                    "Balancing finished moves={} bytes={}",
+                    run.completedMoves(),
+                    run.completedBytes());
+        }
+    }
+
+    CompletableFuture<BalanceStatus> describe(int movesMax) {
+        MetadataImage image = ports.image().get();
+        BalanceDecisions.requireLevel(image);
+        PlanInputs inputs = inputs(image);
+        Planning current = planning;
+        if (current == null || !current.inputs().equals(inputs)) {
+            current = new Planning(ports, inputs);
+        }
+        MoveSchedule schedule = current.schedule();
+        Optional<String> hold = current.hold();
+        if (movesMax == 0 || !schedule.pending().isEmpty()) {
+            return completedFuture(
+                    new StatusReport(image, schedule, true, hold).toStatus(movesMax));
+        }
+        return preview.of(image, inputs)
+                .thenApply(
+                        plan ->
+                                new StatusReport(
+                                                image,
+                                                new MoveSchedule(plan),
+                                                false,
+                                                plan.hold().or(inputs.roles()::hold))
+                                        .toStatus(movesMax));
+    }
+}
