@@ -3,6 +3,7 @@ package io.kq.broker;
 import io.kq.broker.StopSequence.Stage;
 import io.kq.broker.birth.DirectoryIdentity;
 import io.kq.broker.birth.DirectoryIdentity.Voter;
+import io.kq.broker.config.BalancerKeys;
 import io.kq.broker.config.BoundKeys;
 import io.kq.broker.config.HostPort;
 import io.kq.broker.config.Listener;
@@ -196,6 +197,8 @@ record NodeMetadata(
                         .withAssumedCapacity(BoundKeys.capacity(config.settings()))
                         .withUncleanElectionDefault(
                                 config.settings().get(TopicKeys.UNCLEAN_LEADER_ELECTION))
+                        .withAutomaticBalancing(
+                                config.settings().get(BalancerKeys.BOOTSTRAP_AUTOMATIC))
                         .withBrokerSession(config.sessions().sessionTimeout());
         return MetadataQuorum.start(
                 new MetadataConfig(

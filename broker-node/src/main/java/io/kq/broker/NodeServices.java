@@ -22,7 +22,6 @@ import io.kq.broker.kafka.transaction.TransactionApis;
 import io.kq.broker.membership.BrokerLifecycle;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.quorum.VoterChanges;
-import io.kq.broker.replication.CatchUpPace;
 import io.kq.broker.request.AccessRecord;
 import io.kq.broker.request.InflightBudget;
 import io.kq.broker.request.admin.AdminOperations;
@@ -119,9 +118,7 @@ record NodeServices(
         NodeTransactions transactions = NodeTransactions.of(this, groups);
         LogOperations logOperations = logOperations(partitions, transactions, lifecycle, stop);
         LogService logs = logService(logOperations);
-        ReplicationService replication =
-                new ReplicationService(partitions, catchUpPace(partitions));
-        stop.add(Stage.REST, "replication service", replication);
+        ReplicationService replication = replicationService(partitions, stop);
 
         NodeAccess access =
                 new NodeAccess(config.access(), metadata, logs.traffic(), environment, stop);
@@ -138,6 +135,7 @@ record NodeServices(
                                 new TrafficService(
                                         config.nodeId(), metadata, logs.traffic(), channels, clock),
                                 new PartitionService(metadata, admin),
+                                NodeBalancer.start(this, admin, storage, partitions, stop),
                                 replicaService(admin, logOperations),
                                 new AclService(security),
                                 new QuotaService(security),
@@ -295,10 +293,12 @@ record NodeServices(
         return budget;
     }
 
-    private CatchUpPace catchUpPace(PartitionRegistry partitions) {
-        CatchUpPace pace = new CatchUpPace(0, partitions.timers(), environment.clock());
-        settings.follow(now -> pace.change(now.get(NodeKeys.REPLICATION_CATCHUP_RATE)));
-        return pace;
+    private ReplicationService replicationService(PartitionRegistry partitions, StopSequence stop) {
+        ReplicationService replication =
+                new ReplicationService(
+                        partitions, NodeBalancer.catchUpPace(this, partitions, stop));
+        stop.add(Stage.REST, "replication service", replication);
+        return replication;
     }
 
     /** Lets others look at the node. */

@@ -1,6 +1,7 @@
 package io.kq.cli;
 
 import io.kq.cli.acls.AclsCommand;
+import io.kq.cli.balance.ClusterBalanceCommand;
 import io.kq.cli.certs.CertsDevCommand;
 import io.kq.cli.cluster.ClusterAddVoterCommand;
 import io.kq.cli.cluster.ClusterBackupCommand;
@@ -204,6 +205,11 @@ final class CommandTable {
                             CLUSTER,
                             "List the brokers",
                             ClusterBrokersCommand::new),
+                    new Entry(
+                            "cluster balance",
+                            CLUSTER,
+                            "Show, run, pause or cancel the balancer's plan",
+                            ClusterBalanceCommand::new),
                     new Entry(
                             "cluster quorum",
                             CLUSTER,

@@ -50,6 +50,8 @@ import io.kq.protocol.TopicPartition;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.AclFilter;
 import io.kq.protocol.backup.ClusterBackup;
+import io.kq.protocol.balance.BalanceCommand;
+import io.kq.protocol.balance.BalanceStatus;
 import io.kq.protocol.quota.Quota;
 import io.kq.protocol.quota.QuotaEntity;
 import io.kq.protocol.rpc.netty.TransportSettings;
@@ -248,7 +250,23 @@ final class AdminClient implements KqAdmin {
     @Override
     public CompletableFuture<Integer> alterReplicas(
             Map<TopicPartition, Optional<List<Integer>>> targets, boolean validateOnly) {
-        return operator.alterReplicas(targets, validateOnly);
+        return operator.alterReplicas(targets, validateOnly, false);
+    }
+
+    @Override
+    public CompletableFuture<Integer> alterPlannedReplicas(
+            Map<TopicPartition, Optional<List<Integer>>> targets, boolean validateOnly) {
+        return operator.alterReplicas(targets, validateOnly, true);
+    }
+
+    @Override
+    public CompletableFuture<BalanceStatus> describeBalance(int maxMoves) {
+        return operator.describeBalance(maxMoves);
+    }
+
+    @Override
+    public CompletableFuture<Integer> alterBalance(BalanceCommand command) {
+        return operator.alterBalance(command);
     }
 
     @Override

@@ -34,6 +34,8 @@ import io.kq.protocol.TopicPartition;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.AclFilter;
 import io.kq.protocol.backup.ClusterBackup;
+import io.kq.protocol.balance.BalanceCommand;
+import io.kq.protocol.balance.BalanceStatus;
 import io.kq.protocol.quota.Quota;
 import io.kq.protocol.quota.QuotaEntity;
 import io.kq.protocol.scram.ScramCredential;
@@ -203,13 +205,32 @@ public interface KqAdmin extends AutoCloseable {
             boolean unclean, List<TopicPartition> partitions);
 
     /**
-     * Begins or cancels reassignments, all or none. They go on by themselves.
+     * Begins or cancels reassignments, all or none. They go on by themselves, and pin their
+     * partitions: the balancer leaves an explicit assignment in place.
      *
      * @param targets the replicas when it is done; empty: the one under way is cancelled
      * @return how many partitions are different by it
      */
     CompletableFuture<Integer> alterReplicas(
             Map<TopicPartition, Optional<List<Integer>>> targets, boolean validateOnly);
+
+    /** As {@link #alterReplicas}, but for targets of {@link #planReassignments}: pins nothing. */
+    default CompletableFuture<Integer> alterPlannedReplicas(
+            Map<TopicPartition, Optional<List<Integer>>> targets, boolean validateOnly) {
+        return alterReplicas(targets, validateOnly);
+    }
+
+    /** The balancer's state and up to {@code maxMoves} moves of its plan; 0 makes no plan. */
+    default CompletableFuture<BalanceStatus> describeBalance(int maxMoves) {
+        return CompletableFuture.failedFuture(
+                new RejectedException(ErrorCode.UNSUPPORTED, "This KqAdmin has no balancer."));
+    }
+
+    /** Controls the balancer. Returns how many partitions were pinned, unpinned or reverted. */
+    default CompletableFuture<Integer> alterBalance(BalanceCommand command) {
+        return CompletableFuture.failedFuture(
+                new RejectedException(ErrorCode.UNSUPPORTED, "This KqAdmin has no balancer."));
+    }
 
     /** Those under way, by topic and partition. */
     CompletableFuture<List<ReassignmentDescription>> listReassignments();

@@ -38,6 +38,7 @@ final class ClusterLayout implements AutoCloseable {
                     "coordination.shards=1",
                     "group.initial.rebalance.delay.ms=0",
                     "num.network.threads=2",
+                    "balancer.bootstrap.automatic=false",
                     // It needs JNA, which sets system properties.
                     "log.preallocate=false");
 

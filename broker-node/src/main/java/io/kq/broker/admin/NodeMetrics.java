@@ -47,6 +47,7 @@ public final class NodeMetrics {
         health = new HealthMetrics(registry, sources.health());
         groups = new GroupMetrics(registry, sources, labelsMax);
         new TransactionMetrics(sources).register(registry);
+        BalancerMetrics.register(registry, sources.metadata());
         quorum =
                 new QuorumMetrics(
                         registry,

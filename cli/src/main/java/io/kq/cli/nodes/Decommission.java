@@ -4,6 +4,7 @@ import io.kq.cli.failure.CommandFailure;
 import io.kq.cli.failure.ExitCode;
 import io.kq.cli.files.ReassignmentFile;
 import io.kq.cli.nodes.NodeDecommissionCommand.Options;
+import io.kq.cli.partitions.BrokerIds;
 import io.kq.cli.partitions.MoveWatch;
 import io.kq.cli.partitions.PartitionLookup;
 import io.kq.cli.partitions.Reassignments;
@@ -19,7 +20,10 @@ import io.kq.client.admin.TopicDescription.PartitionDescription;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
+import io.kq.protocol.balance.BalanceCommand;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -27,7 +31,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Empties a node and has it forgotten. All that was begun is in the metadata, so that a later run
+ * Empties nodes and has them forgotten. All that was begun is in the metadata, so that a later run
  * finds it. The node is drained only when it is empty: a drained one is not in sync, and until its
  * replacements are, its copies count. The command's thread.
  */
@@ -36,14 +40,14 @@ final class Decommission {
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
     private final Session session;
-    private final int node;
+    private final List<Integer> nodes;
     private final Options options;
     private int moved;
     private int total;
 
-    Decommission(Session session, int node, Options options) {
+    Decommission(Session session, List<Integer> nodes, Options options) {
         this.session = session;
-        this.node = node;
+        this.nodes = nodes;
         this.options = options;
     }
 
@@ -59,33 +63,46 @@ final class Decommission {
         }
         requireSources();
         requireTargets(plan, cluster);
-        NodeArgument.voteWarning(node, cluster).ifPresent(session::notice);
+        nodes.forEach(node -> NodeArgument.voteWarning(node, cluster).ifPresent(session::notice));
         if (!plan.isEmpty()) {
             Confirmation.require(session, question(plan.size()), "Nothing was moved.");
         }
+        excludeFromBalancing();
         boolean drained = false;
         while (!isStopped()) {
             SortedMap<TopicPartition, List<Integer>> moving = next();
             if (!moving.isEmpty()) {
                 new MoveWatch(session, moved, total).await(moving);
                 moved += moving.size();
-            } else if (drained || !broker().up()) {
+            } else if (drained || running().isEmpty()) {
                 finish();
                 return;
             } else {
                 // From now on nothing new comes; what came until now is moved too.
-                session.await(session.admin().drainBroker(node, false));
+                running().forEach(node -> session.await(session.admin().drainBroker(node, false)));
                 drained = true;
             }
+        }
+    }
+
+    /** The balancer would otherwise refill the nodes as they empty. */
+    private void excludeFromBalancing() {
+        try {
+            session.await(session.admin().alterBalance(BalanceCommand.exclude(nodes)));
+        } catch (RejectedException e) {
+            if (e.code() != ErrorCode.UPGRADE_NEEDED && e.code() != ErrorCode.UNSUPPORTED) {
+                throw e;
+            }
+            session.trace("the cluster has no balancer: " + e.getMessage());
         }
     }
 
     private String question(int partitions) {
         return "Move "
                 + PartitionLookup.count(partitions)
-                + " off node "
-                + node
-                + " and unregister it?";
+                + (nodes.size() == 1 ? " off node " : " off nodes ")
+                + BrokerIds.text(nodes)
+                + (nodes.size() == 1 ? " and unregister it?" : " and unregister them?");
     }
 
     private boolean isStopped() {
@@ -93,7 +110,7 @@ final class Decommission {
     }
 
     private SortedMap<TopicPartition, List<Integer>> plan() {
-        PlacementWish wish = new PlacementWish(List.of(), List.of(), List.of(node), false, 0);
+        PlacementWish wish = new PlacementWish(List.of(), List.of(), nodes, false, 0);
         try {
             return session.await(session.admin().planReassignments(wish));
         } catch (RejectedException e) {
@@ -112,7 +129,7 @@ final class Decommission {
     private void requireSources() {
         SortedMap<TopicPartition, PartitionDescription> stuck =
                 PartitionLookup.describeAll(
-                        session, p -> p.leader() < 0 && p.replicas().contains(node));
+                        session, p -> p.leader() < 0 && !Collections.disjoint(p.replicas(), nodes));
         if (!stuck.isEmpty()) {
             throw CommandFailure.of(
                             ErrorCode.NO_LEADER,
@@ -172,7 +189,7 @@ final class Decommission {
             total = moved + begun.size() + plan().size();
             return begun;
         }
-        Reassignments reassignments = new Reassignments(session);
+        Reassignments reassignments = new Reassignments(session, true);
         return reassignments.planned(
                 this::plan,
                 left -> {
@@ -190,7 +207,7 @@ final class Decommission {
     private SortedMap<TopicPartition, List<Integer>> leaving() {
         SortedMap<TopicPartition, List<Integer>> leaving = new TreeMap<>();
         for (ReassignmentDescription each : session.await(session.admin().listReassignments())) {
-            if (each.removing().contains(node)) {
+            if (!Collections.disjoint(each.removing(), nodes)) {
                 leaving.put(
                         each.partition(),
                         each.replicas().stream()
@@ -201,9 +218,15 @@ final class Decommission {
         return leaving;
     }
 
-    /** As it is now; it is known until it is forgotten. */
-    private BrokerDescription broker() {
-        return session.await(session.admin().describeCluster()).brokers().stream()
+    /** Those of the nodes that are up now. */
+    private List<Integer> running() {
+        List<BrokerDescription> brokers =
+                session.await(session.admin().describeCluster()).brokers();
+        return nodes.stream().filter(node -> broker(node, brokers).up()).toList();
+    }
+
+    private static BrokerDescription broker(int node, List<BrokerDescription> brokers) {
+        return brokers.stream()
                 .filter(broker -> broker.id() == node)
                 .findFirst()
                 .orElseThrow(
@@ -214,36 +237,49 @@ final class Decommission {
     }
 
     private void finish() {
-        if (options.waitStop && broker().up()) {
-            session.notice("Node " + node + " has no replicas left: stop its process now.");
-            while (!isStopped() && broker().up()) {
+        if (options.waitStop) {
+            running()
+                    .forEach(
+                            node ->
+                                    session.notice(
+                                            "Node "
+                                                    + node
+                                                    + " has no replicas left: stop its process"
+                                                    + " now."));
+            while (!isStopped() && !running().isEmpty()) {
                 session.terminal().interrupts().pause(LOOK_EVERY);
             }
         }
-        boolean gone = !isStopped() && !broker().up();
-        if (gone) {
-            NodeUnregisterCommand.unregister(session, node);
-        }
-        print(gone);
-    }
-
-    private void print(boolean unregistered) {
+        List<Integer> gone = new ArrayList<>(nodes);
+        gone.removeAll(isStopped() ? nodes : running());
+        gone.forEach(node -> NodeUnregisterCommand.unregister(session, node));
         if (session.format().isJson()) {
-            JsonText json = new JsonText();
-            json.beginObject();
-            json.name("node").value(node);
-            json.name("moved").value(moved);
-            json.name("unregistered").value(unregistered);
-            session.terminal().println(json.endObject().toString());
-        } else if (unregistered) {
-            session.terminal().println("Node " + node + " is empty and unregistered.");
-        } else {
+            printJson(gone);
+            return;
+        }
+        for (int node : nodes) {
             session.terminal()
                     .println(
-                            "Node "
-                                    + node
-                                    + " is empty. Stop its process, then: kq node unregister "
-                                    + node);
+                            gone.contains(node)
+                                    ? "Node " + node + " is empty and unregistered."
+                                    : "Node "
+                                            + node
+                                            + " is empty. Stop its process, then: kq node"
+                                            + " unregister "
+                                            + node);
         }
+    }
+
+    private void printJson(List<Integer> unregistered) {
+        JsonText json = new JsonText();
+        json.beginObject();
+        if (nodes.size() == 1) {
+            json.name("node").value(nodes.get(0));
+        } else {
+            json.name("nodes").numbers(nodes).name("unregisteredNodes").numbers(unregistered);
+        }
+        json.name("moved").value(moved);
+        json.name("unregistered").value(unregistered.size() == nodes.size());
+        session.terminal().println(json.endObject().toString());
     }
 }

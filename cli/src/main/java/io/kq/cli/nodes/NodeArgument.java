@@ -6,7 +6,9 @@ import io.kq.client.admin.ClusterDescription;
 import io.kq.client.admin.ClusterDescription.BrokerDescription;
 import io.kq.client.admin.ClusterDescription.Voter;
 import io.kq.protocol.ErrorCode;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -35,10 +37,28 @@ final class NodeArgument {
      * @throws CommandFailure none is named, or there is none
      */
     BrokerDescription of(Session session, ClusterDescription cluster) {
+        return named(text(), session, cluster);
+    }
+
+    /** The ids of the nodes in a comma-separated list, in order and each once. */
+    List<Integer> idsOf(Session session, ClusterDescription cluster) {
+        return Stream.of(text().split(",", -1))
+                .map(name -> named(name, session, cluster).id())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private String text() {
         String name = id == null ? option : id;
         if (name == null || (id != null && option != null)) {
             throw CommandFailure.usage("exactly one node id is required");
         }
+        return name;
+    }
+
+    private static BrokerDescription named(
+            String name, Session session, ClusterDescription cluster) {
         int number = name.equals(SELF) ? self(session, cluster) : number(name);
         return cluster.brokers().stream()
                 .filter(broker -> broker.id() == number)

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 
 /** {@code kq node decommission}: a node leaves the cluster for good. */
 @Command(
-        customSynopsis = "kq node decommission ID [OPTIONS]",
+        customSynopsis = "kq node decommission ID[,ID...] [OPTIONS]",
         description = {
             "",
             "Move all replicas off a node, wait for the moves, and unregister the node. A",
@@ -23,9 +23,12 @@ import picocli.CommandLine.Option;
             "resumes, even after the node is stopped. No replica is removed from the node",
             "before its replacement is in sync.",
             "",
+            "To remove several nodes, name them together, so that no replica moves twice.",
+            "The balancer gives them no replicas from then on; kq node undrain reverses that.",
+            "",
             "Examples:",
             "  kq node decommission 3 --dry-run",
-            "  kq node decommission 3",
+            "  kq node decommission 3,4,5",
             "  kq node decommission 3 --wait-stop --no-input"
         })
 public final class NodeDecommissionCommand implements Callable<Integer> {
@@ -71,7 +74,7 @@ public final class NodeDecommissionCommand implements Callable<Integer> {
                 Session.open(
                         shell, global, OutputFormat.TABLE, OutputFormat.JSON, OutputFormat.JSONL)) {
             var cluster = session.await(session.admin().describeCluster());
-            new Decommission(session, node.of(session, cluster).id(), options).run(cluster);
+            new Decommission(session, node.idsOf(session, cluster), options).run(cluster);
         }
         return ExitCode.OK;
     }

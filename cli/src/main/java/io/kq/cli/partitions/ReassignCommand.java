@@ -115,7 +115,7 @@ public final class ReassignCommand implements Callable<Integer> {
                         OutputFormat.WIDE,
                         OutputFormat.JSON,
                         OutputFormat.JSONL)) {
-            Reassignments reassignments = new Reassignments(session);
+            Reassignments reassignments = new Reassignments(session, wish.isUsed());
             if (action.generate) {
                 reassignments.planned(
                         () -> wish.plan(session, target.topics),

@@ -36,9 +36,16 @@ public final class Reassignments {
 
     private final Session session;
 
-    /** For the commands of one session. */
-    public Reassignments(Session session) {
+    private final boolean planned;
+
+    /**
+     * For the commands of one session.
+     *
+     * @param planned the cluster chooses the targets, so they are no explicit assignment
+     */
+    public Reassignments(Session session, boolean planned) {
         this.session = session;
+        this.planned = planned;
     }
 
     /**
@@ -128,15 +135,22 @@ public final class Reassignments {
                     calls.get(calls.size() - 1).put(partition, Optional.of(replicas));
                 });
         if (validateOnly || calls.size() > 1) {
-            calls.forEach(call -> session.await(session.admin().alterReplicas(call, true)));
+            calls.forEach(call -> alter(call, true));
         }
         for (int i = 0; i < calls.size() && !validateOnly; i++) {
             try {
-                session.await(session.admin().alterReplicas(calls.get(i), false));
+                alter(calls.get(i), false);
             } catch (RejectedException e) {
                 throw i == 0 ? e : begunInPart(i * PARTITIONS_PER_CALL, targets.size(), e);
             }
         }
+    }
+
+    private void alter(Map<TopicPartition, Optional<List<Integer>>> targets, boolean validateOnly) {
+        session.await(
+                planned
+                        ? session.admin().alterPlannedReplicas(targets, validateOnly)
+                        : session.admin().alterReplicas(targets, validateOnly));
     }
 
     private static CommandFailure begunInPart(int begun, int all, RejectedException why) {

@@ -145,8 +145,9 @@ class ClusterCommandsTest {
     void secondWordIsNeededAndSuggested() {
         assertThat(run("cluster").err())
                 .startsWith(
-                        "error: kq cluster requires one of: status, health, brokers, quorum,"
-                                + " add-voter, remove-voter, replace-voter, upgrade, id, backup\n");
+                        "error: kq cluster requires one of: status, health, brokers, balance,"
+                                + " quorum, add-voter, remove-voter, replace-voter, upgrade, id,"
+                                + " backup\n");
         assertThat(run("cluster stauts").err()).contains("did you mean: cluster status");
         assertThat(run("cluster --help").out()).contains("cluster status");
     }

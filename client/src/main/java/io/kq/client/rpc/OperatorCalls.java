@@ -15,12 +15,17 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.backup.BackupText;
 import io.kq.protocol.backup.ClusterBackup;
+import io.kq.protocol.balance.BalanceCommand;
+import io.kq.protocol.balance.BalanceStatus;
+import io.kq.protocol.rpc.BalanceCodec;
 import io.kq.runtime.RandomSource;
 import io.kq.v1.AddVoterRequest;
+import io.kq.v1.AlterBalanceResponse;
 import io.kq.v1.AlterConfigsRequest;
 import io.kq.v1.AlterConfigsResponse;
 import io.kq.v1.AlterReplicaAssignmentsRequest;
 import io.kq.v1.AlterReplicaAssignmentsResponse;
+import io.kq.v1.BalanceServiceGrpc;
 import io.kq.v1.ClusterServiceGrpc;
 import io.kq.v1.ConfigServiceGrpc;
 import io.kq.v1.DescribeConfigsRequest;
@@ -28,6 +33,7 @@ import io.kq.v1.DescribeQuorumRequest;
 import io.kq.v1.DrainBrokerRequest;
 import io.kq.v1.DrainBrokerResponse;
 import io.kq.v1.ExportMetadataRequest;
+import io.kq.v1.GetBalanceRequest;
 import io.kq.v1.ListConfigChange;
 import io.kq.v1.ListOperation;
 import io.kq.v1.ListReassignmentsRequest;
@@ -161,12 +167,15 @@ public final class OperatorCalls {
 
     /** What {@code KqAdmin.alterReplicas} says. */
     public CompletableFuture<Integer> alterReplicas(
-            Map<TopicPartition, Optional<List<Integer>>> targets, boolean validateOnly) {
+            Map<TopicPartition, Optional<List<Integer>>> targets,
+            boolean validateOnly,
+            boolean planned) {
         String requestId = newRequestId();
         AlterReplicaAssignmentsRequest.Builder request =
                 AlterReplicaAssignmentsRequest.newBuilder()
                         .setRequestId(requestId)
-                        .setValidateOnly(validateOnly);
+                        .setValidateOnly(validateOnly)
+                        .setPlanned(planned);
         targets.forEach(
                 (partition, target) ->
                         request.addReassignments(OperatorMapping.toProto(partition, target)));
@@ -175,6 +184,20 @@ public final class OperatorCalls {
                         request.build(),
                         requestId)
                 .thenApply(AlterReplicaAssignmentsResponse::getChangedCount);
+    }
+
+    public CompletableFuture<BalanceStatus> describeBalance(int maxMoves) {
+        return calls.callNewer(
+                        BalanceServiceGrpc.getGetBalanceMethod(),
+                        GetBalanceRequest.newBuilder().setMaxMoves(maxMoves).build())
+                .thenApply(BalanceCodec::fromProto);
+    }
+
+    public CompletableFuture<Integer> alterBalance(BalanceCommand command) {
+        return calls.callNewer(
+                        BalanceServiceGrpc.getAlterBalanceMethod(),
+                        BalanceCodec.toProto(command, newRequestId()))
+                .thenApply(AlterBalanceResponse::getPartitionCount);
     }
 
     public CompletableFuture<List<ReassignmentDescription>> listReassignments() {

@@ -42,7 +42,7 @@ public final class BalancePlanner {
         if (model.hold().isEmpty()) {
             evening(model).forEach(goal -> goal.plan(draft));
         }
-        addNotes(model, draft);
+        addNotes(model, image.balancer().policy().excluded(), draft);
         return draft.build();
     }
 
@@ -55,7 +55,13 @@ public final class BalancePlanner {
                 new LeaderCountGoal(model));
     }
 
-    private static void addNotes(ClusterModel model, PlanDraft draft) {
+    private static void addNotes(ClusterModel model, List<Integer> excluded, PlanDraft draft) {
+        if (!excluded.isEmpty()) {
+            draft.note(
+                    "Excluded by a decommission, until unregistered or undrained: "
+                            + names(excluded)
+                            + ".");
+        }
         if (model.pinnedCount() > 0) {
             draft.note(
                     model.pinnedCount()
@@ -73,14 +79,17 @@ public final class BalancePlanner {
                         .toList();
         if (!full.isEmpty()) {
             draft.note(
-                    full.size()
-                            + " broker(s) can take no replica because of balancer.disk.max.percent"
-                            + " or max.broker.partitions: "
-                            + full.stream()
-                                    .limit(BROKERS_NAMED_MAX)
-                                    .map(String::valueOf)
-                                    .collect(Collectors.joining(", "))
-                            + (full.size() > BROKERS_NAMED_MAX ? " and others." : "."));
+                    "At balancer.disk.max.percent or max.broker.partitions: " + names(full) + ".");
         }
+    }
+
+    private static String names(List<Integer> brokerIds) {
+        int unnamed = brokerIds.size() - BROKERS_NAMED_MAX;
+        return (brokerIds.size() == 1 ? "broker " : "brokers ")
+                + brokerIds.stream()
+                        .limit(BROKERS_NAMED_MAX)
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(", "))
+                + (unnamed > 0 ? " and " + unnamed + " more" : "");
     }
 }

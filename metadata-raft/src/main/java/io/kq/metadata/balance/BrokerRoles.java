@@ -46,9 +46,12 @@ public record BrokerRoles(
                     && mayBeLost
                     && nowMillis - broker.stateSinceMillis() >= config.downTimeout().toMillis()) {
                 lost.add(id);
-            } else if (image.balancer().policy().excluded().contains(id)) {
                 continue;
-            } else if (!image.isActive(id)) {
+            }
+            if (image.balancer().policy().excluded().contains(id)) {
+                continue;
+            }
+            if (!image.isActive(id)) {
                 String state = broker.fenced() ? " is down" : " is drained or shutting down";
                 unavailable = unavailable.or(() -> Optional.of("broker " + id + state));
             } else {

@@ -4,6 +4,8 @@ import static io.kq.broker.console.rpc.Route.get;
 import static io.kq.broker.console.rpc.Route.post;
 
 import io.kq.broker.console.rpc.Route.Reply;
+import io.kq.v1.AlterBalanceRequest;
+import io.kq.v1.BalanceServiceGrpc;
 import io.kq.v1.ClusterServiceGrpc;
 import io.kq.v1.ConfigResource;
 import io.kq.v1.ConfigResourceType;
@@ -11,6 +13,7 @@ import io.kq.v1.ConfigServiceGrpc;
 import io.kq.v1.DescribeConfigsRequest;
 import io.kq.v1.DescribeQuorumRequest;
 import io.kq.v1.DrainBrokerRequest;
+import io.kq.v1.GetBalanceRequest;
 import io.kq.v1.GetHealthRequest;
 import io.kq.v1.GetMetadataRequest;
 import io.kq.v1.ListBrokersRequest;
@@ -55,6 +58,8 @@ final class ClusterRoutes {
                                                 ClusterServiceGrpc.getListBrokersMethod(),
                                                 ListBrokersRequest.getDefaultInstance()))),
                 get("brokers/*/configs", ClusterRoutes::configs),
+                get("balance", ClusterRoutes::balance),
+                post("balance", ClusterRoutes::alterBalance),
                 post("brokers/*/drain", ClusterRoutes::drain),
                 post("brokers/*/resume", ClusterRoutes::resume));
     }
@@ -79,6 +84,20 @@ final class ClusterRoutes {
                                                                 .CONFIG_RESOURCE_TYPE_BROKER)
                                                 .setName(Integer.toString(broker(call))))
                                 .build()));
+    }
+
+    private static Reply balance(ApiCall call, OwnNode node) {
+        return new Reply(
+                node.ask(
+                        BalanceServiceGrpc.getGetBalanceMethod(),
+                        GetBalanceRequest.newBuilder().setMaxMoves(call.pageSize()).build()));
+    }
+
+    private static Reply alterBalance(ApiCall call, OwnNode node) {
+        return new Reply(
+                node.ask(
+                        BalanceServiceGrpc.getAlterBalanceMethod(),
+                        Json.parse(call.body(), AlterBalanceRequest.newBuilder()).build()));
     }
 
     private static Reply drain(ApiCall call, OwnNode node) {

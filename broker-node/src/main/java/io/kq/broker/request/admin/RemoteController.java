@@ -6,6 +6,7 @@ import io.kq.metadata.decision.MetadataOperation.AddPartitions;
 import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.metadata.decision.MetadataOperation.DeleteTopic;
 import io.kq.metadata.image.TopicImage;
+import io.kq.protocol.balance.BalanceStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,8 @@ public interface RemoteController {
     CompletableFuture<TopicImage> describeTopic(Attempt attempt, String name);
 
     CompletableFuture<QuorumDescription> describeQuorum(Attempt attempt);
+
+    CompletableFuture<BalanceStatus> describeBalance(Attempt attempt, int movesMax);
 
     CompletableFuture<MetadataUpgrade> upgradeMetadata(Attempt attempt, boolean validateOnly);
 }

@@ -43,6 +43,7 @@ import io.kq.broker.request.Resource;
 import io.kq.broker.rpc.access.AccessRule.Check;
 import io.kq.v1.AbortTransactionRequest;
 import io.kq.v1.AclServiceGrpc;
+import io.kq.v1.BalanceServiceGrpc;
 import io.kq.v1.ClusterServiceGrpc;
 import io.kq.v1.ConfigResource;
 import io.kq.v1.ConfigResourceType;
@@ -157,6 +158,8 @@ final class AccessTable {
         cluster(PartitionServiceGrpc.getAlterReplicaAssignmentsMethod(), ALTER_CLUSTER);
         cluster(PartitionServiceGrpc.getListReassignmentsMethod(), DESCRIBE_CLUSTER);
         cluster(PartitionServiceGrpc.getPlanReassignmentsMethod(), DESCRIBE_CLUSTER);
+        cluster(BalanceServiceGrpc.getGetBalanceMethod(), DESCRIBE_CLUSTER);
+        cluster(BalanceServiceGrpc.getAlterBalanceMethod(), ALTER_CLUSTER);
     }
 
     private static void cluster() {

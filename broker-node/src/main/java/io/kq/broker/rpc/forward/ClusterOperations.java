@@ -1,6 +1,7 @@
 package io.kq.broker.rpc.forward;
 
 import io.kq.broker.request.admin.Applied;
+import io.kq.metadata.decision.BalanceOperation;
 import io.kq.metadata.decision.ElectionResult;
 import io.kq.metadata.decision.MetadataOperation.AlterReplicas;
 import io.kq.metadata.decision.MetadataOperation.AlterReplicas.Reassignment;
@@ -9,9 +10,13 @@ import io.kq.metadata.decision.MetadataOperation.ElectLeaders;
 import io.kq.metadata.decision.MetadataOperation.ResumeBroker;
 import io.kq.metadata.decision.MetadataOperation.UnregisterBroker;
 import io.kq.protocol.TopicPartition;
+import io.kq.protocol.rpc.BalanceCodec;
 import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.v1.AlterBalanceRequest;
+import io.kq.v1.AlterBalanceResponse;
 import io.kq.v1.AlterReplicaAssignmentsRequest;
 import io.kq.v1.AlterReplicaAssignmentsResponse;
+import io.kq.v1.BalanceServiceGrpc;
 import io.kq.v1.ClusterServiceGrpc;
 import io.kq.v1.DrainBrokerRequest;
 import io.kq.v1.DrainBrokerResponse;
@@ -32,7 +37,7 @@ import java.util.Optional;
 final class ClusterOperations {
 
     static final List<OperationCodec<?, ?, ?, ?>> ALL =
-            List.of(elect(), reassign(), drain(), resume(), unregister());
+            List.of(elect(), reassign(), balance(), drain(), resume(), unregister());
 
     private ClusterOperations() {}
 
@@ -104,6 +109,17 @@ final class ClusterOperations {
                 .addAllReplicaIds(reassignment.target().orElse(List.of()))
                 .setCancel(reassignment.target().isEmpty())
                 .build();
+    }
+
+    private static OperationCodec<
+                    BalanceOperation.Control, Integer, AlterBalanceRequest, AlterBalanceResponse>
+            balance() {
+        return new OperationCodec<>(
+                BalanceOperation.Control.class,
+                BalanceServiceGrpc.getAlterBalanceMethod(),
+                (id, operation) -> BalanceCodec.toProto(operation.command(), id),
+                (operation, response) ->
+                        new Applied<>(response.getPartitionCount(), response.getVersion()));
     }
 
     private static PartitionRef ref(TopicPartition partition) {

@@ -18,9 +18,13 @@ import io.kq.metadata.decision.MetadataOperation.DeleteTopic;
 import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.balance.BalanceStatus;
+import io.kq.protocol.rpc.BalanceCodec;
+import io.kq.v1.BalanceServiceGrpc;
 import io.kq.v1.ClusterServiceGrpc;
 import io.kq.v1.CreateTopicsRequest;
 import io.kq.v1.DescribeQuorumRequest;
+import io.kq.v1.GetBalanceRequest;
 import io.kq.v1.GetTopicRequest;
 import io.kq.v1.TopicServiceGrpc;
 import io.kq.v1.UpgradeMetadataRequest;
@@ -142,6 +146,13 @@ public final class GrpcRemoteController implements RemoteController {
                         ClusterServiceGrpc.getDescribeQuorumMethod(),
                         DescribeQuorumRequest.getDefaultInstance())
                 .thenApply(response -> QuorumCodec.fromProto(response.getQuorum()));
+    }
+
+    @Override
+    public CompletableFuture<BalanceStatus> describeBalance(Attempt attempt, int movesMax) {
+        GetBalanceRequest request = GetBalanceRequest.newBuilder().setMaxMoves(movesMax).build();
+        return send(attempt, BalanceServiceGrpc.getGetBalanceMethod(), request)
+                .thenApply(BalanceCodec::fromProto);
     }
 
     @Override

@@ -55,12 +55,7 @@ final class LeaderCheck {
                         misled > 0
                                 ? "kq leaders --elect --election-type preferred"
                                         + " --all-topic-partitions"
-                                : "kq reassign --generate --topic T --broker-list "
-                                        + String.join(
-                                                ",",
-                                                working.stream()
-                                                        .map(node -> Integer.toString(node.id()))
-                                                        .toList())));
+                                : "kq cluster balance"));
         return Learned.of(findings);
     }
 

@@ -1,0 +1,126 @@
+package io.kq.broker;
+
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.kq.broker.StopSequence.Stage;
+import io.kq.broker.config.BalancerKeys;
+import io.kq.broker.config.BoundKeys;
+import io.kq.broker.config.NodeKeys;
+import io.kq.broker.partition.PartitionRegistry;
+import io.kq.broker.replication.CatchUpPace;
+import io.kq.broker.replication.CatchUpThrottle;
+import io.kq.broker.request.admin.AdminOperations;
+import io.kq.broker.request.admin.BalanceAdmin;
+import io.kq.broker.rpc.admin.BalanceService;
+import io.kq.broker.rpc.node.GrpcUsageProbe;
+import io.kq.broker.rpc.node.UsageService;
+import io.kq.log.disk.DirectoryReport;
+import io.kq.metadata.MetadataQuorum;
+import io.kq.metadata.MetadataSource;
+import io.kq.metadata.balancer.Balancer;
+import io.kq.metadata.balancer.BalancerPorts;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.runtime.EventLoop;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Composes a node's part in balancing: the balancer itself, disk reports and the throttle. */
+final class NodeBalancer {
+
+    private NodeBalancer() {}
+
+    /** Runs the balancer whenever this node is the active controller, and returns its service. */
+    static BalanceService start(
+            NodeServices node,
+            AdminOperations admin,
+            NodeStorage storage,
+            PartitionRegistry partitions,
+            StopSequence stop) {
+        int nodeId = node.config().nodeId();
+        MetadataSource metadata = node.knowledge().source();
+        node.born()
+                .server()
+                .serveNodesEarly(
+                        new UsageService(
+                                storage,
+                                () -> leaderBytes(nodeId, metadata.image(), storage, partitions),
+                                BoundKeys.capacity(node.config().settings()).replicasMax()));
+
+        // Its thread starts with its first task, so only on a node that becomes the controller.
+        EventLoop loop = EventLoop.start("kq-balancer", node.environment().faults());
+        stop.add(Stage.REST, "balancer loop", loop);
+        Balancer balancer = new Balancer(ports(node, loop));
+        stop.add(
+                Stage.LEAVE,
+                "balancer's subscription",
+                metadata.subscribeController(
+                        controller -> {
+                            if (controller.nodeId() == nodeId) {
+                                balancer.activate();
+                            } else {
+                                balancer.deactivate();
+                            }
+                        }));
+        stop.add(Stage.LEAVE, "balancer", balancer::deactivate);
+        return new BalanceService(new BalanceAdmin(admin.changes(), balancer), admin.changes());
+    }
+
+    private static BalancerPorts ports(NodeServices node, EventLoop loop) {
+        NodeMetadata knowledge = node.knowledge();
+        return new BalancerPorts(
+                loop,
+                node.environment().clock(),
+                () ->
+                        knowledge
+                                .quorum()
+                                .map(MetadataQuorum::image)
+                                .orElseGet(knowledge.source()::image),
+                () -> BalancerKeys.config(node.settings().now()),
+                new GrpcUsageProbe(node.channels()),
+                step ->
+                        knowledge
+                                .quorum()
+                                .map(voter -> voter.submit(Optional.empty(), step))
+                                .orElseGet(
+                                        () ->
+                                                failedFuture(
+                                                        node.controller()
+                                                                .router()
+                                                                .notController())));
+    }
+
+    /** The pace of replicas that catch up from this node. */
+    static CatchUpPace catchUpPace(
+            NodeServices node, PartitionRegistry partitions, StopSequence stop) {
+        CatchUpPace pace = new CatchUpPace(0, partitions.timers(), node.environment().clock());
+        CatchUpThrottle throttle = new CatchUpThrottle(node.config().nodeId(), pace::change);
+        node.settings()
+                .follow(
+                        now ->
+                                throttle.configure(
+                                        now.get(NodeKeys.REPLICATION_CATCHUP_RATE),
+                                        now.get(BalancerKeys.RATE)));
+        stop.add(
+                Stage.LEAVE,
+                "catch-up throttle",
+                node.knowledge().source().subscribe(delta -> throttle.onImage(delta.after())));
+        return pace;
+    }
+
+    private static Map<TopicIdPartition, Long> leaderBytes(
+            int nodeId, MetadataImage image, NodeStorage storage, PartitionRegistry partitions) {
+        Map<TopicIdPartition, Long> sizes = new HashMap<>();
+        for (DirectoryReport directory : storage.directories()) {
+            for (TopicIdPartition id : storage.store().partitionsIn(directory.directory())) {
+                if (image.partition(id)
+                        .filter(partition -> partition.leader() == nodeId)
+                        .isPresent()) {
+                    partitions.logOf(id).ifPresent(log -> sizes.put(id, log.sizeBytes()));
+                }
+            }
+        }
+        return sizes;
+    }
+}

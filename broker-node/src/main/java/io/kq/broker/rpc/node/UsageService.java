@@ -1,0 +1,71 @@
+package io.kq.broker.rpc.node;
+
+import io.grpc.stub.StreamObserver;
+import io.kq.broker.rpc.Answers;
+import io.kq.broker.rpc.DiskUse;
+import io.kq.broker.rpc.UuidBytes;
+import io.kq.internal.v1.DescribeUsageRequest;
+import io.kq.internal.v1.DescribeUsageResponse;
+import io.kq.internal.v1.TopicSizes;
+import io.kq.internal.v1.UsageServiceGrpc.UsageServiceImplBase;
+import io.kq.log.disk.DirectoryReport;
+import io.kq.log.disk.DiskHealth;
+import io.kq.protocol.TopicIdPartition;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/** Tells the balancer how full this broker is, and how large the partitions are that it leads. */
+public final class UsageService extends UsageServiceImplBase {
+
+    private final DiskUse disks;
+    private final Supplier<Map<TopicIdPartition, Long>> leaderBytes;
+    private final int replicasMax;
+
+    /**
+     * Reports for this broker.
+     *
+     * @param leaderBytes the sizes of the logs that it leads; must not wait for a disk
+     */
+    public UsageService(
+            DiskUse disks, Supplier<Map<TopicIdPartition, Long>> leaderBytes, int replicasMax) {
+        this.disks = disks;
+        this.leaderBytes = leaderBytes;
+        this.replicasMax = replicasMax;
+    }
+
+    @Override
+    public void describeUsage(
+            DescribeUsageRequest request, StreamObserver<DescribeUsageResponse> observer) {
+        DescribeUsageResponse.Builder usage =
+                DescribeUsageResponse.newBuilder().setReplicasMax(replicasMax);
+        for (DirectoryReport directory : disks.directories()) {
+            usage.setLogBytes(usage.getLogBytes() + directory.usedBytes());
+            boolean online =
+                    directory.health() == DiskHealth.WRITABLE
+                            || directory.health() == DiskHealth.DISK_FULL;
+            if (online && directory.totalBytes() > 0 && directory.freeBytes() >= 0) {
+                usage.addDisksBuilder()
+                        .setTotalBytes(directory.totalBytes())
+                        .setFreeBytes(directory.freeBytes())
+                        .setReserveBytes(directory.reserveBytes());
+            }
+        }
+        if (request.getIncludePartitions()) {
+            Map<UUID, TopicSizes.Builder> topics = new HashMap<>();
+            leaderBytes
+                    .get()
+                    .forEach(
+                            (partition, bytes) ->
+                                    topics.computeIfAbsent(
+                                                    partition.topicId(),
+                                                    id ->
+                                                            usage.addTopicsBuilder()
+                                                                    .setTopicId(UuidBytes.of(id)))
+                                            .addPartitions(partition.partition())
+                                            .addSizeBytes(bytes));
+        }
+        Answers.one(observer, usage.build());
+    }
+}
