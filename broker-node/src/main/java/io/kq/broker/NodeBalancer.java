@@ -25,9 +25,13 @@ import io.kq.runtime.EventLoop;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Composes a node's part in balancing: the balancer itself, disk reports and the throttle. */
 final class NodeBalancer {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeBalancer.class);
 
     private NodeBalancer() {}
 
@@ -88,7 +92,9 @@ final class NodeBalancer {
                                                 failedFuture(
                                                         node.controller()
                                                                 .router()
-                                                                .notController())));
+                                                                .notController())),
+                // A cluster works without its balancer, so a bug in it does not stop the node.
+                bug -> LOG.error("A balancing step failed", bug));
     }
 
     /** The pace of replicas that catch up from this node. */

@@ -32,6 +32,8 @@ import io.kq.protocol.TopicPartition;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.AclFilter;
 import io.kq.protocol.backup.ClusterBackup;
+import io.kq.protocol.balance.BalanceCommand;
+import io.kq.protocol.balance.BalanceStatus;
 import io.kq.protocol.quota.Quota;
 import io.kq.protocol.quota.QuotaEntity;
 import io.kq.protocol.scram.ScramCredential;
@@ -282,6 +284,16 @@ final class FakeAdmin implements KqAdmin {
     public CompletableFuture<SortedMap<TopicPartition, List<Integer>>> planReassignments(
             PlacementWish wish) {
         return answer(() -> cluster.operator().planReassignments(wish));
+    }
+
+    @Override
+    public CompletableFuture<BalanceStatus> describeBalance(int maxMoves) {
+        return answer(() -> cluster.operator().balancer().describe());
+    }
+
+    @Override
+    public CompletableFuture<Integer> alterBalance(BalanceCommand command) {
+        return answer(() -> cluster.operator().balancer().alter(command));
     }
 
     @Override

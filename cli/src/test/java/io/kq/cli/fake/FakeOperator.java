@@ -53,6 +53,7 @@ public final class FakeOperator {
     private AclRules acls = AclRules.NONE;
     private final FakeQuotas quotas = new FakeQuotas();
     private final FakeUsers users = new FakeUsers();
+    private final FakeBalancer balancer = new FakeBalancer();
 
     /** What brokers write to their logs, by id; of all under the empty name. */
     private final Map<String, String> levels = new TreeMap<>();
@@ -62,6 +63,10 @@ public final class FakeOperator {
 
     FakeOperator(FakeCluster cluster) {
         this.cluster = cluster;
+    }
+
+    public FakeBalancer balancer() {
+        return balancer;
     }
 
     /** What was asked, in short. */

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -20,6 +21,7 @@ import java.util.function.Supplier;
  * @param image the newest committed one, which includes every step that {@code controller} has
  *     completed
  * @param controller submits a step to this node's controller
+ * @param bugs is told why a step failed unexpectedly; the balancer pauses, then plans again
  */
 public record BalancerPorts(
         EventLoop loop,
@@ -27,7 +29,8 @@ public record BalancerPorts(
         Supplier<MetadataImage> image,
         Supplier<BalanceConfig> config,
         UsageProbe probe,
-        Function<BalanceOperation, CompletableFuture<Integer>> controller) {
+        Function<BalanceOperation, CompletableFuture<Integer>> controller,
+        Consumer<Throwable> bugs) {
 
     /** Asks a broker for its disk use. */
     @FunctionalInterface

@@ -79,8 +79,7 @@ final class BalancerTerm {
                 LOG.debug("A balancing step was rejected cause={}", rejection.getMessage());
                 pause = IDLE_TICK;
             } else {
-                // A cluster works without its balancer, so a bug here does not stop the controller.
-                LOG.error("A balancing step failed", failure);
+                ports.bugs().accept(failure);
                 pause = Duration.ofMinutes(1);
             }
         }
