@@ -4,7 +4,7 @@ import { ask, field } from "./dialog.js";
 import { h, render } from "./dom.js";
 import { clock } from "./format.js";
 import { banner, headline } from "./health.js";
-import brokers from "./pages/brokers.js";
+import brokers, { balance } from "./pages/brokers.js";
 import group from "./pages/group.js";
 import groups from "./pages/groups.js";
 import messages from "./pages/messages.js";
@@ -23,7 +23,7 @@ const PLACES = [
   { name: "Quorum", at: "quorum", letter: "q" },
 ];
 const PAGES = { "": overview, topics, "topics/*": topic, "topics/*/messages": messages, groups, "groups/*": group, brokers, quorum,
-  schemas: subjects, "schemas/*": subject };
+  schemas: subjects, "schemas/*": subject, "brokers/balance": balance };
 const EVERYWHERE = ["cluster", "health"];
 
 const app = {

@@ -77,6 +77,7 @@ export default function brokers(app) {
       const rows = app.body("brokers")?.brokers;
       return [
         h("h1", {}, "Brokers"),
+        h("a", { href: "#/brokers/balance" }, "Balance"),
         command(line(["cluster", "brokers", "-o", "wide"], app.address())),
         app.refusal("brokers") && h("p", { class: "refused" }, app.refusal("brokers")),
         rows && table({
@@ -104,6 +105,23 @@ export default function brokers(app) {
       ];
     },
   };
+}
+
+export function balance(app) {
+  const id = ({ partition: one }) => `${one.topic}-${one.partition}`;
+  const button = (name) => h("button", { onclick: () => ask({ title: `${name} balancing?`, button: name,
+    act: () => post("balance", { action: `BALANCE_ACTION_${name.toUpperCase().replace(" ", "_")}` }) }) }, name);
+  const plan = ({ summary, notes, automatic, moves, progress: run }) => [
+    h("p", {}, [summary, ...notes].join(" ")),
+    run.running && h("progress", { value: run.completedMoves, max: +run.completedMoves + +run.remainingMoves }),
+    !app.about.readOnly && h("p", { class: "row" },
+      ["Run", "Pause", "Resume", "Cancel", `${automatic ? "Disable" : "Enable"} automatic`].map(button)),
+    table({ state: {}, rows: moves, key: id, empty: "No moves.", columns: [
+      { name: "Partition", show: id },
+      { name: "Move", show: (row) => `${row.beforeIds} → ${row.afterIds}` },
+      { name: "Reason", show: (row) => row.explanation }] })];
+  return { title: "Balance", calls: () => ["balance"], view: () => [h("h1", {}, "Balance"),
+    command(line(["cluster", "balance"], app.address())), app.body("balance") ? plan(app.body("balance")) : app.refusal("balance")] };
 }
 
 function address(broker) {
