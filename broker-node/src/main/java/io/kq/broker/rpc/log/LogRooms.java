@@ -39,6 +39,15 @@ record LogRooms(
         if (!mayForward(origin)) {
             throw leader.notLeader();
         }
+        RemoteLeader target = reachable(leader);
+        if (target.nodeId() < 0) {
+            // Callers group reads by node: all such partitions would share one error.
+            throw leader.notLeader();
+        }
+        return target;
+    }
+
+    private RemoteLeader reachable(RemoteLeader leader) {
         if (leader.standIns().isEmpty() || mayBeReachable(leader.nodeId())) {
             return leader;
         }

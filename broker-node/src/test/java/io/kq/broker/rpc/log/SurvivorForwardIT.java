@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -86,5 +87,23 @@ class SurvivorForwardIT {
             assertThat(client.awaitError(1).getError().getReason()).isEqualTo("QUORUM_LOST");
             assertThat(client.values(1)).containsExactly("a", "b");
         }
+    }
+
+    @Test
+    void eachPartitionWithoutALeaderOrASurvivorHasItsOwnError() {
+        eventually(
+                "this node knows that the quorum is lost",
+                () -> latest().getSource() == ReadSource.READ_SOURCE_STALE);
+        metadata.topic("lost", Map.of(), 2, 2);
+        ListOffsetsRequest.Builder request = ListOffsetsRequest.newBuilder();
+        for (int partition = 0; partition < 2; partition++) {
+            metadata.lead("lost", partition, PartitionImage.NO_LEADER, List.of(2));
+            request.addQueriesBuilder().setTopic("lost").setPartition(partition).setLatest(true);
+        }
+
+        assertThat(stub.listOffsets(request.build()).getAnswersList())
+                .extracting(answer -> answer.getError().getMessage())
+                .containsExactly(
+                        "lost-0 currently has no leader", "lost-1 currently has no leader");
     }
 }
