@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures what a one-topic client, the kq command, the console and /metrics cost in a running cluster, within 30 s.
+# Measures what a one-topic client, the kq command, the console and /metrics cost in a running cluster.
 # Prints tab-separated lines of figure, size, value and unit. Exits 1 if a measurement failed, after printing the others.
 # The method is in docs/internals/scale-observe.md.
 #

@@ -18,7 +18,6 @@ record CommandCosts(Report report, String launcher, String address) {
         run("topic_describe", "topics --describe --topic " + topic);
         run("groups_list", "groups --list");
         run("cluster_status", "cluster status");
-
         run("doctor", "doctor");
         run("topics_describe_all", "topics --describe");
     }
@@ -40,7 +39,7 @@ record CommandCosts(Report report, String launcher, String address) {
                             .start();
             if (!process.waitFor(report.millisLeft(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
-                throw new IOException("the benchmark's time ran out");
+                throw new IOException("the command did not finish in time");
             }
             if (process.exitValue() != 0 && process.exitValue() != UNHEALTHY) {
                 throw new IOException("exit code " + process.exitValue());

@@ -7,11 +7,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Prints figures as they are found, and keeps the time that all measurements share. */
+/** Prints figures as they are found, and limits the time of each step. */
 final class Report {
 
     private final long size;
-    private final long endNanos;
+    private final Duration stepTimeMax;
+    private long endNanos;
     private boolean failed;
 
     @FunctionalInterface
@@ -19,12 +20,12 @@ final class Report {
         void run() throws IOException, InterruptedException, ExecutionException, TimeoutException;
     }
 
-    Report(long size, Duration timeMax) {
+    Report(long size, Duration stepTimeMax) {
         this.size = size;
-        this.endNanos = System.nanoTime() + timeMax.toNanos();
+        this.stepTimeMax = stepTimeMax;
     }
 
-    /** At least one, because zero means no timeout to sockets. */
+    /** Of the current step. At least one, because zero means no timeout to sockets. */
     int millisLeft() {
         return (int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime()));
     }
@@ -44,6 +45,7 @@ final class Report {
 
     /** A step that fails is reported on standard error, and the others still run. */
     void attempt(String name, Step step) {
+        endNanos = System.nanoTime() + stepTimeMax.toNanos();
         try {
             step.run();
         } catch (IOException
