@@ -9,20 +9,25 @@ import io.kq.internal.v1.ReadHistoryRequest;
 import io.kq.internal.v1.ReadHistoryResponse;
 import io.kq.v1.GetTrafficRequest;
 import io.kq.v1.GroupSummary;
+import io.kq.v1.ListGroupsResponse;
 import io.kq.v1.ListTopicsResponse;
 import io.kq.v1.Topic;
 import io.kq.v1.TopicServiceGrpc;
 import io.kq.v1.TrafficServiceGrpc;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 
 /**
  * What was, over time. The memory knows no users: so the services are asked first for what the
  * lines are about, and refuse whom they refuse.
  */
 final class HistoryRoutes {
+
+    private static final List<String> LISTING_PARAMETERS =
+            List.of("search", "pageSize", "pageToken");
 
     private final HistoryReader history;
 
@@ -76,39 +81,64 @@ final class HistoryRoutes {
                 : new Reply(found, Map.of("after", Long.toString(lastMillis - found.getStepMs())));
     }
 
-    /** Of the topics that {@code topics} lists with the same parameters. */
     private Reply topics(ApiCall call, OwnNode node) {
+        return now(call, HistoryScope.HISTORY_SCOPE_TOPICS_NOW, one -> topicNames(one, node));
+    }
+
+    private Reply groups(ApiCall call, OwnNode node) {
+        return now(call, HistoryScope.HISTORY_SCOPE_GROUPS_NOW, one -> groupNames(one, node));
+    }
+
+    /** One page of the topics or groups that the caller can see. */
+    private record NamePage(List<String> names, String nextToken) {}
+
+    private static NamePage topicNames(ApiCall call, OwnNode node) {
         ListTopicsResponse page =
                 node.ask(
                         TopicServiceGrpc.getListTopicsMethod(),
                         TopicRoutes.listing(call).setExcludePartitions(true).build());
-        return now(
-                HistoryScope.HISTORY_SCOPE_TOPICS_NOW,
-                page.getTopicsList().stream().map(Topic::getName).collect(Collectors.toSet()));
+        return new NamePage(
+                page.getTopicsList().stream().map(Topic::getName).toList(),
+                page.getNextPageToken());
     }
 
-    /** Of the groups that {@code groups} lists with the same parameters. */
-    private Reply groups(ApiCall call, OwnNode node) {
-        return now(
-                HistoryScope.HISTORY_SCOPE_GROUPS_NOW,
-                GroupRoutes.page(call, node).getGroupsList().stream()
-                        .map(GroupSummary::getGroup)
-                        .collect(Collectors.toSet()));
+    private static NamePage groupNames(ApiCall call, OwnNode node) {
+        ListGroupsResponse page = GroupRoutes.page(call, node);
+        return new NamePage(
+                page.getGroupsList().stream().map(GroupSummary::getGroup).toList(),
+                page.getNextPageToken());
     }
 
-    /** Only of topics or groups that the caller can see. */
-    private Reply now(HistoryScope scope, Set<String> seen) {
-        ReadHistoryResponse all =
-                history.read(
-                                ReadHistoryRequest.newBuilder()
-                                        .setScope(scope)
-                                        .addAllNames(seen)
-                                        .build())
-                        .join();
+    /**
+     * The current values of what the caller can see: of the listing's page if the call has a
+     * listing's parameters, else of everything, as scripts written for version 0.1.0 expect.
+     */
+    private Reply now(ApiCall call, HistoryScope scope, Function<ApiCall, NamePage> listing) {
+        ReadHistoryRequest.Builder request = ReadHistoryRequest.newBuilder().setScope(scope);
+        Set<String> seen;
+        if (LISTING_PARAMETERS.stream().anyMatch(call.query()::containsKey)) {
+            seen = Set.copyOf(listing.apply(call).names());
+            request.addAllNames(seen);
+        } else {
+            seen = allNames(call, listing);
+        }
+        ReadHistoryResponse all = history.read(request.build()).join();
         ReadHistoryResponse.Builder shown = all.toBuilder().clearLines();
         all.getLinesList().stream()
                 .filter(line -> seen.contains(line.getTopic() + line.getGroup()))
                 .forEach(shown::addLines);
         return new Reply(shown.build());
+    }
+
+    private static Set<String> allNames(ApiCall call, Function<ApiCall, NamePage> listing) {
+        String size = Integer.toString(ApiCall.PAGE_SIZE_MAX);
+        Set<String> names = new HashSet<>();
+        String token = "";
+        do {
+            NamePage page = listing.apply(call.with(Map.of("pageSize", size, "pageToken", token)));
+            names.addAll(page.names());
+            token = page.nextToken();
+        } while (!token.isEmpty());
+        return names;
     }
 }
