@@ -239,6 +239,7 @@ record NodeServices(
         return new ClusterService(
                 new ClusterPicture(
                         config.nodeId(), knowledge.source(), quorum, health.outOfTouch(), clock),
+                health.census(),
                 watch,
                 disks,
                 new HealthSurvey(health, channels, born.control(), clock),

@@ -41,7 +41,6 @@ final class LogMetrics {
      */
     LogMetrics(
             MeterRegistry registry, ScrapedMeters scraped, MeterSources sources, int topicRowsMax) {
-
         this.partitions = sources.partitions();
         this.directories = sources.directories();
         this.topicRowsMax = topicRowsMax;

@@ -25,7 +25,6 @@ import java.util.function.ToLongFunction;
 final class ReplicationMetrics {
 
     private final int nodeId;
-
     private final Lags lags;
     private final int lagRowsMax;
     private final Counter elections;
@@ -67,7 +66,6 @@ final class ReplicationMetrics {
             Lags lags,
             int lagRowsMax) {
         this.nodeId = nodeId;
-
         this.lags = lags;
         this.lagRowsMax = lagRowsMax;
         this.elections =

@@ -1,57 +1,52 @@
 package io.kq.broker.rpc.admin;
 
-import io.kq.metadata.image.MetadataImage;
+import io.kq.broker.census.Census;
 import io.kq.metadata.image.PartitionImage;
-import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.image.PartitionSummary;
 import io.kq.v1.BrokerDetail;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
- * The leaderships and replicas of each broker, from one pass that allocates nothing per replica.
+ * The leaderships and replicas of each broker. Of the partitions, only the degraded ones and those
+ * that their preferred leader does not lead are visited.
  */
 final class BrokerCounts {
 
-    private final Map<Integer, Counts> byBroker = new HashMap<>();
+    private final PartitionSummary summary;
 
-    private static final class Counts {
-        private int leaders;
-        private int replicas;
-        private int underReplicated;
+    /** By broker: how many more partitions it leads than it is the preferred leader of. */
+    private final Map<Integer, Integer> extraLeaders = new HashMap<>();
+
+    private final Map<Integer, Integer> outOfSync = new HashMap<>();
+
+    BrokerCounts(Census census) {
+        summary = census.image().summary();
+        census.image().displacedPartitions().forEach(one -> addDisplaced(one.state()));
+        census.degraded().forEach(one -> addDegraded(one.state()));
     }
 
-    private BrokerCounts() {}
-
-    static BrokerCounts of(MetadataImage image) {
-        BrokerCounts counts = new BrokerCounts();
-        for (TopicImage topic : image.topics().values()) {
-            topic.partitions().forEach(counts::add);
-        }
-        return counts;
-    }
-
-    private void add(PartitionImage partition) {
-        List<Integer> replicas = partition.replicas();
-        boolean allInSync = partition.isr().size() == replicas.size();
-        for (int i = 0; i < replicas.size(); i++) {
-            Integer replica = replicas.get(i);
-            Counts counts = byBroker.computeIfAbsent(replica, id -> new Counts());
-            counts.replicas++;
-            counts.leaders += partition.leader() == replica ? 1 : 0;
-            counts.underReplicated += !allInSync && partition.misses(replica) ? 1 : 0;
+    private void addDisplaced(PartitionImage partition) {
+        if (!partition.replicas().isEmpty()) {
+            extraLeaders.merge(partition.preferredLeader(), -1, Integer::sum);
+            extraLeaders.merge(partition.leader(), 1, Integer::sum);
         }
     }
 
-    void addTo(Map<Integer, BrokerDetail.Builder> details) {
-        byBroker.forEach(
-                (id, counts) -> {
-                    BrokerDetail.Builder detail = details.get(id);
-                    if (detail != null) {
-                        detail.setLeaderCount(counts.leaders)
-                                .setReplicaCount(counts.replicas)
-                                .setUnderReplicatedCount(counts.underReplicated);
-                    }
-                });
+    private void addDegraded(PartitionImage partition) {
+        for (int replica : partition.replicas()) {
+            if (partition.misses(replica)) {
+                outOfSync.merge(replica, 1, Integer::sum);
+            }
+        }
+    }
+
+    /** The details of a broker with only its counts set. */
+    BrokerDetail.Builder of(int brokerId) {
+        PartitionSummary.Load load = summary.load(brokerId);
+        return BrokerDetail.newBuilder()
+                .setLeaderCount(load.preferredLeaders() + extraLeaders.getOrDefault(brokerId, 0))
+                .setReplicaCount(load.replicas())
+                .setUnderReplicatedCount(outOfSync.getOrDefault(brokerId, 0));
     }
 }

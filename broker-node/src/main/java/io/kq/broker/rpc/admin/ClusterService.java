@@ -2,6 +2,8 @@ package io.kq.broker.rpc.admin;
 
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.kq.broker.census.Census;
+import io.kq.broker.census.PartitionCensus;
 import io.kq.broker.request.admin.Applied;
 import io.kq.broker.request.admin.MetadataChanges;
 import io.kq.broker.request.security.UserAdmin;
@@ -17,7 +19,6 @@ import io.kq.metadata.decision.MetadataOperation.DrainBroker;
 import io.kq.metadata.decision.MetadataOperation.ResumeBroker;
 import io.kq.metadata.decision.MetadataOperation.UnregisterBroker;
 import io.kq.metadata.image.BrokerImage;
-import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.restore.MetadataBackup;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -64,6 +65,7 @@ public final class ClusterService extends ClusterServiceImplBase {
 
     private final ClusterPicture picture;
     private final MetadataSource metadata;
+    private final PartitionCensus census;
     private final MetadataWatch watch;
     private final DiskSurvey disks;
     private final HealthSurvey health;
@@ -73,6 +75,7 @@ public final class ClusterService extends ClusterServiceImplBase {
     /** Answers for the node whose {@code picture} it is. */
     public ClusterService(
             ClusterPicture picture,
+            PartitionCensus census,
             MetadataWatch watch,
             DiskSurvey disks,
             HealthSurvey health,
@@ -80,6 +83,7 @@ public final class ClusterService extends ClusterServiceImplBase {
             VoterCalls voters) {
         this.picture = picture;
         this.metadata = picture.metadata();
+        this.census = census;
         this.watch = watch;
         this.disks = disks;
         this.health = health;
@@ -105,14 +109,14 @@ public final class ClusterService extends ClusterServiceImplBase {
     @Override
     public void listBrokers(
             ListBrokersRequest request, StreamObserver<ListBrokersResponse> observer) {
-        MetadataImage image = metadata.image();
+        Census partitions = census.take();
         String listener = CallContext.LISTENER.get();
         Answers.unary(
                 observer,
-                () -> disks.ask(image.brokers().keySet()),
+                () -> disks.ask(partitions.image().brokers().keySet()),
                 answers -> {
                     ListBrokersResponse.Builder answer = ListBrokersResponse.newBuilder();
-                    details(image, answers, listener).values().forEach(answer::addBrokers);
+                    details(partitions, answers, listener).values().forEach(answer::addBrokers);
                     return answer.build();
                 });
     }
@@ -215,19 +219,19 @@ public final class ClusterService extends ClusterServiceImplBase {
     }
 
     private static Map<Integer, BrokerDetail.Builder> details(
-            MetadataImage image, Map<Integer, DescribeStorageResponse> disks, String listener) {
+            Census partitions, Map<Integer, DescribeStorageResponse> disks, String listener) {
+        BrokerCounts counts = new BrokerCounts(partitions);
         Map<Integer, BrokerDetail.Builder> details = new TreeMap<>();
-        for (BrokerImage broker : image.allBrokers()) {
+        for (BrokerImage broker : partitions.image().allBrokers()) {
             DescribeStorageResponse disk = Objects.requireNonNull(disks.get(broker.id()));
             details.put(
                     broker.id(),
-                    BrokerDetail.newBuilder()
+                    counts.of(broker.id())
                             .setBroker(ImageCodec.broker(broker, listener))
                             .setDiskUsedBytes(disk.getUsedBytes())
                             .setDiskFreeBytes(disk.getFreeBytes())
                             .addAllDirectories(disk.getDirectoriesList()));
         }
-        BrokerCounts.of(image).addTo(details);
         return details;
     }
 }
