@@ -16,7 +16,8 @@ const STATES = {
 export function stateOf(broker) {
   const [word, level] = STATES[broker.state] ?? ["Unknown", "warn"];
   const since = Number(broker.stateSinceMs);
-  return h("span", { class: `is ${level}` }, word, level && since > 0 ? ` for ${age(Date.now() - since)}` : "");
+  return h("span", { class: `is ${level}` }, word, level && since > 0 ? ` for ${age(Date.now() - since)}` : "",
+    broker.controllerOnly ? " (controller-only)" : "");
 }
 
 const DIRECTORIES = {
@@ -44,6 +45,7 @@ export default function brokers(app) {
 
   function actions(row) {
     if (app.about.readOnly || row.broker.state === "BROKER_STATE_FENCED") return "";
+    if (row.broker.controllerOnly && row.broker.state === "BROKER_STATE_UP") return "";
     return row.broker.state === "BROKER_STATE_DRAINING"
       ? h("button", { type: "button", class: "quiet", onclick: () => resume(row.broker) }, "Resume")
       : h("button", { type: "button", class: "quiet", onclick: () => drain(row) }, "Drain…");

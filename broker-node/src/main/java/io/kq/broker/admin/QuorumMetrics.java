@@ -41,6 +41,11 @@ final class QuorumMetrics {
                 () -> metadata.controller().nodeId() == nodeId ? 1 : 0);
         gauge(
                 registry,
+                "kq.controller.only",
+                "1 if this node is registered as controller-only, else 0",
+                () -> metadata.image().isControllerOnly(nodeId) ? 1 : 0);
+        gauge(
+                registry,
                 "kq.metadata.leader.known",
                 "1 if this node knows an active controller, else 0",
                 () -> metadata.controller().nodeId() >= 0 ? 1 : 0);

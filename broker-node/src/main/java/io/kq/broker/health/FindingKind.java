@@ -32,6 +32,9 @@ public enum FindingKind {
     LOGS_OPENING(Severity.WARNING, Area.NODES),
     UNDER_REPLICATED(Severity.WARNING, Area.PARTITIONS),
     BROKER_DRAINED(Severity.NOTE, Area.NODES),
+    NO_BROKERS(Severity.NOTE, Area.NODES),
+    CONTROLLER_NOT_VOTER(Severity.NOTE, Area.QUORUM),
+    CONTROLLER_LACKS_LISTENER(Severity.NOTE, Area.NODES),
     EVEN_VOTERS(Severity.NOTE, Area.QUORUM),
     SINGLE_REPLICA(Severity.NOTE, Area.PARTITIONS);
 

@@ -29,7 +29,7 @@ final class NodeFindings {
                         Finding.of(
                                 FindingKind.BROKER_UNRESPONSIVE,
                                 1,
-                                "Broker " + id + " does not answer.",
+                                name(broker) + " does not answer.",
                                 "It has stopped, hangs, or is cut off from node "
                                         + facts.nodeId()
                                         + ". An active controller moves its leaderships when its"
@@ -40,12 +40,17 @@ final class NodeFindings {
                         Finding.of(
                                 FindingKind.BROKER_DRAINED,
                                 1,
-                                "Broker " + id + " is drained.",
+                                name(broker) + " is drained.",
                                 "It gets no leaderships and joins no ISR.",
                                 "kq node undrain " + id + " (unless it is about to be stopped)"));
             }
         }
+        findings.addAll(ControllerNodeFindings.of(facts.image()));
         return findings;
+    }
+
+    private static String name(BrokerImage node) {
+        return (node.controllerOnly() ? "Controller-only node " : "Broker ") + node.id();
     }
 
     private static Finding down(BrokerImage broker, boolean responds) {
@@ -53,11 +58,11 @@ final class NodeFindings {
         return Finding.of(
                 FindingKind.BROKER_DOWN,
                 1,
-                "Broker " + id + " is down.",
+                name(broker) + " is down.",
                 "It has had no controller session since "
                         + Instant.ofEpochMilli(broker.stateSinceMillis())
                                 .truncatedTo(ChronoUnit.SECONDS)
-                        + ". Its replicas are offline.",
+                        + (broker.controllerOnly() ? "." : ". Its replicas are offline."),
                 responds
                         ? "node " + id + " runs: wait until it has started, or check its network"
                         : "start node " + id + "; the end of its log says why it stopped",

@@ -141,7 +141,9 @@ final class QuorumFindings {
                         + " disk is lost, so are the metadata and all committed offsets.",
                 facts.image().brokers().keySet().stream()
                         .filter(id -> id != voter)
-                        .sorted(Comparator.comparing(id -> !facts.isUp(id)))
+                        .sorted(
+                                Comparator.comparing((Integer id) -> !facts.isUp(id))
+                                        .thenComparing(id -> !facts.image().isControllerOnly(id)))
                         .limit(BROKERS_FOR_REDUNDANCY - 1)
                         .map(id -> "kq cluster add-voter " + id)
                         .toList());

@@ -76,6 +76,17 @@ class KafkaTranslationTest {
     }
 
     @Test
+    void aControllerKeepsItsRoleAndGetsAClientListener() throws IOException {
+        assertThat(settings("process.roles=controller\nlisteners=CONTROLLER://:9093"))
+                .containsExactly(
+                        "process.roles=controller",
+                        "listeners=0.0.0.0:9092",
+                        "node.listener=0.0.0.0:9094",
+                        "metadata.listener=0.0.0.0:9093");
+        assertThat(translate("process.roles=controller")).as("a node's own setting").isEmpty();
+    }
+
+    @Test
     void advertisedListenerAloneImpliesKafkasDefaultListener() throws IOException {
         assertThat(settings("advertised.listeners=PLAINTEXT://a:9092"))
                 .containsExactly("advertised.listeners=a:9092", "listeners=0.0.0.0:9092");

@@ -13,6 +13,11 @@ final class BrokerTable {
     private BrokerTable() {}
 
     static void print(Terminal terminal, List<BrokerDescription> brokers) {
+        print(terminal, brokers, List.of());
+    }
+
+    static void print(
+            Terminal terminal, List<BrokerDescription> brokers, List<Integer> controllerOnlyIds) {
         TextTable table =
                 new TextTable(
                         "ID",
@@ -35,7 +40,8 @@ final class BrokerTable {
                     broker.up() ? Integer.toString(broker.underReplicatedCount()) : "-",
                     Quantity.bytes(broker.diskUsedBytes()),
                     broker.version(),
-                    lastSeen(terminal, broker));
+                    (controllerOnlyIds.contains(broker.id()) ? " controller-only" : "")
+                            + lastSeen(terminal, broker));
         }
         table.print(terminal);
     }

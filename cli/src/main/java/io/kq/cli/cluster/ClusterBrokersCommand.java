@@ -6,6 +6,7 @@ import io.kq.cli.shell.OutputFormat;
 import io.kq.cli.shell.Session;
 import io.kq.cli.shell.Shell;
 import io.kq.cli.shell.Terminal;
+import io.kq.client.admin.ClusterDescription;
 import io.kq.client.admin.ClusterDescription.BrokerDescription;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -43,25 +44,29 @@ public final class ClusterBrokersCommand implements Callable<Integer> {
     public Integer call() {
         try (Session session = Session.open(shell, global, OutputFormat.values())) {
             session.showMetadata(
-                    () ->
-                            print(
-                                    session,
-                                    session.await(session.admin().describeCluster()).brokers()));
+                    () -> print(session, session.await(session.admin().describeCluster())));
         }
         return ExitCode.OK;
     }
 
-    private static void print(Session session, List<BrokerDescription> brokers) {
+    private static void print(Session session, ClusterDescription cluster) {
+        List<BrokerDescription> brokers = cluster.brokers();
         Terminal terminal = session.terminal();
         switch (session.format()) {
-            case TABLE -> BrokerTable.print(terminal, brokers);
+            case TABLE -> BrokerTable.print(terminal, brokers, cluster.controllerOnlyIds());
             case WIDE -> {
-                BrokerTable.print(terminal, brokers);
+                BrokerTable.print(terminal, brokers, cluster.controllerOnlyIds());
                 terminal.println("");
                 DirectoryTable.print(terminal, brokers);
             }
             case NAME -> brokers.forEach(b -> terminal.println(Integer.toString(b.id())));
-            case JSON, JSONL -> session.printJson("brokers", brokers, ClusterJson::write);
+            case JSON, JSONL ->
+                    session.printJson(
+                            "brokers",
+                            brokers,
+                            (json, node) ->
+                                    ClusterJson.write(
+                                            json, node, cluster.isControllerOnly(node.id())));
         }
     }
 }

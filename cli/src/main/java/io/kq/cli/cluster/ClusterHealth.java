@@ -17,11 +17,11 @@ record ClusterHealth(ClusterState state, String reason) {
             return new ClusterHealth(ClusterState.HEALTHY, "");
         }
         HealthReport.Finding worst = report.findings().get(0);
-        long down = cluster.brokers().stream().filter(broker -> !broker.up()).count();
+        long down = cluster.replicaHosts().stream().filter(broker -> !broker.up()).count();
         return new ClusterHealth(
                 ClusterState.of(Finding.of(worst)),
                 worst.code().equals("broker_down") && down > 0
-                        ? down + " of " + cluster.brokers().size() + " brokers down"
+                        ? down + " of " + cluster.replicaHosts().size() + " brokers down"
                         : worst.problem().replaceFirst("(: .*|\\.)$", ""));
     }
 

@@ -14,8 +14,15 @@ final class ClusterJson {
     private ClusterJson() {}
 
     static void write(JsonText json, BrokerDescription broker) {
+        write(json, broker, false);
+    }
+
+    static void write(JsonText json, BrokerDescription broker, boolean controllerOnly) {
         json.beginObject();
         json.name("id").value(broker.id());
+        if (controllerOnly) {
+            json.name("controllerOnly").value(true);
+        }
         json.name("address").value(broker.address());
         json.name("state").value(broker.state().name());
         json.time("stateSince", broker.stateSinceMillis());

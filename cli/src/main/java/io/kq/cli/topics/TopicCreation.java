@@ -122,7 +122,7 @@ final class TopicCreation {
     private static String factorToUse(Session session) {
         try {
             long brokers =
-                    session.await(session.admin().describeCluster()).brokers().stream()
+                    session.await(session.admin().describeCluster()).replicaHosts().stream()
                             .filter(BrokerDescription::up)
                             .count();
             return brokers > 0

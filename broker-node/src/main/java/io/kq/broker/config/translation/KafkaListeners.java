@@ -21,6 +21,7 @@ final class KafkaListeners {
 
     private static final Pattern LISTENER = Pattern.compile("([\\w-]+)://(.*):(\\d{1,5})");
     private static final Pattern VOTER = Pattern.compile("(\\d+@.+):\\d+");
+    private static final int CLIENT_PORT = 9092;
     private static final int NODE_PORT = 9094;
 
     /** Those of a node's own listeners. */
@@ -83,6 +84,14 @@ final class KafkaListeners {
         Optional<Address> controller =
                 controllers.stream().filter(bound::containsKey).findFirst().map(bound::get);
         Address internal = controller.orElseGet(() -> bound.get(defaultName(bound)));
+        List<String> notes = new ArrayList<>();
+        if (settings.isEmpty()) {
+            int port = freePort(CLIENT_PORT, nodePort());
+            settings.add("listeners=" + new Address(internal.host(), port));
+            notes.add(
+                    "controllers coordinate groups and transactions, so clients must reach them on"
+                        + " every listener that the brokers have");
+        }
         settings.add("node.listener=" + new Address(internal.host(), nodePort()));
         settings.add(
                 "metadata.listener="
@@ -91,14 +100,12 @@ final class KafkaListeners {
                                         new Address(
                                                 internal.host(),
                                                 freePort(NODE_PORT - 1, nodePort()))));
-        boolean local = bound.values().stream().allMatch(Address::isLoopback);
-        return Optional.of(
-                new Equivalent(
-                        settings,
-                        local
-                                ? ""
-                                : "listeners that other machines can reach need tls.cert, tls.key"
-                                        + " and tls.ca, or security.insecure=true"));
+        if (!bound.values().stream().allMatch(Address::isLoopback)) {
+            notes.add(
+                    "listeners that other machines can reach need tls.cert, tls.key"
+                            + " and tls.ca, or security.insecure=true");
+        }
+        return Optional.of(new Equivalent(settings, String.join("; ", notes)));
     }
 
     /** For {@code advertised.listeners}; empty if it is not in Kafka's form. */

@@ -151,9 +151,13 @@ public final class KafkaTranslation {
                     Optional.of(
                                     Equivalent.of(key, "auto")
                                             .withNote(
-                                                    "a node is a voter if metadata.peers lists it,"
-                                                            + " and is always a broker"))
-                            .filter(roles -> lower.contains("controller"));
+                                                    "a node is a broker, and also a voter if"
+                                                        + " metadata.peers lists it"))
+                            // On its own, controller means the same to kq.
+                            .filter(
+                                    roles ->
+                                            lower.contains("controller")
+                                                    && lower.contains("broker"));
             case "log.dirs", "log.dir" ->
                     Optional.of(
                             Equivalent.of("data.dirs", value)

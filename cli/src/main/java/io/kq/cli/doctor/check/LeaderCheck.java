@@ -25,7 +25,9 @@ final class LeaderCheck {
                             : facts.cluster().problem());
         }
         List<BrokerDescription> working =
-                facts.nodes().stream().filter(node -> node.up() && !node.draining()).toList();
+                facts.cluster().value().orElseThrow().replicaHosts().stream()
+                        .filter(node -> node.up() && !node.draining())
+                        .toList();
         int all = working.stream().mapToInt(BrokerDescription::leaderCount).sum();
         if (working.size() < 2 || all < LEADERS_MIN * working.size()) {
             return Learned.of(List.of());
