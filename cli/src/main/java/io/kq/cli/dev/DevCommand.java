@@ -33,6 +33,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  kq dev",
             "  kq dev --brokers 3",
+            "  kq dev --brokers 3 --controllers 3",
             "  kq dev --data /tmp/second --port-base 19092",
             "  kq dev --fresh"
         })
@@ -43,8 +44,16 @@ public final class DevCommand implements Callable<Integer> {
     @Option(
             names = "--brokers",
             paramLabel = "N",
-            description = "Number of nodes. Default: as in the last run, or 1.")
+            description = "Number of brokers. Default: as in the last run, or 1.")
     private @Nullable Integer brokers;
+
+    @Option(
+            names = "--controllers",
+            paramLabel = "N",
+            description =
+                    "Number of controller-only nodes of a new cluster: 0, 1, 3 or 5. They get the"
+                        + " lowest ids. Default: 0, and brokers vote.")
+    private @Nullable Integer controllers;
 
     @Option(
             names = "--data",
@@ -86,7 +95,8 @@ public final class DevCommand implements Callable<Integer> {
     /** Returns when the last node ended by itself; a signal ends the process inside. */
     @Override
     public Integer call() throws Exception {
-        DevRun.Wish wish = new DevRun.Wish(brokers, portBase, fresh, overrides, logLevel);
+        DevRun.Wish wish =
+                new DevRun.Wish(brokers, portBase, fresh, overrides, logLevel, controllers);
         try (DevDirectory directory = DevDirectory.open(data)) {
             new DevRun(shell.terminal(), NodeLauncher.ofThisDistribution()).run(directory, wish);
         } catch (IOException e) {

@@ -86,7 +86,10 @@ final class DevDirectory implements AutoCloseable {
                 new DevState(
                         number(properties, "brokers"),
                         number(properties, "voters"),
-                        number(properties, "port.base")));
+                        number(properties, "port.base"),
+                        properties.containsKey("controllers")
+                                ? number(properties, "controllers")
+                                : 0));
     }
 
     /**
@@ -98,6 +101,9 @@ final class DevDirectory implements AutoCloseable {
         Map<String, String> all = new TreeMap<>(facts);
         all.put("brokers", Integer.toString(state.brokers()));
         all.put("voters", Integer.toString(state.voters()));
+        if (state.controllers() > 0) {
+            all.put("controllers", Integer.toString(state.controllers()));
+        }
         all.put("port.base", Integer.toString(state.portBase()));
         StringBuilder text = new StringBuilder("# A cluster of `kq dev`; written at each start.\n");
         all.forEach((key, value) -> text.append(key).append('=').append(value).append('\n'));

@@ -13,7 +13,13 @@ import java.util.stream.IntStream;
  * it votes on metadata. Immutable.
  */
 record DevNode(
-        int id, Path directory, int clientPort, int metadataPort, int nodePort, boolean voter) {
+        int id,
+        Path directory,
+        int clientPort,
+        int metadataPort,
+        int nodePort,
+        boolean voter,
+        boolean controllerOnly) {
 
     static final String HOST = "127.0.0.1";
 
@@ -22,9 +28,14 @@ record DevNode(
 
     /** Node {@code id} of a cluster whose first client port is {@code portBase}. */
     static DevNode of(int id, Path dataDirectory, int portBase, boolean voter) {
+        return of(id, dataDirectory, portBase, voter, false);
+    }
+
+    private static DevNode of(
+            int id, Path dataDirectory, int portBase, boolean voter, boolean controllerOnly) {
         int first = portBase + PORTS_BETWEEN_NODES * id;
         Path directory = dataDirectory.resolve("node-" + id);
-        return new DevNode(id, directory, first, first + 1, first + 2, voter);
+        return new DevNode(id, directory, first, first + 1, first + 2, voter, controllerOnly);
     }
 
     Path configFile() {
@@ -62,7 +73,9 @@ record DevNode(
     Map<String, String> settings(List<DevNode> all) {
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put("node.id", Integer.toString(id));
-        settings.put("process.roles", voter ? "broker,metadata" : "broker");
+        settings.put(
+                "process.roles",
+                controllerOnly ? "controller" : voter ? "broker,metadata" : "broker");
         settings.put("data.dirs", directory.toAbsolutePath().normalize().toString());
         settings.put("listeners", clientAddress());
         settings.put("advertised.listeners", clientAddress());
@@ -95,10 +108,17 @@ record DevNode(
         return text.toString();
     }
 
-    /** The nodes {@code 0} to {@code brokers - 1}, the first {@code voters} of them voting. */
+    /** The controller-only nodes, then the brokers; the first {@code voters} of them vote. */
     static List<DevNode> all(Path dataDirectory, DevState state) {
-        return IntStream.range(0, state.brokers())
-                .mapToObj(id -> of(id, dataDirectory, state.portBase(), id < state.voters()))
+        return IntStream.range(0, state.controllers() + state.brokers())
+                .mapToObj(
+                        id ->
+                                of(
+                                        id,
+                                        dataDirectory,
+                                        state.portBase(),
+                                        id < state.voters(),
+                                        id < state.controllers()))
                 .toList();
     }
 }

@@ -25,13 +25,24 @@ final class DevRun {
      * @param brokers null: as many as before
      * @param portBase null: as before
      * @param fresh whether the former data goes first
+     * @param controllers null: as many as before
      */
     record Wish(
             @Nullable Integer brokers,
             @Nullable Integer portBase,
             boolean fresh,
             List<String> overrides,
-            NodeLauncher.LogLevel logLevel) {
+            NodeLauncher.LogLevel logLevel,
+            @Nullable Integer controllers) {
+
+        Wish(
+                @Nullable Integer brokers,
+                @Nullable Integer portBase,
+                boolean fresh,
+                List<String> overrides,
+                NodeLauncher.LogLevel logLevel) {
+            this(brokers, portBase, fresh, overrides, logLevel, null);
+        }
 
         DevState state(Optional<DevState> former) {
             int base =
@@ -39,7 +50,11 @@ final class DevRun {
                             ? portBase
                             : former.map(DevState::portBase).orElse(DevState.DEFAULT_PORT_BASE);
             if (former.isEmpty() || fresh) {
-                return DevState.born(brokers == null ? 1 : brokers, base);
+                return DevState.born(
+                        brokers == null ? 1 : brokers, base, controllers == null ? 0 : controllers);
+            }
+            if (controllers != null) {
+                former.get().requireControllers(controllers);
             }
             int count = brokers == null ? former.get().brokers() : brokers;
             return former.get().grownTo(count).movedTo(base);
@@ -97,19 +112,25 @@ final class DevRun {
         return facts;
     }
 
+    private static String addresses(List<DevNode> nodes, boolean controllerOnly) {
+        return nodes.stream()
+                .filter(node -> node.controllerOnly() == controllerOnly)
+                .map(node -> node.id() + "@" + node.clientAddress())
+                .collect(Collectors.joining(","));
+    }
+
     private void announce(String clusterId, List<DevNode> nodes, List<String> overrides) {
-        String brokers =
-                nodes.stream()
-                        .map(node -> node.id() + "@" + node.clientAddress())
-                        .collect(Collectors.joining(","));
         terminal.println(
                 String.format(
                         Locale.ROOT,
                         "kq dev: cluster %s ready in %.1f s   brokers %s",
                         clusterId,
                         (terminal.clock().nanoTime() - beganNanos) / NANOS_PER_SECOND,
-                        brokers));
+                        addresses(nodes, false)));
         DevNode first = nodes.get(0);
+        if (first.controllerOnly()) {
+            terminal.println("  controllers: " + addresses(nodes, true));
+        }
         if (first.clientPort() != DevState.DEFAULT_PORT_BASE) {
             terminal.println("  first: export KQ_BOOTSTRAP_SERVER=" + first.clientAddress());
         }

@@ -47,6 +47,17 @@ class DevNodeTest {
                 .containsEntry("node.listener", "127.0.0.1:19094");
     }
 
+    @Test
+    void controllersComeFirstAndAreTheOnlyVoters() throws IOException {
+        List<DevNode> nodes = DevNode.all(DATA, DevState.born(2, 9092, 1).grownTo(3));
+
+        assertThat(nodes).hasSize(4);
+        assertThat(settings(nodes.get(0), nodes)).containsEntry("process.roles", "controller");
+        assertThat(settings(nodes.get(1), nodes))
+                .containsEntry("process.roles", "broker")
+                .containsEntry("metadata.peers", "0@127.0.0.1:9094");
+    }
+
     private static Properties settings(DevNode node, List<DevNode> all) throws IOException {
         Properties settings = new Properties();
         settings.load(new StringReader(node.config(all)));

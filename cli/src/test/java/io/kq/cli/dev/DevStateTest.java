@@ -47,4 +47,12 @@ class DevStateTest {
         assertThatThrownBy(() -> DevState.born(1, 0)).hasMessageContaining("--port-base is 0");
         assertThatThrownBy(() -> DevState.born(1, 65_500)).hasMessageContaining("65215");
     }
+
+    @Test
+    void theControllersAreAnOddNumberThatCannotChange() {
+        assertThatThrownBy(() -> DevState.born(3, 9092, 2)).hasMessageContaining("0, 1, 3 or 5");
+        assertThatThrownBy(() -> DevState.born(30, 9092, 3)).hasMessageContaining("1 to 29");
+        assertThatThrownBy(() -> DevState.born(3, 9092).requireControllers(3))
+                .hasMessageContaining("0 controller-only");
+    }
 }
