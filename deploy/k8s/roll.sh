@@ -2,7 +2,9 @@
 # Restarts the pods that do not match the StatefulSet, without stopping a node while another one is missing. Run it after
 # `kubectl apply` or `kubectl rollout restart`:
 #
-#   deploy/k8s/roll.sh [--timeout SECONDS] [KUBECTL OPTION]...        for example: deploy/k8s/roll.sh -n kq
+#   deploy/k8s/roll.sh [--timeout SECONDS] [--controllers] [KUBECTL OPTION]...        for example: deploy/k8s/roll.sh -n kq
+#
+# It restarts the StatefulSet kq, or with --controllers the StatefulSet kq-controller of overlays/controllers.
 #
 # Outdated pods whose container is not running go first: they have no vote to lose. A running pod is evicted only when all
 # pods are available and `kq cluster health` passes; the PodDisruptionBudget settles a race with a node drain. The script
@@ -17,6 +19,7 @@ fail() {
 }
 
 timeout=
+statefulset=kq
 options=()
 while (($# > 0)); do
   case $1 in
@@ -28,6 +31,7 @@ while (($# > 0)); do
       if [[ $1 == *=* ]]; then timeout=${1#*=}; else timeout=${2-} && shift; fi
       [[ $timeout =~ ^[1-9][0-9]*$ ]] || fail 2 "--timeout takes a number of seconds, not '$timeout'" "$0 --timeout 1800"
       ;;
+    --controllers) statefulset=kq-controller ;;
     *) options+=("$1") ;;
   esac
   shift
@@ -60,8 +64,8 @@ evict() {
 step() {
   local state pods namespace generation observed revision replicas available strategy
   local name uid pod_revision deleted started ready count=0 next='' next_uid='' health
-  state=$(kube get statefulset kq -o "jsonpath=$set_fields") ||
-    fail 1 "cannot read the StatefulSet kq" "name its namespace: $0 -n NAMESPACE"
+  state=$(kube get statefulset "$statefulset" -o "jsonpath=$set_fields") ||
+    fail 1 "cannot read the StatefulSet $statefulset" "name its namespace: $0 -n NAMESPACE"
   IFS='|' read -r namespace generation observed revision replicas available strategy <<<"$state"
   [[ $strategy == OnDelete ]] ||
     fail 1 "the StatefulSet's update strategy is $strategy, so Kubernetes restarts pods by itself" "see Upgrade in docs/kubernetes.md"
@@ -70,7 +74,7 @@ step() {
     return
   fi
 
-  pods=$(kube get pods -l app.kubernetes.io/name=kq,statefulset.kubernetes.io/pod-name -o "jsonpath=$pod_fields")
+  pods=$(kube get pods -l "app.kubernetes.io/name=$statefulset,statefulset.kubernetes.io/pod-name" -o "jsonpath=$pod_fields")
   while IFS='|' read -r name uid pod_revision deleted started ready; do
     [[ -n $name ]] || continue
     count=$((count + 1))

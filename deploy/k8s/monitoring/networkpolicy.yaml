@@ -5,8 +5,10 @@ metadata:
   name: kq-from-monitoring
 spec:
   podSelector:
-    matchLabels:
-      app.kubernetes.io/name: kq
+    matchExpressions:
+      - key: app.kubernetes.io/name
+        operator: In
+        values: [kq, kq-controller]
   ingress:
     - from:
         - namespaceSelector:

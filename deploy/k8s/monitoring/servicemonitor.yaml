@@ -4,8 +4,10 @@ metadata:
   name: kq
 spec:
   selector:
-    matchLabels:
-      app.kubernetes.io/name: kq
+    matchExpressions:
+      - key: app.kubernetes.io/name
+        operator: In
+        values: [kq, kq-controller]
   endpoints:
     - port: admin
       path: /metrics

@@ -14,6 +14,8 @@ import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1ServicePort;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.kubernetes.client.openapi.models.V1VolumeProjection;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +89,27 @@ class CompanionManifestsIT {
             assertThat(spec.getAsJsonObject("privateKey").get("encoding").getAsString())
                     .isEqualTo("PKCS8");
         }
+    }
+
+    @Test
+    void eachControllerGetsTheCertificateThatNamesIt() throws Exception {
+        String overlay = ManifestsIT.render("overlays/controllers");
+        int ordinal = 0;
+        for (Object document :
+                new Yaml()
+                        .loadAll(Files.readString(Path.of("k8s/certificates/controllers.yaml")))) {
+            JsonObject spec =
+                    new Gson().toJsonTree(document).getAsJsonObject().getAsJsonObject("spec");
+            String pod = "kq-controller-" + ordinal;
+            String host = pod + ".kq-controller-headless";
+            int id = 1000 + ordinal++;
+            assertThat(spec.get("secretName").getAsString()).isEqualTo(pod + "-tls");
+            assertThat(overlay).contains(id + "@" + host, "name: " + pod + "-tls");
+            assertThat(texts(spec, "uris")).containsExactly("kq://node/" + id);
+            assertThat(texts(spec, "dnsNames"))
+                    .contains("kq", "localhost", host, host + ".kq.svc.cluster.local");
+        }
+        assertThat(ordinal).isEqualTo(3);
     }
 
     /** cert-manager does not reissue certificates when it renews their CA. */

@@ -8,7 +8,6 @@ import io.kq.broker.config.ConfigKey;
 import io.kq.broker.config.ConfigSources;
 import io.kq.broker.config.Host;
 import io.kq.broker.config.HostPort;
-import io.kq.broker.config.HostPort.Peer;
 import io.kq.broker.config.NamedListeners;
 import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.SchemaKeys;
@@ -105,28 +104,47 @@ final class ManifestRules {
      * @param version of kq that the manifests are for
      */
     static List<String> broken(Manifests manifests, String version) {
-        ManifestRules rules = new ManifestRules(manifests);
-        rules.imageIs(version);
-        rules.selectorsMatch();
-        rules.servicesLeadToPorts();
-        rules.podIsRestricted();
-        rules.kubernetesLeavesTheQuorumAlone();
-        rules.heapLeavesRoom();
+        List<ManifestRules> sets =
+                manifests.byStatefulSet().stream().map(ManifestRules::new).toList();
+        List<String> broken = new ArrayList<>();
         try {
-            NodeConfig first = rules.node(0);
-            rules.portsAreOpen(first);
-            rules.namedListenersReachEachPod(first);
-            rules.probesAreAnswered(first);
-            rules.certificatesAreMounted();
-            rules.votersArePods(first);
-            rules.onlyNodesReachNodes(first);
-            rules.dataIsKept(first);
-            rules.stopHasTime(first);
-            rules.scalingOutLeavesTheVoters(first);
+            for (ManifestRules set : sets) {
+                set.check(version, sets.stream().map(each -> each.labels).toList());
+            }
+            broken.addAll(QuorumRules.broken(sets.stream().map(ManifestRules::pods).toList()));
         } catch (StartRefusedException refused) {
-            rules.broken.add(refused.forPeople());
+            broken.add(refused.forPeople());
         }
-        return rules.broken;
+        sets.forEach(set -> broken.addAll(set.broken));
+        return broken;
+    }
+
+    private void check(String version, List<Map<String, String>> nodeLabels) {
+        imageIs(version);
+        selectorsMatch();
+        servicesLeadToPorts();
+        podIsRestricted();
+        kubernetesLeavesTheQuorumAlone();
+        heapLeavesRoom();
+        NodeConfig first = node(0);
+        portsAreOpen(first);
+        namedListenersReachEachPod(first);
+        probesAreAnswered(first);
+        certificatesAreMounted();
+        onlyNodesReachNodes(first, nodeLabels);
+        dataIsKept(first);
+        stopHasTime(first);
+    }
+
+    private QuorumRules.Pods pods() {
+        int maxUnavailable =
+                manifests
+                        .one(V1PodDisruptionBudget.class)
+                        .getSpec()
+                        .getMaxUnavailable()
+                        .getIntValue();
+        return new QuorumRules.Pods(
+                nodesName, nodes.getServiceName(), nodes.getReplicas(), maxUnavailable, this::node);
     }
 
     private void require(boolean holds, String otherwise) {
@@ -376,49 +394,34 @@ final class ManifestRules {
         return volume.getProjected().getSources().stream().map(V1VolumeProjection::getSecret);
     }
 
-    private void votersArePods(NodeConfig node) {
-        List<Peer> voters = node.quorum().peers();
-        require(
-                voters.size() % 2 == 1 && voters.size() <= nodes.getReplicas(),
-                voters.size() + " voters on " + nodes.getReplicas() + " pods");
-        for (int ordinal = 0; ordinal < voters.size(); ordinal++) {
-            String host = nodesName + "-" + ordinal + "." + nodes.getServiceName();
-            Peer pod = new Peer(ordinal, new HostPort(host, node.listeners().node().port()));
-            require(voters.contains(pod), pod + " is not among the voters " + voters);
-        }
-        int mayBeDown = (voters.size() - 1) / 2;
-        require(
-                manifests
-                                .one(V1PodDisruptionBudget.class)
-                                .getSpec()
-                                .getMaxUnavailable()
-                                .getIntValue()
-                        <= mayBeDown,
-                "only " + mayBeDown + " of " + voters.size() + " voters may be down");
-    }
-
-    private void onlyNodesReachNodes(NodeConfig node) {
+    private void onlyNodesReachNodes(NodeConfig node, List<Map<String, String>> nodeLabels) {
         Set<Integer> inner =
                 Set.of(node.listeners().metadata().port(), node.listeners().node().port());
         Set<Integer> open = new HashSet<>();
         for (V1NetworkPolicyIngressRule rule :
                 manifests.one(V1NetworkPolicy.class).getSpec().getIngress()) {
-            boolean amongNodes = rule.getFrom().size() == 1 && isNode(rule.getFrom().get(0));
+            List<Map<String, String>> admitted =
+                    rule.getFrom().stream().map(ManifestRules::podLabels).toList();
+            boolean amongNodes = !admitted.isEmpty() && nodeLabels.containsAll(admitted);
             for (V1NetworkPolicyPort port : rule.getPorts()) {
                 int number = port.getPort().getIntValue();
                 open.add(number);
                 require(
                         amongNodes || !inner.contains(number),
                         "port " + number + " is open to others than nodes");
+                require(
+                        admitted.containsAll(nodeLabels) || !inner.contains(number),
+                        "port " + number + " of " + nodesName + " is closed to some nodes");
             }
         }
         require(open.equals(Set.copyOf(ports.values())), "the NetworkPolicy opens ports " + open);
     }
 
-    private boolean isNode(V1NetworkPolicyPeer from) {
-        return from.getNamespaceSelector() == null
-                && from.getPodSelector() != null
-                && labels.equals(from.getPodSelector().getMatchLabels());
+    /** Empty unless the peer is the pods of this namespace that have some labels. */
+    private static Map<String, String> podLabels(V1NetworkPolicyPeer from) {
+        return from.getNamespaceSelector() == null && from.getPodSelector() != null
+                ? Objects.requireNonNullElse(from.getPodSelector().getMatchLabels(), Map.of())
+                : Map.of();
     }
 
     private void dataIsKept(NodeConfig node) {
@@ -442,15 +445,5 @@ final class ManifestRules {
         require(
                 pod.getTerminationGracePeriodSeconds() > needed,
                 "a stop takes up to " + needed + " s, and is cut off before that");
-    }
-
-    private void scalingOutLeavesTheVoters(NodeConfig first) {
-        int voters = first.quorum().peers().size();
-        for (int ordinal = 0; ordinal < voters + 2; ordinal++) {
-            NodeConfig node = node(ordinal);
-            require(
-                    node.nodeId() == ordinal && node.quorum().isVoter() == (ordinal < voters),
-                    "pod " + ordinal + " is node " + node.nodeId() + " of " + node.quorum());
-        }
     }
 }

@@ -14,6 +14,7 @@ import io.kubernetes.client.openapi.models.V1ServiceAccount;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.yaml.snakeyaml.Yaml;
@@ -82,6 +83,35 @@ record Manifests(List<KubernetesObject> objects) {
     /** All objects of a kind. */
     <T> List<T> all(Class<T> type) {
         return objects.stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    /**
+     * Each StatefulSet with the ConfigMaps and with the objects that are named after it, such as
+     * {@code kq-controller-headless} after {@code kq-controller}.
+     */
+    List<Manifests> byStatefulSet() {
+        List<String> names =
+                all(V1StatefulSet.class).stream().map(set -> set.getMetadata().getName()).toList();
+        return names.stream()
+                .map(
+                        name ->
+                                objects.stream()
+                                        .filter(
+                                                object ->
+                                                        object instanceof V1ConfigMap
+                                                                || name.equals(
+                                                                        owner(object, names)))
+                                        .toList())
+                .map(Manifests::new)
+                .toList();
+    }
+
+    private static String owner(KubernetesObject object, List<String> names) {
+        String name = object.getMetadata().getName();
+        return names.stream()
+                .filter(name::startsWith)
+                .max(Comparator.comparingInt(String::length))
+                .orElseThrow(() -> new IllegalArgumentException(name + " is of no StatefulSet"));
     }
 
     /** The only object of a kind. */

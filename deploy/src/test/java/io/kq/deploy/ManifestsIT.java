@@ -46,7 +46,7 @@ class ManifestsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"dev", "prod", "closed", "external"})
+    @ValueSource(strings = {"dev", "prod", "closed", "external", "controllers"})
     void overlayFitsKubernetesAndKq(String overlay) throws Exception {
         assertThat(mistakes(render("overlays/" + overlay))).isEmpty();
     }
@@ -62,6 +62,25 @@ class ManifestsIT {
 
         assertThat(external).contains("KQ_CONF_AUTHORIZATION_ENABLED: \"true\"");
         assertThat(mistakes(external.replace(right, wrong)))
+                .anySatisfy(mistake -> assertThat(mistake).contains(found));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    value: controller          | value: auto                | wrong process.roles
+                    value: "1000"              | value: "2000"              | 0 StatefulSets have voters
+                    1001@kq-controller-1       | 1001@kq-1                  | is not among the voters
+                    path: kq-controller-2/ca.c | path: kq-controller-2/CA.c | tls.ca of pod 2
+                    """)
+    void aMistakeOfTheControllersIsFound(String right, String wrong, String found)
+            throws Exception {
+        String controllers = render("overlays/controllers");
+
+        assertThat(controllers).contains(right);
+        assertThat(mistakes(controllers.replace(right, wrong)))
                 .anySatisfy(mistake -> assertThat(mistake).contains(found));
     }
 
