@@ -76,6 +76,9 @@ public final class KafkaTranslation {
                     "broker.id", List.of("node.id"),
                     "controller.quorum.bootstrap.servers", List.of("controller.quorum.voters"));
 
+    private static final String COMBINED_NOTE =
+            "a node is a broker, and also a voter if metadata.peers lists it";
+
     private static final String LISTENER_PREFIX =
             "^listener\\.name\\.[^.]+\\.((plain|gssapi|oauthbearer|scram-sha-\\d+)\\.)?";
 
@@ -148,11 +151,7 @@ public final class KafkaTranslation {
             case "controller.quorum.voters", "controller.quorum.bootstrap.servers" ->
                     Optional.of(listeners.peers(value));
             case "process.roles" ->
-                    Optional.of(
-                                    Equivalent.of(key, "auto")
-                                            .withNote(
-                                                    "a node is a broker, and also a voter if"
-                                                        + " metadata.peers lists it"))
+                    Optional.of(Equivalent.of(key, "auto").withNote(COMBINED_NOTE))
                             // On its own, controller means the same to kq.
                             .filter(
                                     roles ->
