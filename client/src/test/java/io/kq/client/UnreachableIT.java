@@ -8,6 +8,7 @@ import io.kq.client.fake.FakeCluster;
 import io.kq.client.fake.Relay;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.FreePorts;
 import io.kq.runtime.Threads;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -83,10 +84,8 @@ class UnreachableIT {
         }
     }
 
-    private static String unusedAddress() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return "127.0.0.1:" + socket.getLocalPort();
-        }
+    private static String unusedAddress() {
+        return "127.0.0.1:" + FreePorts.next();
     }
 
     /** An answer that comes ends the wait; a busy machine takes its time. */

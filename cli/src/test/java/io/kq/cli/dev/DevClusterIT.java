@@ -141,8 +141,10 @@ class DevClusterIT {
 
     @Test
     void namesThePortThatIsTaken() throws Exception {
-        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            DevNode node = DevNode.of(0, data, other.getLocalPort() - 1, true);
+        // The port before it must be free. Beside an ephemeral port, any connection may have it.
+        DevNode node = DevNode.of(0, data, io.kq.runtime.FreePorts.row(2), true);
+        try (ServerSocket other =
+                new ServerSocket(node.metadataPort(), 1, InetAddress.getLoopbackAddress())) {
 
             assertThatThrownBy(() -> FreePorts.check(List.of(node)))
                     .hasMessage(
