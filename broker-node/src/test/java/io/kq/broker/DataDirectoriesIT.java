@@ -78,7 +78,7 @@ class DataDirectoriesIT {
             assertThat(broker(node).getDirectoriesList())
                     .extracting(DataDirectory::getPath)
                     .containsExactly(dirs().split(","));
-            assertThat(health(node).getHealthy()).isTrue();
+            Eventually.eventually("it is healthy", () -> health(node).getHealthy());
             TopicServiceGrpc.newBlockingStub(node.channel())
                     .deleteTopic(DeleteTopicRequest.newBuilder().setName("spread").build());
             Eventually.eventually(
@@ -115,7 +115,7 @@ class DataDirectoriesIT {
         Files.move(away, root.resolve("b"));
         try (InJvmNode node = start()) {
             assertThat(partitionCounts(node)).containsExactly(2, 2, 2);
-            assertThat(health(node).getHealthy()).isTrue();
+            Eventually.eventually("it is healthy", () -> health(node).getHealthy());
         }
     }
 

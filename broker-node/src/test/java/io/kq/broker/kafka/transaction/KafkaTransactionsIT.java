@@ -116,7 +116,8 @@ class KafkaTransactionsIT {
     @Test
     void aTransactionThatTimesOutIsAborted() throws Exception {
         clients.createTopics(1, "timeout");
-        try (var producer = clients.producer("timeout", 500)) {
+        // The timeout starts before the coordinator's fsync, and the write must end within it.
+        try (var producer = clients.producer("timeout", 3_000)) {
             write(producer, "timeout", List.of("late"));
             awaitState("timeout", TransactionState.COMPLETE_ABORT);
             assertThatThrownBy(producer::commitTransaction)
