@@ -279,6 +279,7 @@ public final class ConfigAdmin {
                 forAll ? List.of() : ConfigWarnings.ofOneBroker(present(values).keySet());
         return changes.submit(
                         context, requestId, new AlterBrokerConfigs(brokerId, values, validateOnly))
+                .thenCompose(changes::inEffect)
                 .thenApply(applied -> new Applied<>(warnings, applied.version()));
     }
 

@@ -21,12 +21,15 @@ public final class ImageWaits implements AutoCloseable {
     /** Guarded by itself. */
     private final List<Wait> waits = new ArrayList<>();
 
+    /** The index of the last image that the subscription has delivered. */
+    private volatile long deliveredIndex = -1;
+
     private record Wait(Predicate<MetadataImage> condition, CompletableFuture<Boolean> done) {}
 
     public ImageWaits(MetadataSource metadata, EventLoop timers) {
         this.metadata = metadata;
         this.timers = timers;
-        this.subscription = metadata.subscribe(delta -> onImage(delta.after()));
+        this.subscription = metadata.subscribe(delta -> onDelivered(delta.after()));
     }
 
     /** Completes with true when the image meets the condition, or with false after the timeout. */
@@ -44,6 +47,15 @@ public final class ImageWaits implements AutoCloseable {
         return wait.done();
     }
 
+    /**
+     * Completes with true when the subscribers that were added before this one, such as the live
+     * settings, have seen a metadata version, or with false after the timeout. The image has the
+     * version earlier.
+     */
+    CompletableFuture<Boolean> untilDelivered(long version, Duration timeout) {
+        return until(image -> deliveredIndex >= version, timeout);
+    }
+
     @Override
     public void close() {
         try {
@@ -51,6 +63,11 @@ public final class ImageWaits implements AutoCloseable {
         } catch (Exception e) {
             throw new IllegalStateException("cannot end the metadata subscription", e);
         }
+    }
+
+    private void onDelivered(MetadataImage image) {
+        deliveredIndex = image.index();
+        onImage(image);
     }
 
     private void onImage(MetadataImage image) {

@@ -66,6 +66,12 @@ public final class MetadataChanges {
                 applied -> image -> image.index() >= applied.version());
     }
 
+    /** Waits until the settings of this node follow a change, which its image already includes. */
+    <R> CompletableFuture<Applied<R>> inEffect(Applied<R> applied) {
+        return waits.untilDelivered(applied.version(), CATCH_UP_TIMEOUT)
+                .thenApply(delivered -> applied);
+    }
+
     /**
      * Runs a call at the active controller.
      *

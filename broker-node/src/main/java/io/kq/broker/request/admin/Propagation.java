@@ -68,7 +68,7 @@ public final class Propagation {
         CompletableFuture<Boolean> serving = new CompletableFuture<>();
         EventLoop.Cancellable expiry = host.timers().schedule(limit, () -> serving.complete(false));
         var unused =
-                waits.until(image -> image.index() >= version, limit)
+                waits.untilDelivered(version, limit)
                         .thenAccept(
                                 applied -> {
                                     if (applied) {
