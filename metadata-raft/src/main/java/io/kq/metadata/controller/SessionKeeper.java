@@ -13,6 +13,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.runtime.EventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -46,6 +47,7 @@ final class SessionKeeper {
     private final Map<Integer, BrokerSession> sessions = new TreeMap<>();
     private final Runnable onTransition;
     private long lastTickNanos;
+    private Takeover takeover = new Takeover(List.of(), FormerLeader.NONE.nodeId(), 0, 0);
 
     /**
      * @param onTransition told when a broker was fenced, unfenced, or handed over
@@ -67,18 +69,27 @@ final class SessionKeeper {
 
     /**
      * A new controller has heard nobody yet: gives every unfenced broker a full session, and dials
-     * each at once, so that the dead ones do not get it. Of the former leader's session a part is
-     * over already, half of it at most.
+     * them, so that the dead ones do not get it. Of the former leader's session a part is over
+     * already, half of it at most.
      */
     void begin(FormerLeader former, long nowNanos) {
         lastTickNanos = nowNanos;
         long silence = Math.min(former.silence().toNanos(), sessionNanos / 2);
-        for (BrokerImage broker : tenure.image().allBrokers()) {
-            if (!broker.fenced()) {
-                long heard = broker.id() == former.nodeId() ? nowNanos - silence : nowNanos;
-                open(broker.id(), broker.brokerEpoch(), heard);
-                probeAndFence(broker);
-            }
+        List<BrokerImage> unfenced =
+                tenure.image().allBrokers().stream().filter(broker -> !broker.fenced()).toList();
+        for (BrokerImage broker : unfenced) {
+            long heard = broker.id() == former.nodeId() ? nowNanos - silence : nowNanos;
+            open(broker.id(), broker.brokerEpoch(), heard);
+        }
+        takeover = new Takeover(unfenced, former.nodeId(), sessionNanos / 2, nowNanos);
+        for (int i = 0; i < Takeover.CONCURRENT_DIALS_MAX; i++) {
+            dialNextAwaited();
+        }
+    }
+
+    private void dialNextAwaited() {
+        if (!tenure.isOver()) {
+            takeover.nextToDial().ifPresent(broker -> probeAndFence(broker, this::dialNextAwaited));
         }
     }
 
@@ -191,6 +202,7 @@ final class SessionKeeper {
             sessions.put(brokerId, session);
         }
         session.heard(nowNanos);
+        takeover.heard(brokerId, nowNanos);
         return session;
     }
 
@@ -201,7 +213,7 @@ final class SessionKeeper {
     private void heardIfOpen(int brokerId, long brokerEpoch) {
         BrokerSession session = sessions.get(brokerId);
         if (session != null && session.brokerEpoch() == brokerEpoch) {
-            session.heard(ports.clock().nanoTime());
+            open(brokerId, brokerEpoch, ports.clock().nanoTime());
         }
     }
 
@@ -254,7 +266,7 @@ final class SessionKeeper {
     }
 
     void streamBroken(int brokerId, long brokerEpoch) {
-        unfenced(brokerId, brokerEpoch).ifPresent(this::probeAndFence);
+        unfenced(brokerId, brokerEpoch).ifPresent(broker -> probeAndFence(broker, () -> {}));
     }
 
     void tick(long nowNanos) {
@@ -268,7 +280,8 @@ final class SessionKeeper {
             return;
         }
         for (BrokerSession session : new ArrayList<>(sessions.values())) {
-            if (!session.isExpired(nowNanos, sessionNanos)) {
+            if (!session.isExpired(nowNanos, sessionNanos)
+                    || takeover.excusesSilence(session.brokerId(), nowNanos)) {
                 continue;
             }
             if (unfenced(session.brokerId(), session.brokerEpoch()).isEmpty()) {
@@ -283,22 +296,23 @@ final class SessionKeeper {
         }
     }
 
-    private void probeAndFence(BrokerImage broker) {
-        probeAndFence(broker, ports.clock().nanoTime(), REDIAL_PAUSE_MIN);
+    private void probeAndFence(BrokerImage broker, Runnable afterFirstDial) {
+        probeAndFence(broker, ports.clock().nanoTime(), REDIAL_PAUSE_MIN, afterFirstDial);
     }
 
     /**
      * Silence is asked about again while the session lasts: a killed process loses its sockets one
      * by one, and may still take a connection when its stream has broken.
      */
-    private void probeAndFence(BrokerImage broker, long sinceNanos, Duration pause) {
+    private void probeAndFence(
+            BrokerImage broker, long sinceNanos, Duration pause, Runnable afterDial) {
         BooleanSupplier unheard = () -> notHeardSince(broker, sinceNanos);
         Runnable redial =
                 () -> {
                     if (!tenure.isOver()
                             && unfenced(broker.id(), broker.brokerEpoch()).isPresent()
                             && unheard.getAsBoolean()) {
-                        probeAndFence(broker, sinceNanos, pause.multipliedBy(2));
+                        probeAndFence(broker, sinceNanos, pause.multipliedBy(2), () -> {});
                     }
                 };
         probe(
@@ -309,6 +323,7 @@ final class SessionKeeper {
                     } else if (answer == Answer.SILENT) {
                         ports.loop().schedule(pause, redial);
                     }
+                    afterDial.run();
                 });
     }
 

@@ -1,0 +1,62 @@
+package io.kq.metadata.controller;
+
+import io.kq.metadata.image.BrokerImage;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The unfenced brokers that a new controller has not heard from yet. They all reconnect at once,
+ * and hundreds of them can take longer than a session timeout. Loop thread only.
+ */
+final class Takeover {
+
+    /** Each dial opens a connection, and competes with the brokers that are reconnecting. */
+    static final int CONCURRENT_DIALS_MAX = 16;
+
+    private final Set<Integer> awaited = new HashSet<>();
+    private final Deque<BrokerImage> undialled = new ArrayDeque<>();
+    private final long graceNanos;
+    private long graceEndNanos;
+
+    /**
+     * @param formerLeaderId dialled first, as the most likely to be dead
+     * @param graceNanos how long each broker's arrival protects those that are still awaited
+     */
+    Takeover(List<BrokerImage> brokers, int formerLeaderId, long graceNanos, long nowNanos) {
+        this.graceNanos = graceNanos;
+        this.graceEndNanos = nowNanos;
+        for (BrokerImage broker : brokers) {
+            awaited.add(broker.id());
+            if (broker.id() == formerLeaderId) {
+                undialled.addFirst(broker);
+            } else {
+                undialled.addLast(broker);
+            }
+        }
+    }
+
+    /** Only a broker's first contact counts, so the grace period always ends. */
+    void heard(int brokerId, long nowNanos) {
+        if (awaited.remove(brokerId)) {
+            graceEndNanos = nowNanos + graceNanos;
+        }
+    }
+
+    /** Whether the broker may just be behind others that are still arriving. */
+    boolean excusesSilence(int brokerId, long nowNanos) {
+        return awaited.contains(brokerId) && nowNanos - graceEndNanos < 0;
+    }
+
+    /** The next broker that is still awaited and was not dialled. */
+    Optional<BrokerImage> nextToDial() {
+        BrokerImage next = undialled.poll();
+        while (next != null && !awaited.contains(next.id())) {
+            next = undialled.poll();
+        }
+        return Optional.ofNullable(next);
+    }
+}
