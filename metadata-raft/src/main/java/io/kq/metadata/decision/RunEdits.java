@@ -64,7 +64,7 @@ final class RunEdits {
         return true;
     }
 
-    /** Returns false, and lets the move go on, if a replica that it added is in sync by now. */
+    /** Returns false, and lets the move go on, unless {@link MoveRules#canRevert} allows it. */
     boolean revert(TopicIdPartition id) {
         PartitionMove move = inProgress.get(id);
         if (move == null

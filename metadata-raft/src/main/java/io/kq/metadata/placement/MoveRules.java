@@ -5,6 +5,7 @@ import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.record.PartitionMove;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 
 /**
  * When the balancer may move a partition. The planner follows these rules, and the controller
@@ -18,11 +19,15 @@ public final class MoveRules {
     public static boolean isInProgress(PartitionMove move, MetadataImage image) {
         return !image.balancer().pinned().contains(move.partition())
                 && image.partition(move.partition())
-                        .filter(
-                                partition ->
-                                        partition.isReassigning()
-                                                && partition.targetReplicas().equals(move.after()))
+                        .filter(partition -> isCarryingOut(move, partition))
                         .isPresent();
+    }
+
+    /** The target alone does not tell: an operator may move there too, from other replicas. */
+    private static boolean isCarryingOut(PartitionMove move, PartitionImage partition) {
+        return partition.isReassigning()
+                && partition.targetReplicas().equals(move.after())
+                && Set.copyOf(partition.originalReplicas()).equals(Set.copyOf(move.before()));
     }
 
     /** The balancer's moves in progress. */
@@ -53,8 +58,14 @@ public final class MoveRules {
                         .noneMatch(id -> partition.replicas().contains(id) && partition.misses(id));
     }
 
-    /** Whether reverting the partition's reassignment keeps every in-sync replica. */
+    /**
+     * Whether reverting the partition's reassignment keeps every in-sync replica and every
+     * committed record. Without a leader, an added replica that was in sync earlier may be the only
+     * one that has them all.
+     */
     public static boolean canRevert(PartitionImage partition) {
-        return Collections.disjoint(partition.adding(), partition.isr());
+        return partition.hasLeader()
+                && Collections.disjoint(partition.adding(), partition.isr())
+                && Collections.disjoint(partition.adding(), partition.elr());
     }
 }
