@@ -110,6 +110,7 @@ export default function brokers(app) {
 }
 
 export function balance(app) {
+  const state = {};
   const id = ({ partition: one }) => `${one.topic}-${one.partition}`;
   const button = (name) => h("button", { onclick: () => ask({ title: `${name} balancing?`, button: name,
     act: () => post("balance", { action: `BALANCE_ACTION_${name.toUpperCase().replace(" ", "_")}` }) }) }, name);
@@ -118,7 +119,7 @@ export function balance(app) {
     run.running && h("progress", { value: run.completedMoves, max: +run.completedMoves + +run.remainingMoves }),
     !app.about.readOnly && h("p", { class: "row" },
       ["Run", "Pause", "Resume", "Cancel", `${automatic ? "Disable" : "Enable"} automatic`].map(button)),
-    table({ state: {}, rows: moves, key: id, empty: "No moves.", columns: [
+    table({ state, draw: app.draw, rows: moves, key: id, empty: "No moves.", columns: [
       { name: "Partition", show: id },
       { name: "Move", show: (row) => `${row.beforeIds} → ${row.afterIds}` },
       { name: "Reason", show: (row) => row.explanation }] })];
