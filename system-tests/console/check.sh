@@ -24,6 +24,15 @@ need() { # need COMMAND PACKAGE...
   exit 1
 }
 
+await_ready() { # await_ready LOG: of the process $dev, for a minute at most
+  local tenth
+  for ((tenth = 0; tenth < 600; tenth++)); do
+    grep -qs ' ready in ' "$1" && break
+    kill -0 "$dev" 2> /dev/null || break
+    sleep 0.1
+  done
+}
+
 mkdir -p "$home"
 need npm npm
 need chromium chromium fonts-liberation
@@ -38,11 +47,7 @@ export KQ_BOOTSTRAP_SERVER=127.0.0.1:$base
 "$KQ" dev --brokers 3 --fresh --data "$home/data" --port-base "$base" > "$home/dev.log" 2>&1 &
 dev=$!
 trap 'kill "$dev" 2> /dev/null; wait "$dev" 2> /dev/null' EXIT
-for ((tenth = 0; tenth < 600; tenth++)); do
-  grep -qs ' ready in ' "$home/dev.log" && break
-  kill -0 "$dev" 2> /dev/null || break
-  sleep 0.1
-done
+await_ready "$home/dev.log"
 check "a cluster of three nodes is ready" grep -qs ' ready in ' "$home/dev.log"
 [[ $failed -eq 0 ]] || exit 1
 
@@ -61,5 +66,6 @@ KQ=$KQ DATA=$home/closed PORT=$((base + 20)) SHOTS=$home/shots node "$home/close
 wait "$dev"
 "$KQ" dev --brokers 3 --fresh --data "$home/balance" --port-base "$base" > "$home/balance.log" 2>&1 &
 dev=$!
+await_ready "$home/balance.log"
 KQ=$KQ ADMIN=http://127.0.0.1:$((base + 3)) SHOTS=$home/shots node "$home/balance.mjs" || status=1
 exit "$status"
