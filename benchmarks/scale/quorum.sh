@@ -52,7 +52,7 @@ work=$(mktemp -d "${TMPDIR:-/tmp}/kq-scale-quorum.XXXXXX")
     "$voter_heap" "$archive" "${sizes[*]}"
 } | tee "$work/results"
 
-unobserved=()
+failed=()
 for size in "${sizes[@]}"; do
   status=0
   directory=$(mktemp -d "$work/${size/\//-}.XXXXXX")
@@ -62,10 +62,10 @@ for size in "${sizes[@]}"; do
     "${distribution}bin/kq" "$directory" "${size%/*}" "${size#*/}" "${observer[@]}" | tee -a "$work/results" || status=$?
   case $status in
     0) ;;
-    3) unobserved+=("$size") ;;
+    3) failed+=("$size") ;;
     *) fail "the run with $size brokers/partitions failed" "read the voters' logs in $directory" ;;
   esac
 done
 [[ -z $results ]] || cp "$work/results" "$results"
-((${#unobserved[@]} == 0)) || fail "observe.sh failed at ${unobserved[*]}" "read its errors above, and the voters' logs in $work"
+((${#failed[@]} == 0)) || fail "a check failed at ${failed[*]}" "read the errors above, and the voters' logs in $work"
 rm -rf "$work"

@@ -4,6 +4,7 @@ import io.kq.metadata.MetadataSource;
 import io.kq.metadata.image.MetadataDelta;
 import io.kq.metadata.image.MetadataImage;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -26,6 +27,7 @@ final class Cluster implements AutoCloseable {
     private static final int FIRST_BROKER_ID = 1_000;
 
     private static final int STARTED_TOGETHER = 50;
+    private static final Duration FENCING_DELIVERY = Duration.ofMillis(500);
 
     private final List<Voter> voters;
     private final Queue<Throwable> faults = new ConcurrentLinkedQueue<>();
@@ -184,6 +186,16 @@ final class Cluster implements AutoCloseable {
     /** Ids of the nodes that were fenced although they ran. */
     Set<Integer> fencedAlive() {
         return new TreeSet<>(fencedAlive);
+    }
+
+    /** The measurement freezes the voter, which may rightly be fenced for it. */
+    long liveHeapBytes(Voter voter) throws IOException, InterruptedException {
+        stopped.add(voter.id());
+        long bytes = voter.liveHeapBytes();
+        Thread.sleep(FENCING_DELIVERY.toMillis());
+        await(Stopwatch.start(), "voter " + voter.id(), () -> image().isUp(voter.id()));
+        stopped.remove(voter.id());
+        return bytes;
     }
 
     void kill(LightBroker broker) {

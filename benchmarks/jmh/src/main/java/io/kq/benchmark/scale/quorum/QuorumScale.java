@@ -13,12 +13,12 @@ import java.util.Set;
 /**
  * Measures the control plane at one size and prints the figures. Arguments: LAUNCHER WORK_DIRECTORY
  * BROKERS PARTITIONS [OBSERVER]. The observer is a program to run against the idle cluster. Any
- * failed check ends the process with an exception; if only the observer fails, the exit status is
- * 3.
+ * failed check ends the process with an exception, or with status 3 if all figures could still be
+ * measured.
  */
 public final class QuorumScale {
 
-    private static final int OBSERVER_FAILED = 3;
+    private static final int CHECK_FAILED = 3;
     private static final Duration IDLE_TIME = Duration.ofSeconds(5);
 
     private static final int SNAPSHOT_ROUNDS = 3;
@@ -53,17 +53,17 @@ public final class QuorumScale {
         List<Voter> voters = Voter.configureQuorum(Path.of(args[0]), work);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> voters.forEach(Voter::kill)));
         MetadataImage image;
-        boolean observed;
+        boolean passed;
         try (Cluster cluster = new Cluster(voters)) {
             QuorumScale run = new QuorumScale(cluster, figures);
             run.build(brokers);
-            observed = args.length == 4 || run.observe(args[4]);
-            run.disturb();
+            passed = args.length == 4 || run.observe(args[4]);
+            passed &= run.disturb();
             image = cluster.image();
         }
         measureSnapshots(image, work.resolve("snapshot"), figures);
-        if (!observed) {
-            System.exit(OBSERVER_FAILED);
+        if (!passed) {
+            System.exit(CHECK_FAILED);
         }
     }
 
@@ -77,13 +77,13 @@ public final class QuorumScale {
         try (Topics topics = new Topics(cluster.controller())) {
             TopicSteps steps = new TopicSteps(cluster, topics, figures);
             steps.warmUp();
-            emptyBytes = standby.liveHeapBytes();
+            emptyBytes = cluster.liveHeapBytes(standby);
             steps.load();
             cluster.openFeeds();
             steps.timeCreation();
         }
         measureIdleCpu();
-        double addedBytes = (double) (standby.liveHeapBytes() - emptyBytes);
+        double addedBytes = (double) (cluster.liveHeapBytes(standby) - emptyBytes);
         figures.print("heap-per-partition", addedBytes / figures.partitions(), "bytes");
     }
 
@@ -112,7 +112,8 @@ public final class QuorumScale {
         return process.waitFor() == 0;
     }
 
-    private void disturb() throws IOException, InterruptedException {
+    /** Returns whether no running node was fenced. */
+    private boolean disturb() throws IOException, InterruptedException {
         RecoverySteps steps = new RecoverySteps(cluster, figures);
         steps.catchUp();
         steps.killBrokers();
@@ -120,10 +121,14 @@ public final class QuorumScale {
         steps.restartStandby();
         Set<Integer> fenced = cluster.fencedAlive();
         figures.print("live-brokers-fenced", fenced.size(), "brokers");
-        ImageChecks.require(fenced.isEmpty(), "nodes were fenced while they ran: " + fenced);
-        ImageChecks.requireLed(cluster.image(), figures.partitions());
+        if (fenced.isEmpty()) {
+            ImageChecks.requireLed(cluster.image(), figures.partitions());
+        } else {
+            System.err.println("error: nodes were fenced while they ran: " + fenced);
+        }
         // Last, because this pause may cost the controller its leadership.
         figures.print("controller-heap", cluster.controller().liveHeapBytes() / MIB, "MiB");
+        return fenced.isEmpty();
     }
 
     /** Runs the voters' snapshot code in this JVM, after the cluster has stopped. */
