@@ -37,7 +37,6 @@ final class ClusterModel {
     final Racks racks;
     final BrokerRoles roles;
     final BalanceConfig config;
-    final int topicCount;
 
     private final Map<Integer, Host> byId = new HashMap<>();
     private final Set<TopicIdPartition> ownMoves = new HashSet<>();
@@ -51,7 +50,6 @@ final class ClusterModel {
         this.roles = roles;
         this.config = config;
         this.racks = new Racks(image, roles.eligible());
-        this.topicCount = image.topics().size();
         this.hold = roles.hold();
         this.decommissioning = new HashSet<>(image.balancer().policy().excluded());
         decommissioning.removeAll(roles.lost());

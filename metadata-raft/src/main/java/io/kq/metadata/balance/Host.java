@@ -2,7 +2,9 @@ package io.kq.metadata.balance;
 
 import io.kq.protocol.balance.BalanceStatus.Load;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** An eligible broker, with the load that it has after the moves planned so far. One thread. */
 final class Host {
@@ -25,6 +27,9 @@ final class Host {
 
     private final int replicasMax;
 
+    /** The topic index of each movable partition, sorted. Built when it is first needed. */
+    private int @Nullable [] topics;
+
     Host(int id, BrokerUsage usage, BalanceConfig config) {
         this.id = id;
         this.capacityBytes = usage.capacityBytes();
@@ -34,6 +39,49 @@ final class Host {
                 usage.excessBytes(config.diskPercentCritical()) > 0
                         ? usage.excessBytes(config.diskPercentMax())
                         : 0;
+    }
+
+    /** Hands a movable partition to another broker. */
+    void transfer(Assignment partition, Host to) {
+        movable.remove(partition);
+        to.movable.add(partition);
+        if (topics != null) {
+            int at = lowerBound(topics, partition.topicIndex);
+            int[] fewer = Arrays.copyOf(topics, topics.length - 1);
+            System.arraycopy(topics, at + 1, fewer, at, fewer.length - at);
+            topics = fewer;
+        }
+        if (to.topics != null) {
+            int at = lowerBound(to.topics, partition.topicIndex);
+            int[] more = Arrays.copyOf(to.topics, to.topics.length + 1);
+            System.arraycopy(to.topics, at, more, at + 1, to.topics.length - at);
+            more[at] = partition.topicIndex;
+            to.topics = more;
+        }
+    }
+
+    /** How many movable replicas of the topic it has. */
+    int replicasOf(int topicIndex) {
+        if (topics == null) {
+            topics =
+                    movable.stream().mapToInt(partition -> partition.topicIndex).sorted().toArray();
+        }
+        return lowerBound(topics, topicIndex + 1) - lowerBound(topics, topicIndex);
+    }
+
+    /** The first position whose value is at least {@code key}. */
+    private static int lowerBound(int[] sorted, int key) {
+        int low = 0;
+        int high = sorted.length;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (sorted[middle] < key) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 
     boolean hasRoomFor(long moreBytes) {

@@ -70,8 +70,7 @@ final class PlanDraft {
             source.leaders -= leaders;
             source.bytes -= partition.bytes;
             source.excessBytes -= partition.bytes;
-            source.movable.remove(partition);
-            to.movable.add(partition);
+            source.transfer(partition, to);
         }
         changed.putIfAbsent(partition, new Cause(reason, explanation));
     }

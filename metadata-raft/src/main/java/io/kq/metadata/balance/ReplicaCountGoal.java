@@ -16,17 +16,14 @@ final class ReplicaCountGoal implements Goal {
     /** No replica of the broker may move to the rack. Spares a scan for each broker in it. */
     private record Blocked(int brokerId, int rack) {}
 
+    /** A sample of this many finds a good replica on a broker that has thousands. */
+    private static final int CANDIDATES = 128;
+
     private final ClusterModel model;
     private final Set<Blocked> blocked = new HashSet<>();
 
-    /**
-     * By topic index: how many more replicas the source has than the target. Zero between moves.
-     */
-    private final int[] topicSkew;
-
     ReplicaCountGoal(ClusterModel model) {
         this.model = model;
-        this.topicSkew = new int[model.topicCount];
     }
 
     @Override
@@ -86,24 +83,32 @@ final class ReplicaCountGoal implements Goal {
         return open;
     }
 
+    private @Nullable Assignment choose(Host source, Host target) {
+        int stride = Math.max(1, source.movable.size() / CANDIDATES);
+        Assignment best = null;
+        for (int first = 0; first < stride && best == null; first++) {
+            best = best(source, target, first, stride);
+        }
+        return best;
+    }
+
     /**
      * Prefers a topic of which the source has clearly more, so that a new broker gets a share of
      * every topic. Among those it takes the size that evens out disk use along with the counts.
      */
-    private @Nullable Assignment choose(Host source, Host target) {
+    private @Nullable Assignment best(Host source, Host target, int first, int stride) {
         double surplus = Math.max(0, source.surplusOver(target));
         double idealBytes = surplus / ((source.replicas - target.replicas) / 2.0);
-        source.movable.forEach(partition -> topicSkew[partition.topicIndex]++);
-        target.movable.forEach(partition -> topicSkew[partition.topicIndex]--);
         Assignment best = null;
         int bestRank = -1;
         double bestDistance = 0;
-        for (Assignment partition : source.movable) {
+        for (int i = first; i < source.movable.size(); i += stride) {
+            Assignment partition = source.movable.get(i);
+            int skew =
+                    source.replicasOf(partition.topicIndex)
+                            - target.replicasOf(partition.topicIndex);
             // A replica above twice the surplus would leave disk use less even than it is.
-            int rank =
-                    partition.bytes > 2 * surplus
-                            ? 0
-                            : Math.max(0, Math.min(2, topicSkew[partition.topicIndex]));
+            int rank = partition.bytes > 2 * surplus ? 0 : Math.max(0, Math.min(2, skew));
             double distance = Math.abs(partition.bytes - idealBytes);
             boolean better = rank > bestRank || (rank == bestRank && distance < bestDistance);
             if (better && model.canMove(partition, source, target)) {
@@ -112,8 +117,6 @@ final class ReplicaCountGoal implements Goal {
                 bestDistance = distance;
             }
         }
-        source.movable.forEach(partition -> topicSkew[partition.topicIndex] = 0);
-        target.movable.forEach(partition -> topicSkew[partition.topicIndex] = 0);
         return best;
     }
 }
