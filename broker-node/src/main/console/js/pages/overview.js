@@ -30,6 +30,7 @@ export default function overview(app) {
     view() {
       const health = app.body("health");
       const brokers = app.body("brokers")?.brokers ?? [];
+      const hosts = brokers.filter((one) => !one.broker.controllerOnly);
       const up = (one) => one.broker.state === "BROKER_STATE_UP";
       const shown = brokers.length > BROKERS_MAX ? [...brokers].sort((a, b) => up(a) - up(b)).slice(0, BROKERS_MAX) : brokers;
       const state = headline(health, app.refusal("health"));
@@ -38,7 +39,7 @@ export default function overview(app) {
         details(state),
         command(line(["cluster", "status"], app.address())),
         health && h("dl", { class: "facts" },
-          fact("Brokers", `${brokers.filter((one) => one.broker.state !== "BROKER_STATE_FENCED").length} of ${brokers.length} up`),
+          fact("Brokers", `${hosts.filter((one) => one.broker.state !== "BROKER_STATE_FENCED").length} of ${hosts.length} up`),
           fact("Partitions", count(health.partitionCount)),
           fact("Under-replicated", count(health.underReplicatedPartitionCount), health.underReplicatedPartitionCount > 0),
           fact("Offline", count(health.offlinePartitionCount), health.offlinePartitionCount > 0)),

@@ -54,7 +54,7 @@ export default function topic(app, name) {
   /** The grid: a row for each partition, a column for each broker. */
   function map(every) {
     const [partitions, pages] = paged(every, paging, app.watch);
-    const brokers = (app.body("cluster")?.cluster.brokers ?? []).map((broker) => broker.id);
+    const brokers = (app.body("cluster")?.cluster.brokers ?? []).filter((broker) => !broker.controllerOnly).map((broker) => broker.id);
     const grid = brokers.length <= COLUMNS_MAX;
     const starts = app.body(calls()[1])?.answers ?? [];
     const ends = app.body(calls()[2])?.answers ?? [];

@@ -12,10 +12,6 @@ final class BrokerTable {
 
     private BrokerTable() {}
 
-    static void print(Terminal terminal, List<BrokerDescription> brokers) {
-        print(terminal, brokers, List.of());
-    }
-
     static void print(
             Terminal terminal, List<BrokerDescription> brokers, List<Integer> controllerOnlyIds) {
         TextTable table =

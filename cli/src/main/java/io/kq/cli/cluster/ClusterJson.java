@@ -13,10 +13,6 @@ final class ClusterJson {
 
     private ClusterJson() {}
 
-    static void write(JsonText json, BrokerDescription broker) {
-        write(json, broker, false);
-    }
-
     static void write(JsonText json, BrokerDescription broker, boolean controllerOnly) {
         json.beginObject();
         json.name("id").value(broker.id());

@@ -97,7 +97,7 @@ public final class ClusterStatusCommand implements Callable<Integer> {
                     "  no metadata leader: the states below are the last known; brokers without"
                             + " DISK-USED do not respond");
         }
-        printBrokers(session, cluster.brokers());
+        printBrokers(session, cluster);
         terminal.println(
                 "PARTITIONS "
                         + health.partitionCount()
@@ -111,10 +111,11 @@ public final class ClusterStatusCommand implements Callable<Integer> {
     }
 
     /** Of a large cluster only the first brokers, and first those that need attention. */
-    private static void printBrokers(Session session, List<BrokerDescription> brokers) {
+    private static void printBrokers(Session session, ClusterDescription cluster) {
+        List<BrokerDescription> brokers = cluster.brokers();
         Terminal terminal = session.terminal();
         if (brokers.size() <= BROKERS_MAX || session.format() == OutputFormat.WIDE) {
-            BrokerTable.print(terminal, brokers);
+            BrokerTable.print(terminal, brokers, cluster.controllerOnlyIds());
             return;
         }
         BrokerTable.print(
@@ -124,7 +125,8 @@ public final class ClusterStatusCommand implements Callable<Integer> {
                                 Comparator.comparing(BrokerDescription::up)
                                         .thenComparing(ClusterStatusCommand::isHealthy))
                         .limit(BROKERS_MAX)
-                        .toList());
+                        .toList(),
+                cluster.controllerOnlyIds());
         terminal.println(
                 String.format(
                         Locale.ROOT,
@@ -176,7 +178,10 @@ public final class ClusterStatusCommand implements Callable<Integer> {
         ClusterJson.write(json, report);
         json.name("quorum");
         ClusterJson.write(json, cluster.quorum());
-        json.name("brokers").array(cluster.brokers(), b -> ClusterJson.write(json, b));
+        json.name("brokers")
+                .array(
+                        cluster.brokers(),
+                        b -> ClusterJson.write(json, b, cluster.isControllerOnly(b.id())));
         return json.endObject().toString();
     }
 }
