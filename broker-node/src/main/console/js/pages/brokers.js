@@ -109,24 +109,6 @@ export default function brokers(app) {
   };
 }
 
-export function balance(app) {
-  const state = {};
-  const id = ({ partition: one }) => `${one.topic}-${one.partition}`;
-  const button = (name) => h("button", { onclick: () => ask({ title: `${name} balancing?`, button: name,
-    act: () => post("balance", { action: `BALANCE_ACTION_${name.toUpperCase().replace(" ", "_")}` }) }) }, name);
-  const plan = ({ summary, notes, automatic, moves, progress: run }) => [
-    h("p", {}, [summary, ...notes].join(" ")),
-    run.running && h("progress", { value: run.completedMoves, max: +run.completedMoves + +run.remainingMoves }),
-    !app.about.readOnly && h("p", { class: "row" },
-      ["Run", "Pause", "Resume", "Cancel", `${automatic ? "Disable" : "Enable"} automatic`].map(button)),
-    table({ state, draw: app.draw, rows: moves, key: id, empty: "No moves.", columns: [
-      { name: "Partition", show: id },
-      { name: "Move", show: (row) => `${row.beforeIds} → ${row.afterIds}` },
-      { name: "Reason", show: (row) => row.explanation }] })];
-  return { title: "Balance", calls: () => ["balance"], view: () => [h("h1", {}, "Balance"),
-    command(line(["cluster", "balance"], app.address())), app.body("balance") ? plan(app.body("balance")) : app.refusal("balance")] };
-}
-
 function address(broker) {
   const endpoint = broker.endpoints.find((one) => one.listener === "CLIENT");
   return endpoint ? `${endpoint.host}:${endpoint.port}` : "–";

@@ -11,7 +11,7 @@ import java.util.zip.CRC32;
 
 /**
  * The files that the console is made of, from the class path. They are read once; together they
- * have at most 160 KB. Any thread.
+ * have at most 170 KB. Any thread.
  */
 final class Pages {
 

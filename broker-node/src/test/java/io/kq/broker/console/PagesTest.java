@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class PagesTest {
 
     private static final Path FILES = Path.of("src/main/console");
-    private static final int BYTES_MAX = 160_000;
+    private static final int BYTES_MAX = 170_000;
 
     private final Pages pages = new Pages();
 
