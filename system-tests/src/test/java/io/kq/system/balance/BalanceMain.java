@@ -100,6 +100,8 @@ public final class BalanceMain {
             workload.mark(Mark.BIT, -1, "replicas moved to nodes 3 to 5 and back");
             workload.mark(Mark.HEALED, -1, "three nodes again");
             require("writes", workload.awaitWrites(TIMEOUT));
+            require("metadata changes", workload.awaitChange(TIMEOUT));
+            require("offset queries", workload.awaitOffsets(TIMEOUT));
             require("commits", workload.awaitCommits(TIMEOUT));
             require("full ISRs", workload.awaitInSync(3, TIMEOUT));
             require("the final read", workload.finish());
