@@ -28,7 +28,7 @@ final class RegistrationRefusal {
                     "NODE_HAS_REPLICAS",
                     refusal.getMessage(),
                     "start it with its previous process.roles, and move its replicas first: kq node"
-                        + " decommission "
+                            + " decommission "
                             + config.nodeId());
         }
         // A controller of an older version does not know the role, and reports an invalid request.
@@ -42,7 +42,7 @@ final class RegistrationRefusal {
                             + FeatureLevel.METADATA_SCALE
                             + ", which the cluster has not reached",
                     "upgrade all nodes with their previous process.roles, then run kq cluster"
-                        + " upgrade");
+                            + " upgrade");
         }
         return StartRefusedException.failed(
                 "NODE_ID_IN_USE",

@@ -12,7 +12,7 @@ public final class BalancerKeys {
                     ConfigType.flag(),
                     "true",
                     "Whether a new cluster balances itself. It is read once, at cluster bootstrap."
-                        + " Later, use `kq cluster balance --automatic`.");
+                            + " Later, use `kq cluster balance --automatic`.");
 
     public static final ConfigKey<Duration> SETTLE_TIME =
             ConfigKey.of(
@@ -20,8 +20,8 @@ public final class BalancerKeys {
                             ConfigType.duration(Duration.ZERO, Duration.ofDays(1), "0 .. 1d"),
                             "5m",
                             "How long all brokers must have been up before the balancer evens them"
-                                + " out. Keep it above the pause between two nodes of a rolling"
-                                + " restart.")
+                                    + " out. Keep it above the pause between two nodes of a rolling"
+                                    + " restart.")
                     .asClusterWide();
 
     public static final ConfigKey<Duration> DOWN_TIMEOUT =
@@ -31,7 +31,7 @@ public final class BalancerKeys {
                                     Duration.ofSeconds(1), Duration.ofDays(365), "1s .. 365d"),
                             "30m",
                             "How long a broker must be down before the balancer replaces its"
-                                + " replicas.")
+                                    + " replicas.")
                     .asClusterWide();
 
     public static final ConfigKey<Integer> TOLERANCE_PERCENT =
@@ -50,7 +50,7 @@ public final class BalancerKeys {
                             ConfigType.integer(1, 99),
                             "80",
                             "The balancer fills no disk beyond this. Halfway from here to 100%, it"
-                                + " moves replicas off the broker.")
+                                    + " moves replicas off the broker.")
                     .asClusterWide();
 
     public static final ConfigKey<Integer> MAX_MOVES =
@@ -67,7 +67,7 @@ public final class BalancerKeys {
                             ConfigType.integer(1, 500),
                             "4",
                             "The number of replicas that the balancer copies to one broker at a"
-                                + " time.")
+                                    + " time.")
                     .asClusterWide();
 
     public static final ConfigKey<Long> RATE =
@@ -76,8 +76,8 @@ public final class BalancerKeys {
                     ConfigType.bytes(0, Long.MAX_VALUE / 2, "0 or more"),
                     "64MiB",
                     "Lowers `replication.catchup.rate` to this many bytes per second while this"
-                        + " node leads a partition that the balancer is moving. 0: it is not"
-                        + " lowered.");
+                            + " node leads a partition that the balancer is moving. 0: it is not"
+                            + " lowered.");
 
     private BalancerKeys() {}
 

@@ -72,7 +72,7 @@ final class ControllerNodeFindings {
                         + String.join(", ", missing)
                         + ".",
                 "Kafka clients of that listener cannot use the groups and transactions that it"
-                    + " coordinates.",
+                        + " coordinates.",
                 "add it to named.listeners of node " + id + ", and restart the node");
     }
 }

@@ -82,7 +82,7 @@ record BalancePrinter(Session session) {
                                     + " reverted."
                                     + (status.state() == State.PAUSED
                                             ? " Automatic balancing is paused until: kq cluster"
-                                                  + " balance --resume"
+                                                    + " balance --resume"
                                             : "");
                     case ENABLE_AUTOMATIC ->
                             "Automatic balancing is on"

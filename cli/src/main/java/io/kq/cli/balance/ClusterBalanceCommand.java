@@ -88,7 +88,7 @@ public final class ClusterBalanceCommand implements Callable<Integer> {
                 paramLabel = "TOPIC",
                 description =
                         "Let the balancer move the topic's partitions, also explicitly assigned"
-                            + " ones.")
+                                + " ones.")
         @Nullable String unpin;
     }
 
@@ -165,7 +165,7 @@ public final class ClusterBalanceCommand implements Callable<Integer> {
         if (chosen.size() > 1) {
             throw CommandFailure.usage(
                     "only one of --run, --pause, --resume, --cancel, --automatic, --pin, --unpin is"
-                        + " allowed");
+                            + " allowed");
         }
         return chosen.stream().findFirst();
     }

@@ -52,7 +52,7 @@ public final class DevCommand implements Callable<Integer> {
             paramLabel = "N",
             description =
                     "Number of controller-only nodes of a new cluster: 0, 1, 3 or 5. They get the"
-                        + " lowest ids. Default: 0, and brokers vote.")
+                            + " lowest ids. Default: 0, and brokers vote.")
     private @Nullable Integer controllers;
 
     @Option(

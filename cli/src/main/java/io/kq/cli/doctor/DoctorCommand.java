@@ -78,7 +78,7 @@ public final class DoctorCommand implements Callable<Integer> {
                 names = "--full",
                 description =
                         "In a large cluster, try every broker's address, check every partition and"
-                            + " print every finding. Allow for it with --request-timeout.")
+                                + " print every finding. Allow for it with --request-timeout.")
         boolean full;
 
         @Option(

@@ -90,7 +90,7 @@ final class KafkaListeners {
             settings.add("listeners=" + new Address(internal.host(), port));
             notes.add(
                     "controllers coordinate groups and transactions, so clients must reach them on"
-                        + " every listener that the brokers have");
+                            + " every listener that the brokers have");
         }
         settings.add("node.listener=" + new Address(internal.host(), nodePort()));
         settings.add(
