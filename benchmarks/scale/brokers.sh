@@ -9,7 +9,7 @@ part=brokers
 # shellcheck source=nodes.bash
 . "$root/benchmarks/scale/nodes.bash"
 
-sizes=(3 10 30) settle_seconds=8 idle_seconds=15 load_seconds=3 acked_min=1000
+sizes=(3 10 30) settle_seconds=8 idle_seconds=10 load_seconds=3 acked_min=1000
 if [[ $quick ]]; then sizes=(3 6) settle_seconds=1 idle_seconds=2 load_seconds=1 acked_min=100; fi
 readonly PARTITIONS_PER_BROKER=30 STARTS_AT_ONCE=3 PROTOCOLS=(kafka grpc)
 export KQ_HEAP_OPTS='-Xms64m -Xmx256m'
@@ -35,8 +35,6 @@ grow_to() { # grow_to SIZE
   done
   "$kq" topics --create --topic "idle-$1" --partitions "$partitions" --replication-factor 3 > /dev/null
   await_healthy
-  seq -f '%.0f:value' $((partitions * 10)) |
-    "$kq" produce --topic "idle-$1" --property parse.key=true --property key.separator=: > /dev/null
 }
 
 cpu_ticks() { # of each node, one a line
@@ -87,7 +85,7 @@ start_workloads() { # broker N is the preferred leader of partition N of both to
     if [[ $protocol == kafka ]]; then main=(io.kq.system.faults.KafkaDriverMain cooperative); fi
     mkfifo "$work/$protocol.commands" "$work/$protocol.answers"
     "${checker[@]}" "${main[@]}" "$logs/$protocol-history.jsonl" "$(address 0),$(address 1)" \
-      --topic "$protocol" --assign "$assignment" --acks all,all --pause 400 \
+      --topic "$protocol" --assign "$assignment" --acks all,all --pause 1000 \
       < "$work/$protocol.commands" > "$work/$protocol.answers" 2> "$logs/$protocol-workload.log" &
     exec {fd}> "$work/$protocol.commands"
     commands[$protocol]=$fd
@@ -147,10 +145,14 @@ start_workloads
 ask commits 60
 kill_and_restart $((size - 1))
 kill_and_restart $((size / 2))
-ask metadata-leader
+for _ in {1..10}; do # a busy node may not respond in time
+  ask metadata-leader
+  ((answer < 0)) || break
+done
 ((answer >= 0)) || fail "no node names an active controller" "see the logs in $logs"
 kill_and_restart "$answer"
 ask commits 60
+say "reading everything back"
 ask final
 for protocol in "${PROTOCOLS[@]}"; do check_history "$protocol"; done
 store_results "heap 256 MiB, ${node_settings[*]}"

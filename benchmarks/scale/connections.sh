@@ -8,7 +8,7 @@ part=connections
 # shellcheck source=nodes.bash
 . "$root/benchmarks/scale/nodes.bash"
 
-sizes=(1000 3000 10000) seconds=5
+sizes=(1000 3000 10000) seconds=3
 if [[ $quick ]]; then sizes=(500 2000) seconds=1; fi
 files=$((sizes[-1] + 2000))
 [[ $(ulimit -Hn) == unlimited ]] || (($(ulimit -Hn) >= files)) ||

@@ -25,8 +25,10 @@ kq_find_java jcmd || fail "no JDK found" "install one or set KQ_JAVA_HOME"
 export KQ_JAVA_HOME=$kq_java_home
 kq=$home/bin/kq
 # C2 would compete with the nodes for minutes, and make later sizes look cheaper than earlier ones.
-export KQ_JVM_OPTS=-XX:TieredStopAtLevel=1
-java=("$kq_java_home/bin/java" -XX:TieredStopAtLevel=1)
+# Bytecode verification only slows class loading, which dominates when thirty nodes start on a small machine.
+jvm_options=(-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote)
+export KQ_JVM_OPTS=${jvm_options[*]} KQ_CLI_OPTS=${jvm_options[*]}
+java=("$kq_java_home/bin/java" "${jvm_options[@]}")
 
 work=$(mktemp -d "${TMPDIR:-/tmp}/kq-scale.XXXXXX")
 logs=$root/benchmarks/jmh/target/scale-logs/$part
