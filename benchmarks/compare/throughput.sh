@@ -65,15 +65,18 @@ case_paced() { case_write "$1" "$2" 1024 "${3:-default}" 10000; } # case_paced P
 case_keyed() { keyed=1 case_write "$@"; } # case_keyed PRODUCT NODES RECORD_BYTES BATCHING
 
 case_many() { # case_many PRODUCT NODES REPLICAS TOPICS PARTITIONS PRODUCERS PER_SECOND [BATCHING]: so many partitions in each topic
-  local names nodes figures
+  local names nodes before figures
   names=$(seq -s , -f "many-$round-%g" "$4")
   mapfile -t nodes < <(pids "$1")
-  measure "$1" create "$names" "$5" "$3" > /dev/null
+  turn "$1" create "$names" "$5" "$3"
   full_memory
-  figures=$(measure "$1" write "$names" 1024 "${8:-default}" "$6" "$7" "$WARM_UP" "$SECONDS_EACH" "${nodes[@]}") || true # `found` tells of it
+  before=$(compiler_ticks "${nodes[@]}")
+  turn "$1" write "$names" 1024 "${8:-default}" "$6" "$7" "$WARM_UP" "$SECONDS_EACH" "${nodes[@]}"
+  figures=$told
   found "$1" "$figures"
+  found "$1" "$(compiling "$before" "${nodes[@]}")"
   read_back "$1" "$names" "$figures"
-  measure "$1" delete "$names" > /dev/null
+  turn "$1" delete "$names"
 }
 
 # Large batches did not warm this. Both get the same time; where kq is measured with fsync too, half of its time is for that,
@@ -120,7 +123,7 @@ case_read() { # case_read PRODUCT NODES RECORD_BYTES cache|disk
 }
 
 case_fanout() { # case_fanout PRODUCT NODES GROUPS: each group reads the whole topic, from the page cache
-  local nodes records=$((READ_RECORDS / 6))
+  local nodes records=$((SECONDS_EACH * 75000))
   filled "$1" fanout 6 1024 "$records"
   if ((round == 1)); then turn "$1" read-groups fanout "$records" fanout-warm-up- "$3"; fi
   full_memory
