@@ -35,7 +35,7 @@ END {
   }
   lines = int((panel_count + 1) / 2)
   for (column = 1; column <= size_count; column++)
-    if (column == 1 || size[column] - size[column - 1] >= size[size_count] / 15)
+    if (column == 1 || size[column] - size[column - 1] >= size[size_count] / 10)
       tics = tics (tics == "" ? "" : ", ") quoted(short(size[column])) " " size[column]
   print "set terminal svg size 880," 270 * lines " font 'sans-serif,13' noenhanced background 'white'"
   print "set border 3 linecolor '#666666'; set tics nomirror out; set grid ytics linetype 1 linecolor '#e4e4e4'"
