@@ -14,7 +14,6 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -78,15 +77,6 @@ public final class EventLoops implements AutoCloseable {
     /** What connections are encrypted with; empty: nothing. */
     public Optional<NodeTls> tls() {
         return tls;
-    }
-
-    /** Runs a short task on one of these threads after {@code delay}, unless they have ended. */
-    public void schedule(Duration delay, Runnable task) {
-        try {
-            var unused = work.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException closed) {
-            // The connections that it was meant for have ended too.
-        }
     }
 
     /** The connections of all client listeners. */

@@ -49,7 +49,6 @@ public final class NodeServer implements AutoCloseable {
     private final GatedRegistry nodeServices = new GatedRegistry(nodeCalls);
     private final ClientConnections connections;
     private final IncomingMessages incoming;
-    private final HeartbeatPacer heartbeats;
     private final KafkaDetection kafka;
     private final KafkaTraffic kafkaTraffic = new KafkaCounts(clientCalls);
     private final Server client;
@@ -84,7 +83,6 @@ public final class NodeServer implements AutoCloseable {
         connections = config.connections();
         incoming =
                 new IncomingMessages(Runtime.getRuntime().maxMemory() / INCOMING_FRACTION, clock);
-        heartbeats = new HeartbeatPacer(loops::schedule, clock);
         kafka = new KafkaDetection(config.kafka());
         Listener forClients = new Listener("listeners", config.client());
         client = startForClients(BrokerImage.CLIENT_LISTENER, forClients, loops, clock);
@@ -120,10 +118,7 @@ public final class NodeServer implements AutoCloseable {
                 listener,
                 builder,
                 clientServices,
-                List.of(
-                        new ListenerName(name),
-                        new CallGuard(clientCalls, clock, false),
-                        heartbeats));
+                List.of(new ListenerName(name), new CallGuard(clientCalls, clock, false)));
     }
 
     /**
