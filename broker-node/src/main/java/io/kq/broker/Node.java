@@ -31,6 +31,7 @@ import io.kq.metadata.image.BrokerConfigsImage;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.Clock;
+import io.kq.runtime.EventLoop;
 import io.kq.runtime.FaultHandler;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
 
         NodeBirth born = NodeBirth.run(config, environment, stop);
         NodeAddresses addresses = NodeAddresses.of(config, born.server(), environment.host());
-        NodeHealth health = new NodeHealth(born.server());
+        NodeHealth health = new NodeHealth(born.server()::setHealth);
 
         MetadataEnvironment outside = metadataEnvironment(config, born, environment);
         NodeMetadata knowledge = NodeMetadata.start(config, born, environment, outside, stop);
@@ -102,7 +103,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
                         metadata,
                         new GrpcSessionConnector(channels, BoundKeys.capacity(config.settings())),
                         new BrokerEvents(health, partitions, leaders),
-                        born.control(),
+                        heartbeatLoop(faults, stop),
                         clock,
                         faults);
         NodeStop leaving =
@@ -118,10 +119,18 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         stop.await(knowledge.follow(config, channels, environment, stop));
         services.watch(served, storage, partitions, health, stop);
         awaitActive(lifecycle.start(), config, metadata, stop);
+        health.checkStartup();
         Node node =
                 new Node(addresses, clusterId, born.identity().lostItsVote(), served.requests());
         running.put(node.facts(nodeId));
         return node;
+    }
+
+    /** Nothing else runs on it: a task that delays heartbeats gets this broker fenced. */
+    private static EventLoop heartbeatLoop(FaultHandler faults, StopSequence stop) {
+        EventLoop loop = EventLoop.start("kq-heartbeat", faults);
+        stop.add(Stage.REST, "heartbeat loop", loop);
+        return loop;
     }
 
     private static MetadataEnvironment metadataEnvironment(

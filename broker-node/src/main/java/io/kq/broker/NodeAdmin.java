@@ -47,7 +47,8 @@ final class NodeAdmin {
                         node.settings(),
                         quorum,
                         new StoredReplicas(storage.store(), partitions),
-                        node.born().control());
+                        node.born().control(),
+                        node.born().scans());
         AdminOperations operations =
                 AdminOperations.of(
                         host, changes, waits, new GrpcRemoteBrokers(forwarder, node.channels()));

@@ -7,6 +7,7 @@ import io.kq.broker.birth.DirectoryIdentity;
 import io.kq.broker.birth.IdentityFile;
 import io.kq.broker.birth.NodeIdentity;
 import io.kq.broker.birth.SideDirectories;
+import io.kq.broker.census.Scans;
 import io.kq.broker.config.HostPort;
 import io.kq.broker.config.Listener;
 import io.kq.broker.config.ListenerKeys;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
 
 /**
  * The first half of a start: ports, disk, and who this node is. Ports come first, because a taken
@@ -39,7 +41,7 @@ import java.util.concurrent.CompletionException;
  * @param admin empty: its usual port is another node's
  * @param directories who this node is by its disks
  * @param node the same, over its changes
- * @param control where birth and membership run
+ * @param control runs cluster bootstrap, then the timers of requests
  * @param incarnationId names this run of the process
  * @param raftListener where the Raft port will be opened
  * @param stale the registrations that are from before the voters moved
@@ -48,6 +50,7 @@ import java.util.concurrent.CompletionException;
 record NodeBirth(
         EventLoops sockets,
         EventLoop control,
+        Scans scans,
         NodeServer server,
         Optional<AdminServer> admin,
         NodeIdentity node,
@@ -81,10 +84,7 @@ record NodeBirth(
                         directories.subList(1, directories.size()),
                         hold.unusable());
 
-        EventLoops sockets =
-                new EventLoops(
-                        socketThreads(config), NodeTls.of(config.nodeId(), config.settings()));
-        stop.add(Stage.REST, "sockets", sockets);
+        EventLoops sockets = startSockets(config, stop);
         EventLoop control = EventLoop.start("kq-node", environment.faults());
         stop.add(Stage.REST, "control loop", control);
 
@@ -127,6 +127,7 @@ record NodeBirth(
         return new NodeBirth(
                 sockets,
                 control,
+                startScans(stop),
                 server,
                 admin,
                 node,
@@ -136,6 +137,20 @@ record NodeBirth(
                 raftListener,
                 stale,
                 announced);
+    }
+
+    private static EventLoops startSockets(NodeConfig config, StopSequence stop) {
+        EventLoops sockets =
+                new EventLoops(
+                        socketThreads(config), NodeTls.of(config.nodeId(), config.settings()));
+        stop.add(Stage.REST, "sockets", sockets);
+        return sockets;
+    }
+
+    private static Scans startScans(StopSequence stop) {
+        ExecutorService threads = Scans.newThreads();
+        stop.add(Stage.REST, "scan threads", threads::shutdownNow);
+        return new Scans(threads);
     }
 
     private static ServerConfig serverConfig(NodeConfig config, NodeEnvironment environment) {

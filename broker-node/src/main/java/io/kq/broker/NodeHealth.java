@@ -1,14 +1,16 @@
 package io.kq.broker;
 
+import io.kq.broker.census.Scans;
 import io.kq.broker.membership.BrokerState;
 import io.kq.broker.rpc.server.HealthNames;
-import io.kq.broker.rpc.server.NodeServer;
 import io.kq.metadata.MetadataSource.Controller;
+import io.kq.protocol.RejectedException;
 import io.kq.runtime.EventLoop;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +27,7 @@ final class NodeHealth {
 
     private static final Duration STARTUP_POLL = Duration.ofMillis(200);
 
-    private final NodeServer server;
+    private final BiConsumer<String, Boolean> publish;
     private final Set<String> failed = new HashSet<>();
     private int directoryCount = 1;
     private boolean active;
@@ -35,28 +37,45 @@ final class NodeHealth {
 
     private volatile Supplier<Optional<String>> startupCheck = () -> Optional.of("still starting");
 
-    NodeHealth(NodeServer server) {
-        this.server = server;
+    /** {@code publish} is told whether each of {@link HealthNames} is serving. */
+    NodeHealth(BiConsumer<String, Boolean> publish) {
+        this.publish = publish;
     }
 
     /** Keeps the node unready until {@code check} returns nothing while the node is active. */
-    void awaitStartup(Supplier<Optional<String>> check, EventLoop timers) {
+    void awaitStartup(Supplier<Optional<String>> check, Scans scans, EventLoop timers) {
         startupCheck = check;
-        pollStartup(timers);
+        pollStartup(scans, timers);
     }
 
     /** The gRPC health service does not ask: it has to be told when the check passes. */
-    private void pollStartup(EventLoop timers) {
-        if (!checkStartup()) {
-            timers.schedule(STARTUP_POLL, () -> pollStartup(timers));
+    private void pollStartup(Scans scans, EventLoop timers) {
+        var unused =
+                scans.run(this::checkStartup)
+                        .exceptionally(NodeHealth::checkFailed)
+                        .thenAccept(
+                                passed -> {
+                                    if (!passed) {
+                                        timers.schedule(
+                                                STARTUP_POLL, () -> pollStartup(scans, timers));
+                                    }
+                                });
+    }
+
+    private static boolean checkFailed(Throwable failure) {
+        // A rejection only says that the scan threads are busy or shut down.
+        if (!(failure instanceof RejectedException)) {
+            log.error("The startup check failed; it will run again", failure);
         }
+        return false;
     }
 
     /**
-     * Whether the startup check has passed. It reads the log store, so it runs outside this lock:
-     * the store reports failed directories while holding its own.
+     * Whether the startup check has passed. It may visit all partitions, so it is not for an event
+     * loop. It reads the log store, so it runs outside this lock: the store reports failed
+     * directories while holding its own.
      */
-    private boolean checkStartup() {
+    boolean checkStartup() {
         synchronized (this) {
             if (startupBlocker.isEmpty() || !active) {
                 return startupBlocker.isEmpty();
@@ -72,12 +91,8 @@ final class NodeHealth {
         }
     }
 
-    void onState(BrokerState state) {
-        setState(state);
-        checkStartup();
-    }
-
-    private synchronized void setState(BrokerState state) {
+    /** Called on the heartbeat loop, so it leaves the startup check to the next poll. */
+    synchronized void onState(BrokerState state) {
         switch (state) {
             case ACTIVE -> active = true;
             case DRAINING, STOPPED -> active = false;
@@ -89,7 +104,7 @@ final class NodeHealth {
     }
 
     void onController(Controller controller) {
-        server.setHealth(HealthNames.METADATA, controller.nodeId() >= 0);
+        publish.accept(HealthNames.METADATA, controller.nodeId() >= 0);
     }
 
     /** So many data directories were opened. */
@@ -130,6 +145,6 @@ final class NodeHealth {
     }
 
     private synchronized void tell() {
-        server.setHealth(HealthNames.LOG, reason().isEmpty());
+        publish.accept(HealthNames.LOG, reason().isEmpty());
     }
 }

@@ -5,6 +5,7 @@ import io.kq.broker.admin.CatchUp;
 import io.kq.broker.admin.HostedPartitions;
 import io.kq.broker.admin.MeterSources;
 import io.kq.broker.admin.NodeMetrics;
+import io.kq.broker.census.PartitionCensus;
 import io.kq.broker.config.LiveSettings;
 import io.kq.broker.config.NodeKeys;
 import io.kq.broker.console.Console;
@@ -149,7 +150,7 @@ record NodeServices(
                                 new MetadataFeedService(
                                         () -> knowledge.quorum().map(MetadataQuorum::feed)),
                                 new StorageService(storage, partitions, lifecycle::brokerEpoch),
-                                new NodeHealthService(health),
+                                new NodeHealthService(health, born.scans()),
                                 replication),
                         access.grpcQuotas().behind(access.grpcClients().gate()));
         NodeRequests requests =
@@ -224,7 +225,8 @@ record NodeServices(
                 lifecycle::isOutOfTouch,
                 storage::directories,
                 partitions::conditionOf,
-                CodecProbe.brokenCodecs());
+                CodecProbe.brokenCodecs(),
+                new PartitionCensus(config.nodeId(), knowledge.source()::image));
     }
 
     private ClusterService clusterService(
@@ -242,8 +244,8 @@ record NodeServices(
                 health.census(),
                 watch,
                 disks,
-                new HealthSurvey(health, channels, born.control(), clock),
-                admin.changes(),
+                new HealthSurvey(health, channels, born.scans(), born.control(), clock),
+                admin,
                 new VoterCalls(voterChanges(), controller, quorum, waits, disks, admin.cluster()));
     }
 
@@ -334,9 +336,11 @@ record NodeServices(
         metrics.subscriptions().forEach(one -> stop.add(Stage.LEAVE, "metrics", one));
         Optional<Console> console = console(history, stop);
         served.schemas().serveRest(stop);
-        CatchUp catchUp = new CatchUp(config.nodeId(), knowledge.source());
+        CatchUp catchUp = new CatchUp(config.nodeId(), served.health().census());
         health.awaitStartup(
-                () -> served.health().readinessBlocker().or(catchUp::missing), born.control());
+                () -> served.health().readinessBlocker().or(catchUp::missing),
+                born.scans(),
+                born.control());
         born.admin()
                 .ifPresent(
                         port -> {
@@ -358,7 +362,7 @@ record NodeServices(
                         metadata,
                         channels,
                         environment.clock());
-        born.server().serveNodes(history.service());
+        born.server().serveNodes(history.service(born.scans()));
         stop.add(
                 Stage.LEAVE,
                 "history",

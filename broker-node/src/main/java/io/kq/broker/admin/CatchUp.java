@@ -1,7 +1,7 @@
 package io.kq.broker.admin;
 
-import io.kq.metadata.MetadataSource;
-import io.kq.metadata.image.MetadataImage;
+import io.kq.broker.census.PartitionCensus;
+import io.kq.broker.census.TopicPartitionImage;
 import io.kq.metadata.image.PartitionImage;
 import java.util.Optional;
 
@@ -14,12 +14,12 @@ import java.util.Optional;
 public final class CatchUp {
 
     private final int nodeId;
-    private final MetadataSource metadata;
+    private final PartitionCensus census;
     private volatile boolean done;
 
-    public CatchUp(int nodeId, MetadataSource metadata) {
+    public CatchUp(int nodeId, PartitionCensus census) {
         this.nodeId = nodeId;
-        this.metadata = metadata;
+        this.census = census;
     }
 
     /** What is missing; empty: nothing, or it once was so. To be asked once the node is active. */
@@ -27,18 +27,16 @@ public final class CatchUp {
         if (done) {
             return Optional.empty();
         }
-        long behind = behind(metadata.image());
+        long behind =
+                census.take()
+                        .hosted()
+                        .map(TopicPartitionImage::state)
+                        .filter(this::isBehind)
+                        .count();
         done = behind == 0;
         return done
                 ? Optional.empty()
                 : Optional.of("replicas that are not in sync yet: " + behind);
-    }
-
-    private long behind(MetadataImage image) {
-        return image.topics().values().stream()
-                .flatMap(topic -> topic.partitions().stream())
-                .filter(this::isBehind)
-                .count();
     }
 
     /** Where nobody leads there is nobody to catch up with. */

@@ -38,26 +38,6 @@ public record LocalHealth(
     /** Bounds the size of a report. */
     private static final int HALTED_MAX = 10_000;
 
-    /** With a census of its own. */
-    public LocalHealth(
-            int nodeId,
-            MetadataSource metadata,
-            Supplier<Optional<MetadataQuorum>> quorum,
-            BooleanSupplier outOfTouch,
-            Supplier<List<DirectoryReport>> directories,
-            Function<TopicIdPartition, ReplicaCondition> replicas,
-            Map<String, String> brokenCodecs) {
-        this(
-                nodeId,
-                metadata,
-                quorum,
-                outOfTouch,
-                directories,
-                replicas,
-                brokenCodecs,
-                new PartitionCensus(nodeId, metadata::image));
-    }
-
     public NodeReport report() {
         int opening = 0;
         List<TopicPartition> halted = new ArrayList<>();

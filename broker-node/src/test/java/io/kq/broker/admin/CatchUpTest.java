@@ -2,6 +2,7 @@ package io.kq.broker.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.broker.census.PartitionCensus;
 import io.kq.broker.doubles.HandMadeMetadata;
 import io.kq.metadata.image.PartitionImage;
 import java.util.List;
@@ -15,7 +16,7 @@ class CatchUpTest {
     private static final List<Integer> REPLICAS = List.of(1, NODE, 3);
 
     private final HandMadeMetadata metadata = new HandMadeMetadata();
-    private final CatchUp catchUp = new CatchUp(NODE, metadata);
+    private final CatchUp catchUp = new CatchUp(NODE, new PartitionCensus(NODE, metadata::image));
 
     @BeforeEach
     void isAwayWhileOthersLead() {

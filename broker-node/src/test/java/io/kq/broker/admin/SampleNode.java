@@ -100,7 +100,8 @@ final class SampleNode implements HostedPartitions, Coordination {
                                 () -> false,
                                 List::of,
                                 partition -> ReplicaCondition.OPENING,
-                                Map.of("zstd", "no such library"))
+                                Map.of("zstd", "no such library"),
+                                new PartitionCensus(ID, metadata::image))
                         ::assess);
     }
 

@@ -6,6 +6,7 @@ import static io.kq.broker.partition.ReplicaCondition.OPEN;
 import static io.kq.broker.partition.ReplicaCondition.OPENING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.broker.census.PartitionCensus;
 import io.kq.broker.doubles.HandMadeMetadata;
 import io.kq.broker.partition.ReplicaCondition;
 import io.kq.protocol.TopicPartition;
@@ -30,7 +31,8 @@ class LocalHealthTest {
                         () -> true,
                         List::of,
                         id -> byPartition.get(id.partition()),
-                        Map.of());
+                        Map.of(),
+                        new PartitionCensus(1, metadata::image));
 
         assertThat(health.report().details())
                 .hasValue(

@@ -1,6 +1,7 @@
 package io.kq.broker.history.rpc;
 
 import io.grpc.stub.StreamObserver;
+import io.kq.broker.census.Scans;
 import io.kq.broker.history.ClusterHistory;
 import io.kq.broker.history.NodeTraffic;
 import io.kq.broker.rpc.Answers;
@@ -16,18 +17,22 @@ public final class HistoryService extends HistoryServiceImplBase {
 
     private final Supplier<NodeTraffic> traffic;
     private final ClusterHistory history;
+    private final Scans scans;
 
     /** Of this node. */
-    public HistoryService(Supplier<NodeTraffic> traffic, ClusterHistory history) {
+    public HistoryService(Supplier<NodeTraffic> traffic, ClusterHistory history, Scans scans) {
         this.traffic = traffic;
         this.history = history;
+        this.scans = scans;
     }
 
     @Override
     public void describeTraffic(
             DescribeTrafficRequest request, StreamObserver<DescribeTrafficResponse> observer) {
-        NodeTraffic now = traffic.get();
-        Answers.one(observer, TrafficCodec.toProto(request.getTotalsOnly() ? now.totals() : now));
+        Answers.unary(
+                observer,
+                () -> scans.run(traffic),
+                now -> TrafficCodec.toProto(request.getTotalsOnly() ? now.totals() : now));
     }
 
     @Override

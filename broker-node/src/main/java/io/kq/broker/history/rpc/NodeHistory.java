@@ -1,5 +1,6 @@
 package io.kq.broker.history.rpc;
 
+import io.kq.broker.census.Scans;
 import io.kq.broker.history.ClusterHistory;
 import io.kq.broker.history.HistoryKeeper;
 import io.kq.broker.rpc.NodeChannels;
@@ -29,8 +30,8 @@ public final class NodeHistory {
     }
 
     /** What other nodes ask. */
-    public HistoryService service() {
-        return new HistoryService(traffic, history);
+    public HistoryService service(Scans scans) {
+        return new HistoryService(traffic, history, scans);
     }
 
     /** What this node has to remember. */

@@ -16,7 +16,7 @@ public final class AdminApis {
         BrokerConfigView brokerConfigs = new BrokerConfigView(metadata);
         ConfigAlterations alterations = new ConfigAlterations(admin, brokerConfigs);
         return List.of(
-                new MetadataHandler(nodeId, metadata, admin.catalog()),
+                new MetadataHandler(nodeId, metadata, admin.catalog(), admin.scans()),
                 new DescribeClusterHandler(nodeId, metadata, admin.cluster()),
                 new DescribeTopicPartitionsHandler(metadata),
                 new CreateTopicsHandler(admin),
@@ -31,7 +31,7 @@ public final class AdminApis {
                 new DescribeQuorumHandler(admin.cluster()),
                 new ElectLeadersHandler(admin),
                 new AlterPartitionReassignmentsHandler(admin),
-                new ListPartitionReassignmentsHandler(admin.partitions()),
+                new ListPartitionReassignmentsHandler(admin.partitions(), admin.scans()),
                 new UpdateFeaturesHandler(metadata, admin.cluster()));
     }
 }

@@ -1,5 +1,6 @@
 package io.kq.broker.kafka.admin;
 
+import io.kq.broker.census.Scans;
 import io.kq.broker.kafka.ApiHandler;
 import io.kq.broker.kafka.ErrorMapping;
 import io.kq.broker.kafka.KafkaRequest;
@@ -25,9 +26,11 @@ final class ListPartitionReassignmentsHandler
         implements ApiHandler<ListPartitionReassignmentsRequestData> {
 
     private final PartitionAdmin partitions;
+    private final Scans scans;
 
-    ListPartitionReassignmentsHandler(PartitionAdmin partitions) {
+    ListPartitionReassignmentsHandler(PartitionAdmin partitions, Scans scans) {
         this.partitions = partitions;
+        this.scans = scans;
     }
 
     @Override
@@ -43,6 +46,10 @@ final class ListPartitionReassignmentsHandler
     @Override
     public CompletionStage<Reply> handle(
             KafkaRequest<ListPartitionReassignmentsRequestData> request) {
+        return scans.run(() -> list(request));
+    }
+
+    private Reply list(KafkaRequest<ListPartitionReassignmentsRequestData> request) {
         SortedMap<TopicPartition, PartitionImage> ongoing =
                 partitions.reassignments(request.context());
         Predicate<TopicPartition> wanted =
@@ -67,9 +74,8 @@ final class ListPartitionReassignmentsHandler
                     }
                 });
         return Reply.of(
-                        new ListPartitionReassignmentsResponseData()
-                                .setErrorMessage(null)
-                                .setTopics(List.copyOf(topics.values())))
-                .now();
+                new ListPartitionReassignmentsResponseData()
+                        .setErrorMessage(null)
+                        .setTopics(List.copyOf(topics.values())));
     }
 }

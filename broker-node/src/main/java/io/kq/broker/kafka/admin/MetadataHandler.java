@@ -1,5 +1,6 @@
 package io.kq.broker.kafka.admin;
 
+import io.kq.broker.census.Scans;
 import io.kq.broker.kafka.ApiHandler;
 import io.kq.broker.kafka.ErrorMapping;
 import io.kq.broker.kafka.KafkaRequest;
@@ -50,11 +51,13 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData> {
     private final int nodeId;
     private final MetadataSource metadata;
     private final TopicCatalog catalog;
+    private final Scans scans;
 
-    MetadataHandler(int nodeId, MetadataSource metadata, TopicCatalog catalog) {
+    MetadataHandler(int nodeId, MetadataSource metadata, TopicCatalog catalog, Scans scans) {
         this.nodeId = nodeId;
         this.metadata = metadata;
         this.catalog = catalog;
+        this.scans = scans;
     }
 
     @Override
@@ -65,6 +68,10 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData> {
 
     @Override
     public CompletionStage<Reply> handle(KafkaRequest<MetadataRequestData> request) {
+        if (asksForAll(request)) {
+            return scans.runIfLarge(
+                    metadata.image(), () -> Reply.of(new Response(request, Map.of()).build()));
+        }
         List<String> creatable = new ArrayList<>();
         for (MetadataRequestTopic topic : named(request)) {
             if (isById(topic) ? request.version() < FIRST_WITH_ID_LOOKUP : topic.name() == null) {
@@ -109,6 +116,12 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData> {
         return Objects.requireNonNullElse(request.body().topics(), List.of());
     }
 
+    /** Version 0 has no null array, and asks for all topics with an empty one. */
+    private static boolean asksForAll(KafkaRequest<MetadataRequestData> request) {
+        return request.body().topics() == null
+                || (request.version() == 0 && named(request).isEmpty());
+    }
+
     private static boolean isById(MetadataRequestTopic topic) {
         return !topic.topicId().equals(Uuid.ZERO_UUID);
     }
@@ -150,9 +163,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData> {
                 response.setClusterAuthorizedOperations(
                         ListenerView.clusterOperations(request.context()));
             }
-            // Version 0 has no null array, and asks for all topics with an empty one.
-            if (request.body().topics() == null
-                    || (request.version() == 0 && named(request).isEmpty())) {
+            if (asksForAll(request)) {
                 return response.setTopics(
                         table(
                                 TopicCatalog.visible(request.context(), image.topics().values())

@@ -1,5 +1,6 @@
 package io.kq.broker.request.admin;
 
+import io.kq.broker.census.Scans;
 import io.kq.broker.config.LiveSettings;
 import io.kq.metadata.MetadataSource;
 import io.kq.runtime.EventLoop;
@@ -13,7 +14,8 @@ public record AdminOperations(
         ConfigAdmin configs,
         PartitionAdmin partitions,
         ClusterAdmin cluster,
-        Propagation propagation) {
+        Propagation propagation,
+        Scans scans) {
 
     /**
      * What the operations need from their node.
@@ -26,7 +28,8 @@ public record AdminOperations(
             LiveSettings settings,
             QuorumDescriber quorum,
             LocalReplicas replicas,
-            EventLoop timers) {}
+            EventLoop timers,
+            Scans scans) {}
 
     public static AdminOperations of(
             Host host, MetadataChanges changes, ImageWaits waits, RemoteBrokers brokers) {
@@ -43,6 +46,7 @@ public record AdminOperations(
                 new ConfigAdmin(host, changes, catalog, brokers),
                 new PartitionAdmin(host.metadata(), changes),
                 new ClusterAdmin(host, changes, brokers),
-                propagation);
+                propagation,
+                host.scans());
     }
 }

@@ -5,8 +5,8 @@
  * Reads use this node's metadata image; changes go to the active controller through {@link
  * io.kq.broker.request.admin.MetadataChanges}. A rejection is either thrown or fails the returned
  * future. Any thread; never blocks. May call {@code broker.request}, {@code broker.config}, {@code
- * metadata}, {@code protocol} and {@code runtime}, and reaches other nodes only through {@link
- * io.kq.broker.request.admin.RemoteController} and {@link
+ * broker.census}, {@code metadata}, {@code protocol} and {@code runtime}, and reaches other nodes
+ * only through {@link io.kq.broker.request.admin.RemoteController} and {@link
  * io.kq.broker.request.admin.RemoteBrokers}.
  */
 @NullMarked

@@ -4,6 +4,8 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.kq.broker.census.Census;
 import io.kq.broker.census.PartitionCensus;
+import io.kq.broker.census.Scans;
+import io.kq.broker.request.admin.AdminOperations;
 import io.kq.broker.request.admin.Applied;
 import io.kq.broker.request.admin.MetadataChanges;
 import io.kq.broker.request.security.UserAdmin;
@@ -53,9 +55,9 @@ import io.kq.v1.WatchMetadataRequest;
 import io.kq.v1.WatchMetadataResponse;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** The cluster as this node's image shows it. */
 public final class ClusterService extends ClusterServiceImplBase {
@@ -70,6 +72,7 @@ public final class ClusterService extends ClusterServiceImplBase {
     private final DiskSurvey disks;
     private final HealthSurvey health;
     private final MetadataChanges changes;
+    private final Scans scans;
     private final VoterCalls voters;
 
     /** Answers for the node whose {@code picture} it is. */
@@ -79,7 +82,7 @@ public final class ClusterService extends ClusterServiceImplBase {
             MetadataWatch watch,
             DiskSurvey disks,
             HealthSurvey health,
-            MetadataChanges changes,
+            AdminOperations admin,
             VoterCalls voters) {
         this.picture = picture;
         this.metadata = picture.metadata();
@@ -87,14 +90,23 @@ public final class ClusterService extends ClusterServiceImplBase {
         this.watch = watch;
         this.disks = disks;
         this.health = health;
-        this.changes = changes;
+        this.changes = admin.changes();
+        this.scans = admin.scans();
         this.voters = voters;
     }
 
     @Override
     public void getMetadata(
             GetMetadataRequest request, StreamObserver<GetMetadataResponse> observer) {
-        Answers.one(observer, picture.take(request, Access.current()));
+        Supplier<GetMetadataResponse> take = () -> picture.take(request, Access.current());
+        if (request.getTopicsCount() > 0 || request.getExcludeTopics()) {
+            Answers.one(observer, take.get());
+        } else {
+            Answers.unary(
+                    observer,
+                    () -> scans.runIfLarge(metadata.image(), Answers.inCall(take)),
+                    answer -> answer);
+        }
     }
 
     @Override
@@ -109,14 +121,22 @@ public final class ClusterService extends ClusterServiceImplBase {
     @Override
     public void listBrokers(
             ListBrokersRequest request, StreamObserver<ListBrokersResponse> observer) {
-        Census partitions = census.take();
         String listener = CallContext.LISTENER.get();
         Answers.unary(
                 observer,
-                () -> disks.ask(partitions.image().brokers().keySet()),
-                answers -> {
+                () ->
+                        disks.ask(metadata.image().brokers().keySet())
+                                .thenCompose(
+                                        answers ->
+                                                scans.run(
+                                                        () ->
+                                                                details(
+                                                                        census.take(),
+                                                                        answers,
+                                                                        listener))),
+                details -> {
                     ListBrokersResponse.Builder answer = ListBrokersResponse.newBuilder();
-                    details(partitions, answers, listener).values().forEach(answer::addBrokers);
+                    details.values().forEach(answer::addBrokers);
                     return answer.build();
                 });
     }
@@ -140,14 +160,16 @@ public final class ClusterService extends ClusterServiceImplBase {
                     "this node has no contact with an active controller, so its metadata may be"
                             + " stale");
         }
+        Answers.scanned(observer, scans, () -> export(request));
+    }
+
+    private ExportMetadataResponse export(ExportMetadataRequest request) {
         ClusterBackup backup =
                 UserAdmin.exported(
                         Access.current().context(),
                         MetadataBackup.of(metadata.image(), picture.clock().epochMillis()),
                         request.getIncludeCredentials());
-        Answers.one(
-                observer,
-                ExportMetadataResponse.newBuilder().setBackup(BackupText.of(backup)).build());
+        return ExportMetadataResponse.newBuilder().setBackup(BackupText.of(backup)).build();
     }
 
     @Override
@@ -223,7 +245,8 @@ public final class ClusterService extends ClusterServiceImplBase {
         BrokerCounts counts = new BrokerCounts(partitions);
         Map<Integer, BrokerDetail.Builder> details = new TreeMap<>();
         for (BrokerImage broker : partitions.image().allBrokers()) {
-            DescribeStorageResponse disk = Objects.requireNonNull(disks.get(broker.id()));
+            // A broker may have registered since the disks were surveyed.
+            DescribeStorageResponse disk = disks.getOrDefault(broker.id(), DiskSurvey.UNKNOWN);
             details.put(
                     broker.id(),
                     counts.of(broker.id())

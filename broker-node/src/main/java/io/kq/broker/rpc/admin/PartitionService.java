@@ -117,18 +117,26 @@ public final class PartitionService extends PartitionServiceImplBase {
     @Override
     public void listReassignments(
             ListReassignmentsRequest request, StreamObserver<ListReassignmentsResponse> observer) {
+        Answers.scanned(observer, admin.scans(), () -> list(request));
+    }
+
+    private ListReassignmentsResponse list(ListReassignmentsRequest request) {
         SortedMap<TopicPartition, PartitionImage> ongoing =
                 admin.partitions().reassignments(Access.current().context());
         Set<String> names =
                 topics(request.getTopicsList(), metadata.image()).stream()
                         .map(TopicImage::name)
                         .collect(Collectors.toSet());
-        Answers.one(observer, ReassignmentPages.page(request, ongoing, names::contains));
+        return ReassignmentPages.page(request, ongoing, names::contains);
     }
 
     @Override
     public void planReassignments(
             PlanReassignmentsRequest request, StreamObserver<PlanReassignmentsResponse> observer) {
+        Answers.scanned(observer, admin.scans(), () -> plan(request));
+    }
+
+    private PlanReassignmentsResponse plan(PlanReassignmentsRequest request) {
         MetadataImage image = metadata.image();
         List<BrokerImage> allowed = allowed(request, image);
         Collection<TopicImage> topics = topics(request.getTopicsList(), image);
@@ -160,7 +168,7 @@ public final class PartitionService extends PartitionServiceImplBase {
                                                 PartitionCodec.ref(
                                                         partition.topic(), partition.partition()))
                                         .addAllReplicaIds(target)));
-        Answers.one(observer, answer.build());
+        return answer.build();
     }
 
     private static int mostReplicas(Collection<TopicImage> topics) {

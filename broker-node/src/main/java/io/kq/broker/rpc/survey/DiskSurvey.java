@@ -20,7 +20,8 @@ public final class DiskSurvey {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-    private static final DescribeStorageResponse UNKNOWN =
+    /** Stands for a broker that has not responded. */
+    public static final DescribeStorageResponse UNKNOWN =
             DescribeStorageResponse.newBuilder().setUsedBytes(-1).setFreeBytes(-1).build();
 
     private final int nodeId;

@@ -2,6 +2,7 @@ package io.kq.broker.rpc.survey;
 
 import io.grpc.Channel;
 import io.grpc.Status;
+import io.kq.broker.census.Scans;
 import io.kq.broker.health.Assessment;
 import io.kq.broker.health.HealthFacts;
 import io.kq.broker.health.HealthModel;
@@ -42,6 +43,7 @@ public final class HealthSurvey {
 
     private final LocalHealth local;
     private final NodeChannels channels;
+    private final Scans scans;
     private final EventLoop timers;
     private final Clock clock;
 
@@ -50,9 +52,11 @@ public final class HealthSurvey {
      */
     private OptionalLong settledByNanos = OptionalLong.empty();
 
-    public HealthSurvey(LocalHealth local, NodeChannels channels, EventLoop timers, Clock clock) {
+    public HealthSurvey(
+            LocalHealth local, NodeChannels channels, Scans scans, EventLoop timers, Clock clock) {
         this.local = local;
         this.channels = channels;
+        this.scans = scans;
         this.timers = timers;
         this.clock = clock;
     }
@@ -68,8 +72,7 @@ public final class HealthSurvey {
     }
 
     private CompletableFuture<Assessment> assess(Predicate<String> topicVisible, long untilNanos) {
-        return gather(topicVisible)
-                .thenApply(HealthModel::assess)
+        return assessOnce(topicVisible)
                 .thenCompose(
                         assessment -> {
                             if (!isSettling(assessment) || clock.nanoTime() - untilNanos >= 0) {
@@ -94,7 +97,7 @@ public final class HealthSurvey {
         return nowNanos - settledByNanos.getAsLong() < 0;
     }
 
-    private CompletableFuture<HealthFacts> gather(Predicate<String> topicVisible) {
+    private CompletableFuture<Assessment> assessOnce(Predicate<String> topicVisible) {
         MetadataImage image = local.metadata().image();
         Set<Integer> others = new TreeSet<>(image.brokers().keySet());
         image.voters().voters().forEach(voter -> others.add(voter.nodeId()));
@@ -105,24 +108,24 @@ public final class HealthSurvey {
             channels.toNode(id).ifPresent(channel -> asked.put(id, ask(id, channel)));
         }
         return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
-                .thenApply(
-                        all -> {
-                            Map<Integer, NodeReport> reports = new TreeMap<>();
-                            Set<Integer> unresponsive = new TreeSet<>();
-                            reports.put(local.nodeId(), local.report());
-                            asked.forEach(
-                                    (id, answer) ->
-                                            answer.join()
-                                                    .ifPresentOrElse(
-                                                            report -> reports.put(id, report),
-                                                            () -> unresponsive.add(id)));
-                            return new HealthFacts(
-                                    local.nodeId(),
-                                    local.census().take(),
-                                    reports,
-                                    unresponsive,
-                                    topicVisible);
-                        });
+                .thenCompose(
+                        all -> scans.run(() -> HealthModel.assess(facts(asked, topicVisible))));
+    }
+
+    private HealthFacts facts(
+            Map<Integer, CompletableFuture<Optional<NodeReport>>> answered,
+            Predicate<String> topicVisible) {
+        Map<Integer, NodeReport> reports = new TreeMap<>();
+        Set<Integer> unresponsive = new TreeSet<>();
+        reports.put(local.nodeId(), local.report());
+        answered.forEach(
+                (id, answer) ->
+                        answer.join()
+                                .ifPresentOrElse(
+                                        report -> reports.put(id, report),
+                                        () -> unresponsive.add(id)));
+        return new HealthFacts(
+                local.nodeId(), local.census().take(), reports, unresponsive, topicVisible);
     }
 
     /** Empty if the node does not respond. */

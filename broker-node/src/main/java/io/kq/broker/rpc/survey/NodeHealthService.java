@@ -1,6 +1,7 @@
 package io.kq.broker.rpc.survey;
 
 import io.grpc.stub.StreamObserver;
+import io.kq.broker.census.Scans;
 import io.kq.broker.health.LocalHealth;
 import io.kq.broker.rpc.Answers;
 import io.kq.internal.v1.DescribeNodeRequest;
@@ -11,14 +12,16 @@ import io.kq.internal.v1.NodeHealthServiceGrpc.NodeHealthServiceImplBase;
 public final class NodeHealthService extends NodeHealthServiceImplBase {
 
     private final LocalHealth local;
+    private final Scans scans;
 
-    public NodeHealthService(LocalHealth local) {
+    public NodeHealthService(LocalHealth local, Scans scans) {
         this.local = local;
+        this.scans = scans;
     }
 
     @Override
     public void describeNode(
             DescribeNodeRequest request, StreamObserver<DescribeNodeResponse> observer) {
-        Answers.one(observer, NodeReportCodec.toProto(local.report()));
+        Answers.scanned(observer, scans, () -> NodeReportCodec.toProto(local.report()));
     }
 }

@@ -3,6 +3,7 @@ package io.kq.broker.request.admin;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.kq.broker.census.Scans;
 import io.kq.broker.config.ConfigSources;
 import io.kq.broker.config.LiveSettings;
 import io.kq.broker.doubles.HandMadeMetadata;
@@ -74,7 +75,14 @@ public final class ScriptedNode implements MetadataSource {
         QuorumDescriber quorum = new QuorumDescriber(this, Optional::empty, List.of());
         admin =
                 AdminOperations.of(
-                        new AdminOperations.Host(0, this, settings, quorum, new Replicas(), timers),
+                        new AdminOperations.Host(
+                                0,
+                                this,
+                                settings,
+                                quorum,
+                                new Replicas(),
+                                timers,
+                                new Scans(Runnable::run)),
                         new MetadataChanges(
                                 router, controllerProxy(), waits, RandomSource.seeded(1)),
                         waits,

@@ -2,6 +2,8 @@ package io.kq.broker.rpc.survey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.broker.census.PartitionCensus;
+import io.kq.broker.census.Scans;
 import io.kq.broker.doubles.AnsweringChannel;
 import io.kq.broker.doubles.HandMadeMetadata;
 import io.kq.broker.health.Finding;
@@ -52,8 +54,10 @@ class HealthSurveyTest {
                             () -> false,
                             List::of,
                             partition -> ReplicaCondition.OPEN,
-                            Map.of()),
+                            Map.of(),
+                            new PartitionCensus(0, metadata::image)),
                     node -> Optional.of(new AnsweringChannel(request -> other.apply(request))),
+                    new Scans(Runnable::run),
                     timers,
                     clock);
 
