@@ -75,18 +75,17 @@ final class Assignments {
                         placed,
                         replicationFactor,
                         id -> limits.freeReplicas(id, placed) > 0);
-        List<List<Integer>> assignments = new ArrayList<>(shape.partitionCount());
-        for (int left = shape.partitionCount(); left > 0; left--) {
-            if (placer.activeWithRoom() < onActive) {
-                throw first.noCapacity(shape, loads);
-            }
-            if (onActive < replicationFactor
-                    && !second.canHost(left, replicationFactor - onActive)) {
-                throw second.noCapacity(shape, loads);
-            }
-            assignments.add(placer.next());
-        }
-        return assignments;
+        return placer.place(
+                shape.partitionCount(),
+                left -> {
+                    if (placer.activeWithRoom() < onActive) {
+                        throw first.noCapacity(shape, loads);
+                    }
+                    if (onActive < replicationFactor
+                            && !second.canHost(left, replicationFactor - onActive)) {
+                        throw second.noCapacity(shape, loads);
+                    }
+                });
     }
 
     /** Brokers that may get replicas, with the loads that they have so far. */

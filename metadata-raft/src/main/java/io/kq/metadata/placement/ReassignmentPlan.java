@@ -70,25 +70,28 @@ public final class ReassignmentPlan {
         Map<TopicPartition, List<Integer>> plan = new TreeMap<>();
         for (TopicImage topic : topics) {
             BrokerLoads ofTopic = new BrokerLoads();
-            TopicPlacer placer = null;
-            int placerReplicas = 0;
-            for (int i = 0; i < topic.partitions().size(); i++) {
-                List<Integer> now = topic.partitions().get(i).targetReplicas();
-                int replicas = wanted(replicationFactor, now);
-                if (placer == null || replicas != placerReplicas) {
-                    placerReplicas = replicas;
-                    placer =
-                            new TopicPlacer(
-                                    active.isEmpty() ? spare : active,
-                                    active.isEmpty() ? List.of() : spare,
-                                    ofTopic,
-                                    loads,
-                                    replicas,
-                                    id -> true);
-                }
-                List<Integer> next = placer.next();
-                if (!next.equals(now)) {
-                    plan.put(new TopicPartition(topic.name(), i), next);
+            List<PartitionImage> partitions = topic.partitions();
+            int index = 0;
+            while (index < partitions.size()) {
+                int replicas = wanted(replicationFactor, partitions.get(index).targetReplicas());
+                long sameFactor =
+                        partitions.subList(index, partitions.size()).stream()
+                                .map(PartitionImage::targetReplicas)
+                                .takeWhile(now -> wanted(replicationFactor, now) == replicas)
+                                .count();
+                TopicPlacer placer =
+                        new TopicPlacer(
+                                active.isEmpty() ? spare : active,
+                                active.isEmpty() ? List.of() : spare,
+                                ofTopic,
+                                loads,
+                                replicas,
+                                id -> true);
+                for (List<Integer> next : placer.place(Math.toIntExact(sameFactor))) {
+                    if (!next.equals(partitions.get(index).targetReplicas())) {
+                        plan.put(new TopicPartition(topic.name(), index), next);
+                    }
+                    index++;
                 }
             }
         }

@@ -1,7 +1,6 @@
 package io.kq.metadata.placement;
 
 import io.kq.metadata.image.BrokerImage;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -11,8 +10,8 @@ import java.util.Objects;
 /**
  * Where the replicas of a new topic go: different racks first, then the brokers with the fewest
  * replicas of this topic, then of all, then the lowest id; likewise who leads. The work of one busy
- * topic is spread, also where a broker is new and empty. No chance: the same image gives the same
- * places. Pure.
+ * topic is spread, also where a broker is new and empty. {@link FollowerScatter} then varies the
+ * replica sets. The same image gives the same places. Pure.
  */
 public final class ReplicaPlacementPolicy {
 
@@ -33,13 +32,8 @@ public final class ReplicaPlacementPolicy {
             BrokerLoads ofAll,
             int partitionCount,
             int replicationFactor) {
-        TopicPlacer placer =
-                new TopicPlacer(active, spare, ofTopic, ofAll, replicationFactor, id -> true);
-        List<List<Integer>> assignments = new ArrayList<>(partitionCount);
-        for (int i = 0; i < partitionCount; i++) {
-            assignments.add(placer.next());
-        }
-        return assignments;
+        return new TopicPlacer(active, spare, ofTopic, ofAll, replicationFactor, id -> true)
+                .place(partitionCount);
     }
 
     /** The best of those that were not chosen yet. */

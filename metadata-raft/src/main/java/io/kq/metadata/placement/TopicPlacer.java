@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.TreeSet;
+import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 
 /**
@@ -24,6 +25,7 @@ public final class TopicPlacer {
     private static final Comparator<Candidate> BY_LEADERS =
             Comparator.comparingInt(Candidate::topicLeaders).thenComparingInt(Candidate::leaders);
 
+    private final Collection<BrokerImage> active;
     private final Collection<BrokerImage> spare;
     private final BrokerLoads ofTopic;
     private final BrokerLoads ofAll;
@@ -50,7 +52,7 @@ public final class TopicPlacer {
     }
 
     /**
-     * Only {@link #next} may change the loads while the placer is in use.
+     * Only {@link #place} may change the loads while the placer is in use.
      *
      * @param spare brokers that are down or stopping, used if too few active ones have room
      * @param hasRoom whether a broker can take another replica at the current loads
@@ -62,6 +64,7 @@ public final class TopicPlacer {
             BrokerLoads ofAll,
             int replicationFactor,
             IntPredicate hasRoom) {
+        this.active = active;
         this.spare = spare;
         this.ofTopic = ofTopic;
         this.ofAll = ofAll;
@@ -86,12 +89,32 @@ public final class TopicPlacer {
     }
 
     /**
-     * Places one partition and counts it in both loads.
+     * Places partitions and counts them in both loads.
      *
-     * @return its brokers, the preferred leader first
+     * @return the brokers of each, the preferred leader first
      * @throws IllegalArgumentException too few brokers have room, or no active one has
      */
-    public List<Integer> next() {
+    public List<List<Integer>> place(int count) {
+        return place(count, left -> {});
+    }
+
+    /**
+     * As {@link #place(int)}.
+     *
+     * @param check called before each partition with the number still to place; may throw
+     */
+    public List<List<Integer>> place(int count, IntConsumer check) {
+        long seed = ofAll.partitions();
+        List<List<Integer>> placed = new ArrayList<>(count);
+        for (int left = count; left > 0; left--) {
+            check.accept(left);
+            placed.add(next());
+        }
+        return FollowerScatter.scatter(placed, replicationFactor, active, seed);
+    }
+
+    /** Chooses the least loaded brokers for one partition and counts it in both loads. */
+    List<Integer> next() {
         List<BrokerImage> spareWithRoom =
                 activeWithRoom >= replicationFactor
                         ? List.of()
