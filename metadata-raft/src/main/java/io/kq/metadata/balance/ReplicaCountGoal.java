@@ -1,6 +1,8 @@
 package io.kq.metadata.balance;
 
+import io.kq.metadata.placement.Shuffler;
 import io.kq.protocol.balance.MoveReason;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -34,9 +36,32 @@ final class ReplicaCountGoal implements Goal {
     @Override
     public void plan(PlanDraft draft) {
         double tolerated = model.toleratedGap(host -> host.replicas);
+        int replicationFactor =
+                model.hosts.stream()
+                        .flatMap(host -> host.movable.stream())
+                        .mapToInt(partition -> partition.replicas.size())
+                        .max()
+                        .orElse(1);
         draft.even(
                 Comparator.comparingInt(host -> host.replicas),
-                (source, ascending) -> shed(source, ascending, tolerated, draft));
+                (source, ascending) ->
+                        shed(source, shuffleTies(ascending, replicationFactor), tolerated, draft));
+    }
+
+    /**
+     * Varies the order of the least loaded brokers. In the order of ids, brokers that join together
+     * would receive the replicas of the same partitions, round after round, and form fixed sets.
+     */
+    private static List<Host> shuffleTies(List<Host> ascending, int replicationFactor) {
+        int fewest = ascending.get(0).replicas;
+        int tied = (int) ascending.stream().takeWhile(host -> host.replicas == fewest).count();
+        // The order matters only if partitions have peers and these brokers can form several sets.
+        if (replicationFactor == 1 || tied <= replicationFactor) {
+            return ascending;
+        }
+        List<Host> shuffled = new ArrayList<>(ascending);
+        new Shuffler((long) fewest << Integer.SIZE | tied).shuffle(shuffled.subList(0, tied));
+        return shuffled;
     }
 
     private boolean shed(Host source, List<Host> ascending, double tolerated, PlanDraft draft) {

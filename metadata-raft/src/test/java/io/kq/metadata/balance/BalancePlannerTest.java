@@ -1,12 +1,16 @@
 package io.kq.metadata.balance;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.metadata.image.Images;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.placement.BrokerLoads;
 import io.kq.metadata.placement.ReassignmentPlan;
+import io.kq.metadata.placement.ReplicaPlacementPolicy;
 import io.kq.metadata.record.MetadataRecord.BrokerUnfenced;
 import io.kq.metadata.record.MetadataRecord.PartitionChanged;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
@@ -29,6 +33,8 @@ import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BalancePlannerTest {
 
@@ -151,6 +157,44 @@ class BalancePlannerTest {
         assertThat(plan.moves().get(0).explanation())
                 .isEqualTo("broker 2 has 24 replicas, broker 3 has 0");
         assertThat(plan).isEqualTo(plan());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3})
+    void nothingMovesRightAfterPlacement(int racks) {
+        IntStream.range(0, 30).forEach(id -> brokers(racks == 0 ? "" : "rack" + id % racks));
+        RandomSource random = RandomSource.seeded(racks);
+        for (int topic = 0; topic < 40; topic++) {
+            List<List<Integer>> placed =
+                    ReplicaPlacementPolicy.place(
+                            image.allBrokers(),
+                            List.of(),
+                            new BrokerLoads(),
+                            BrokerLoads.of(image),
+                            1 + random.nextInt(40),
+                            3);
+            topic(placed.size(), 0, placed::get);
+            assertThat(plan().moves()).as("after topic %d", topic).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3})
+    void brokersThatJoinTogetherDoNotFormFixedReplicaSets(int racks) {
+        IntStream.range(0, 30).forEach(id -> brokers(racks == 0 ? "" : "rack" + id % racks));
+        topic(1_800, GIB, roundRobin(3, 3));
+        plan().moves().forEach(move -> apply(move.partition(), move.after()));
+
+        List<PartitionImage> partitions = image.topic("t1").orElseThrow().partitions();
+        for (int id = 3; id < 30; id++) {
+            int dead = id;
+            Map<Integer, Long> gains =
+                    partitions.stream()
+                            .filter(partition -> partition.leader() == dead)
+                            .collect(groupingBy(led -> led.replicas().get(1), counting()));
+            assertThat(gains).as("successors of %d", dead).hasSizeGreaterThan(5);
+            assertThat(Collections.max(gains.values())).as("gain from %d", dead).isLessThan(20);
+        }
     }
 
     @Test
