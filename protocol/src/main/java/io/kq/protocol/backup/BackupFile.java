@@ -46,9 +46,21 @@ public final class BackupFile {
 
     /** A copy that went through an editor or a checkout is as good, if its checksum matches. */
     private static String text(Path file) throws IOException {
-        if (Files.size(file) > CONVERTED_BYTES_MAX) {
-            return Files.readString(file, UTF_8);
+        String text =
+                Files.size(file) > CONVERTED_BYTES_MAX
+                        ? Files.readString(file, UTF_8)
+                        : TextFile.read(file, CONVERTED_BYTES_MAX).lenientText();
+        return withOneFinalNewline(text.replace("\r\n", "\n").replace('\r', '\n'));
+    }
+
+    /** Shells and secret stores drop the last line end, and editors add blank lines. */
+    private static String withOneFinalNewline(String text) {
+        int end = text.length();
+        while (end > 0 && " \t\n".indexOf(text.charAt(end - 1)) >= 0) {
+            end--;
         }
-        return TextFile.read(file, CONVERTED_BYTES_MAX).lenientText().replace("\r\n", "\n");
+        return end == text.length() - 1 && text.endsWith("\n")
+                ? text
+                : text.substring(0, end) + "\n";
     }
 }

@@ -114,7 +114,8 @@ class BackupFileTest {
     @Test
     void takesNothingOfAFileThatIsCutAnywhere() throws IOException {
         byte[] whole = Files.readAllBytes(file);
-        for (int length = 0; length < whole.length; length++) {
+        // Without only its last line end, the file is complete.
+        for (int length = 0; length < whole.length - 1; length++) {
             Files.write(file, Arrays.copyOf(whole, length));
             assertThatThrownBy(() -> BackupFile.read(file))
                     .as("%d bytes", length)
@@ -133,6 +134,15 @@ class BackupFileTest {
             assertThatThrownBy(() -> BackupFile.read(file))
                     .as("byte %d", at)
                     .isInstanceOf(IOException.class);
+        }
+    }
+
+    @Test
+    void whitespaceAfterTheChecksumDoesNotMatter() throws IOException {
+        String text = BackupText.of(BACKUP);
+        for (String copy : List.of(text.strip(), text + "\n \n", text.replace('\n', '\r'))) {
+            Files.writeString(file, copy);
+            assertThat(BackupFile.read(file)).isEqualTo(BACKUP);
         }
     }
 
