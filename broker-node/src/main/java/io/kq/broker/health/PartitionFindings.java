@@ -24,6 +24,9 @@ final class PartitionFindings {
     private final Tally minIsrTooHigh = new Tally();
     private final Tally underReplicated = new Tally();
 
+    /** Under-replicated because a broker is down, and out of the balancer's reach. */
+    private final Tally pinnedOnDown = new Tally();
+
     /** Whether an offline partition has no leader at all, rather than an unresponsive one. */
     private boolean leaderless;
 
@@ -86,6 +89,7 @@ final class PartitionFindings {
         if (partition.isUnderReplicated()) {
             underReplicated.add(
                     id, partition, partition.replicas().stream().filter(partition::misses));
+            addIfPinned(topic, id, partition);
         }
         if (ElectionDecisions.waitsForUnclean(partition)) {
             undecided.add(id, partition, partition.replicas().stream());
@@ -101,6 +105,18 @@ final class PartitionFindings {
             minIsrTooHigh.add(id, partition, Stream.empty());
         } else if (belowMinIsr) {
             underMinIsr.add(id, partition, partition.replicas().stream().filter(partition::misses));
+        }
+    }
+
+    private void addIfPinned(TopicImage topic, TopicPartition id, PartitionImage partition) {
+        if (facts.image().balancer().pinned().of(topic.id()).test(id.partition())) {
+            List<Integer> down =
+                    partition.replicas().stream()
+                            .filter(node -> partition.misses(node) && !facts.isUp(node))
+                            .toList();
+            if (!down.isEmpty()) {
+                pinnedOnDown.add(id, partition, down.stream());
+            }
         }
     }
 
@@ -219,6 +235,9 @@ final class PartitionFindings {
 
     private Finding underReplicated() {
         List<String> steps = stepsToRejoin(underReplicated);
+        if (pinnedOnDown.count > 0) {
+            steps.add(stepToRepairPinned());
+        }
         steps.add("kq topics --describe --under-replicated-partitions");
         return new Finding(
                 FindingKind.UNDER_REPLICATED,
@@ -228,6 +247,22 @@ final class PartitionFindings {
                         + Phrases.nodes(underReplicated.nodes)
                         + " are out of sync. One more failure may stop writes.",
                 steps);
+    }
+
+    private String stepToRepairPinned() {
+        String pinned =
+                pinnedOnDown.problem(
+                        "is",
+                        "are",
+                        "pinned, so the balancer does not repair "
+                                + (pinnedOnDown.count == 1 ? "it" : "them"));
+        return "if "
+                + Phrases.nodes(pinnedOnDown.nodes)
+                + " will not return: kq cluster balance --unpin "
+                + pinnedOnDown.visible.stream().map(TopicPartition::topic).findFirst().orElse("T")
+                + ", or kq reassign ("
+                + pinned.substring(0, pinned.length() - 1)
+                + ")";
     }
 
     private List<String> stepsToRejoin(Tally tally) {

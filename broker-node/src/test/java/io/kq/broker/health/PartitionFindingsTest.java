@@ -171,4 +171,19 @@ class PartitionFindingsTest {
                 .isEqualTo("2 partitions are offline: orders-0 and 1 more.");
         assertThat(cluster.askedAt(0).findings().toString()).doesNotContain("hidden");
     }
+
+    @Test
+    void aPinnedPartitionOnABrokerThatIsDownIsNamedBecauseNothingRepairsIt() {
+        cluster.topic("free", 0, List.of(0, 1)).topic("orders", 0, List.of(0, 1)).pinned("orders");
+        assertThat(cluster.finding(UNDER_REPLICATED).nextSteps())
+                .noneMatch(step -> step.contains("pinned"));
+
+        cluster.down(2);
+
+        assertThat(cluster.finding(UNDER_REPLICATED).nextSteps())
+                .contains(
+                        "if node 2 will not return: kq cluster balance --unpin orders, or kq"
+                            + " reassign (1 partition is pinned, so the balancer does not repair"
+                            + " it: orders-0)");
+    }
 }

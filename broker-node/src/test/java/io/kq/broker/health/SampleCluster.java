@@ -7,10 +7,13 @@ import io.kq.broker.health.NodeReport.Details;
 import io.kq.broker.health.NodeReport.Directory;
 import io.kq.log.disk.DiskHealth;
 import io.kq.metadata.image.BrokerImage;
+import io.kq.metadata.image.ImageTransition;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.PartitionSummary;
 import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.record.MetadataRecord;
+import io.kq.metadata.record.MetadataRecord.PartitionsPinned;
 import io.kq.metadata.record.VoterSet;
 import io.kq.metadata.record.VoterSet.Voter;
 import java.util.ArrayList;
@@ -25,6 +28,8 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.pcollections.HashTreePMap;
+import org.pcollections.PMap;
 import org.pcollections.TreePMap;
 
 /** Three healthy voters with two shards, all led by node 0, until a test says otherwise. */
@@ -39,6 +44,7 @@ final class SampleCluster {
     private final Map<Integer, UnaryOperator<NodeReport>> edits = new TreeMap<>();
     private final Set<Integer> unresponsive = new TreeSet<>();
     private final Set<Integer> drained = new TreeSet<>();
+    private final List<MetadataRecord> pins = new ArrayList<>();
     private List<Voter> voters = ALL.stream().map(SampleCluster::voter).toList();
     private Predicate<String> visible = topic -> true;
     private boolean votersWritten = true;
@@ -157,6 +163,14 @@ final class SampleCluster {
                 new PartitionImage(ALL, isr, List.of(), leader, 1, 1));
     }
 
+    /** The topic's one partition has an explicit assignment. */
+    SampleCluster pinned(String topic) {
+        pins.add(
+                new PartitionsPinned(
+                        Objects.requireNonNull(topics.get(topic)).id(), List.of(0), true));
+        return this;
+    }
+
     SampleCluster visible(Predicate<String> topic) {
         visible = topic;
         return this;
@@ -212,24 +226,30 @@ final class SampleCluster {
                                         "test",
                                         0,
                                         false)));
-        return new MetadataImage(
-                base.index(),
-                base.term(),
-                new MetadataImage.ClusterInfo("sample", 0, SHARDS, TreePMap.empty(), 0),
-                TreePMap.from(all),
-                TreePMap.from(topics),
-                base.topicNames(),
-                PartitionSummary.of(topics),
-                0,
-                votersWritten ? new VoterSet(1, voters) : VoterSet.EMPTY,
-                base.coordination(),
-                base.acls(),
-                base.brokerConfigs(),
-                base.groupConfigs(),
-                base.quotas(),
-                base.users(),
-                base.balancer(),
-                base.requests());
+        PMap<UUID, String> names = HashTreePMap.empty();
+        for (TopicImage topic : topics.values()) {
+            names = names.plus(topic.id(), topic.name());
+        }
+        MetadataImage unpinned =
+                new MetadataImage(
+                        base.index(),
+                        base.term(),
+                        new MetadataImage.ClusterInfo("sample", 0, SHARDS, TreePMap.empty(), 0),
+                        TreePMap.from(all),
+                        TreePMap.from(topics),
+                        names,
+                        PartitionSummary.of(topics),
+                        0,
+                        votersWritten ? new VoterSet(1, voters) : VoterSet.EMPTY,
+                        base.coordination(),
+                        base.acls(),
+                        base.brokerConfigs(),
+                        base.groupConfigs(),
+                        base.quotas(),
+                        base.users(),
+                        base.balancer(),
+                        base.requests());
+        return pins.isEmpty() ? unpinned : ImageTransition.applyStrictly(unpinned, pins).after();
     }
 
     /** As {@code GetHealth} sees it through {@code node}. */
