@@ -11,6 +11,8 @@ import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
+import io.kq.metadata.record.MetadataRecord.PartitionChanged;
+import io.kq.metadata.record.PartitionState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -121,6 +123,27 @@ public final class HandMadeMetadata implements MetadataSource {
     public void lead(
             String name, int index, int leader, List<Integer> replicas, List<Integer> isr) {
         partition(name, index, leader, replicas, isr, 1);
+    }
+
+    /** The partition's only replica is being moved from one broker to another. */
+    public void reassign(String name, int index, int from, int to) {
+        List<Integer> old = List.of(from);
+        PartitionImage before = image.topic(name).orElseThrow().partitions().get(index);
+        PartitionState moving =
+                new PartitionState(
+                        List.of(to, from),
+                        old,
+                        List.of(),
+                        from,
+                        before.leaderEpoch() + 1,
+                        before.partitionEpoch() + 1,
+                        List.of(to),
+                        old,
+                        List.of(),
+                        0);
+        MetadataRecord changed =
+                new PartitionChanged(image.topic(name).orElseThrow().id(), index, moving);
+        change(i -> ImageTransition.applyStrictly(i, List.of(changed)).after());
     }
 
     /** Another ISR in the same leader epoch. */

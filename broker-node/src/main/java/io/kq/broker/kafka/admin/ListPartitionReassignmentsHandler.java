@@ -13,13 +13,15 @@ import io.kq.kafka.shaded.common.message.ListPartitionReassignmentsResponseData.
 import io.kq.kafka.shaded.common.message.ListPartitionReassignmentsResponseData.OngoingTopicReassignment;
 import io.kq.kafka.shaded.common.protocol.ApiKeys;
 import io.kq.metadata.image.PartitionImage;
+import io.kq.metadata.image.PartitionRef;
 import io.kq.protocol.TopicPartition;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** ListPartitionReassignments: those in progress. Unknown partitions are ignored, as in Kafka. */
 final class ListPartitionReassignmentsHandler
@@ -50,8 +52,8 @@ final class ListPartitionReassignmentsHandler
     }
 
     private Reply list(KafkaRequest<ListPartitionReassignmentsRequestData> request) {
-        SortedMap<TopicPartition, PartitionImage> ongoing =
-                partitions.reassignments(request.context());
+        Stream<PartitionRef> ongoing =
+                partitions.reassignments(request.context(), Optional.empty(), any -> true);
         Predicate<TopicPartition> wanted =
                 PartitionFilter.of(
                         request.body().topics(),
@@ -59,7 +61,9 @@ final class ListPartitionReassignmentsHandler
                         topic -> topic.partitionIndexes());
         Map<String, OngoingTopicReassignment> topics = new LinkedHashMap<>();
         ongoing.forEach(
-                (id, partition) -> {
+                ref -> {
+                    TopicPartition id = new TopicPartition(ref.topic().name(), ref.index());
+                    PartitionImage partition = ref.state();
                     if (wanted.test(id)) {
                         topics.computeIfAbsent(
                                         id.topic(),

@@ -12,18 +12,19 @@ import io.kq.metadata.decision.MetadataOperation.AlterReplicas;
 import io.kq.metadata.decision.MetadataOperation.AlterReplicas.Reassignment;
 import io.kq.metadata.decision.MetadataOperation.ElectLeaders;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.image.PartitionImage;
+import io.kq.metadata.image.PartitionRef;
 import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Elects partition leaders and reassigns replicas. Any thread; never blocks. */
 public final class PartitionAdmin {
@@ -157,19 +158,30 @@ public final class PartitionAdmin {
                 .orElseGet(() -> Outcome.of(item.partition()));
     }
 
-    /** The partitions that are being reassigned, sorted. */
-    public SortedMap<TopicPartition, PartitionImage> reassignments(RequestContext context) {
+    /**
+     * The partitions that are being reassigned, sorted. The stream is lazy: a page of it costs only
+     * the partitions up to its end.
+     *
+     * @param from the first partition to look at; empty: the first of all
+     * @param wanted which topics to look at, by name
+     */
+    public Stream<PartitionRef> reassignments(
+            RequestContext context, Optional<TopicPartition> from, Predicate<String> wanted) {
         context.require(Operation.DESCRIBE_CLUSTER);
-        SortedMap<TopicPartition, PartitionImage> ongoing = new TreeMap<>();
-        for (TopicImage topic : metadata.image().topics().values()) {
-            for (int index = 0; index < topic.partitions().size(); index++) {
-                PartitionImage partition = topic.partitions().get(index);
-                if (partition.isReassigning()) {
-                    ongoing.put(new TopicPartition(topic.name(), index), partition);
-                }
-            }
-        }
-        return ongoing;
+        String firstTopic = from.map(TopicPartition::topic).orElse("");
+        int firstIndex = from.map(TopicPartition::partition).orElse(0);
+        return metadata.image().topics().tailMap(firstTopic, true).values().stream()
+                .filter(topic -> wanted.test(topic.name()))
+                .flatMap(
+                        topic ->
+                                reassigning(
+                                        topic, topic.name().equals(firstTopic) ? firstIndex : 0));
+    }
+
+    private static Stream<PartitionRef> reassigning(TopicImage topic, int firstIndex) {
+        return IntStream.range(firstIndex, topic.partitions().size())
+                .filter(index -> topic.partitions().get(index).isReassigning())
+                .mapToObj(index -> new PartitionRef(topic, index));
     }
 
     private static Change change(Supplier<String> detail, boolean validateOnly) {

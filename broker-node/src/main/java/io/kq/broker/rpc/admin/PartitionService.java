@@ -11,7 +11,7 @@ import io.kq.metadata.decision.MetadataOperation.AlterReplicas.Reassignment;
 import io.kq.metadata.decision.MetadataOperation.ElectLeaders;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.image.PartitionImage;
+import io.kq.metadata.image.PartitionRef;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.placement.ReassignmentPlan;
 import io.kq.protocol.ErrorCode;
@@ -34,10 +34,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Leaders and replicas of partitions: changed by the active controller, read from the image. */
 public final class PartitionService extends PartitionServiceImplBase {
@@ -121,13 +120,20 @@ public final class PartitionService extends PartitionServiceImplBase {
     }
 
     private ListReassignmentsResponse list(ListReassignmentsRequest request) {
-        SortedMap<TopicPartition, PartitionImage> ongoing =
-                admin.partitions().reassignments(Access.current().context());
-        Set<String> names =
-                topics(request.getTopicsList(), metadata.image()).stream()
-                        .map(TopicImage::name)
-                        .collect(Collectors.toSet());
-        return ReassignmentPages.page(request, ongoing, names::contains);
+        Set<String> named = Set.copyOf(request.getTopicsList());
+        return ReassignmentPages.page(
+                request,
+                from -> {
+                    Stream<PartitionRef> ongoing =
+                            admin.partitions()
+                                    .reassignments(
+                                            Access.current().context(),
+                                            from,
+                                            name -> named.isEmpty() || named.contains(name));
+                    // After authorization, so that the error does not reveal which topics exist.
+                    var unused = topics(request.getTopicsList(), metadata.image());
+                    return ongoing;
+                });
     }
 
     @Override

@@ -2,13 +2,15 @@ package io.kq.broker.rpc.admin;
 
 import io.kq.broker.rpc.PageToken;
 import io.kq.metadata.image.PartitionImage;
+import io.kq.metadata.image.PartitionRef;
 import io.kq.protocol.TopicPartition;
 import io.kq.v1.ListReassignmentsRequest;
 import io.kq.v1.ListReassignmentsResponse;
 import io.kq.v1.OngoingReassignment;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.function.Predicate;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The pages of ListReassignments. Pure. */
 final class ReassignmentPages {
@@ -18,30 +20,29 @@ final class ReassignmentPages {
 
     private ReassignmentPages() {}
 
-    /** One page of those of {@code ongoing} whose topic is wanted. */
+    /**
+     * One page.
+     *
+     * @param ongoing the reassignments from a partition on, or from the first
+     */
     static ListReassignmentsResponse page(
             ListReassignmentsRequest request,
-            SortedMap<TopicPartition, PartitionImage> ongoing,
-            Predicate<String> wanted) {
+            Function<Optional<TopicPartition>, Stream<PartitionRef>> ongoing) {
         // Clients of version 0.1.0 set no size and follow no token.
         int size =
                 request.getPageSize() == 0
                         ? Integer.MAX_VALUE
                         : PageToken.size(request.getPageSize());
-        String token = request.getPageToken();
-        SortedMap<TopicPartition, PartitionImage> rest =
-                token.isEmpty() ? ongoing : ongoing.tailMap(first(token));
+        Optional<TopicPartition> from =
+                Optional.of(request.getPageToken())
+                        .filter(token -> !token.isEmpty())
+                        .map(ReassignmentPages::first);
+        List<PartitionRef> found = ongoing.apply(from).limit(size + 1L).toList();
         ListReassignmentsResponse.Builder page = ListReassignmentsResponse.newBuilder();
-        for (Map.Entry<TopicPartition, PartitionImage> entry : rest.entrySet()) {
-            TopicPartition id = entry.getKey();
-            if (!wanted.test(id.topic())) {
-                continue;
-            }
-            if (page.getReassignmentsCount() == size) {
-                page.setNextPageToken(PageToken.after(id.topic() + SEPARATOR + id.partition()));
-                break;
-            }
-            page.addReassignments(toProto(id, entry.getValue()));
+        found.stream().limit(size).forEach(partition -> page.addReassignments(toProto(partition)));
+        if (found.size() > size) {
+            PartitionRef next = found.get(size);
+            page.setNextPageToken(PageToken.after(next.topic().name() + SEPARATOR + next.index()));
         }
         return page.build();
     }
@@ -61,9 +62,10 @@ final class ReassignmentPages {
         }
     }
 
-    private static OngoingReassignment toProto(TopicPartition id, PartitionImage partition) {
+    private static OngoingReassignment toProto(PartitionRef ref) {
+        PartitionImage partition = ref.state();
         return OngoingReassignment.newBuilder()
-                .setPartition(PartitionCodec.ref(id.topic(), id.partition()))
+                .setPartition(PartitionCodec.ref(ref.topic().name(), ref.index()))
                 .addAllReplicaIds(partition.replicas())
                 .addAllAddingIds(partition.adding())
                 .addAllRemovingIds(partition.removing())

@@ -9,6 +9,7 @@ import io.kq.metadata.decision.MetadataOperation.AlterReplicas.Reassignment;
 import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
 import io.kq.metadata.decision.MetadataOperation.DeleteTopic;
 import io.kq.metadata.decision.MetadataOperation.ResumeBroker;
+import io.kq.metadata.image.PartitionRef;
 import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -37,6 +38,28 @@ class AdminOperationsTest {
 
         assertThat(node.calls.get(0).operation())
                 .isEqualTo(new DeleteTopic("t", Optional.of(id), false));
+    }
+
+    @Test
+    void aPageOfReassignmentsVisitsOnlyTheTopicsFromItsStartToItsEnd() {
+        for (String topic : List.of("a", "b", "c", "d")) {
+            node.metadata.topic(topic, Map.of(), 0, 0, 0);
+            node.metadata.reassign(topic, 0, 0, 1);
+            node.metadata.reassign(topic, 2, 0, 1);
+        }
+        List<String> visited = new ArrayList<>();
+
+        List<PartitionRef> page =
+                node.admin
+                        .partitions()
+                        .reassignments(root, Optional.of(new TopicPartition("b", 1)), visited::add)
+                        .limit(2)
+                        .toList();
+
+        assertThat(page)
+                .map(ref -> ref.topic().name() + "-" + ref.index())
+                .containsExactly("b-2", "c-0");
+        assertThat(visited).containsExactly("b", "c");
     }
 
     @Test

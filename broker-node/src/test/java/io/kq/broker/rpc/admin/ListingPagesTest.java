@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kq.broker.doubles.HandMadeMetadata;
 import io.kq.broker.rpc.PageToken;
 import io.kq.broker.rpc.access.Access;
-import io.kq.metadata.image.PartitionImage;
+import io.kq.metadata.image.PartitionRef;
+import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.TopicPartition;
 import io.kq.v1.ListReassignmentsRequest;
 import io.kq.v1.ListTopicsRequest;
@@ -16,9 +17,10 @@ import io.kq.v1.Topic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The pages of ListTopics and ListReassignments in a large cluster. */
@@ -90,19 +92,19 @@ class ListingPagesTest {
 
     @Test
     void reassignmentsArePagedOnlyForClientsThatAsk() {
-        SortedMap<TopicPartition, PartitionImage> ongoing = new TreeMap<>();
-        PartitionImage state = new PartitionImage(List.of(0), List.of(0), List.of(), 0, 0, 0);
-        IntStream.range(0, 1_500).forEach(i -> ongoing.put(new TopicPartition("t", i), state));
+        metadata.topic("t", Map.of(), new int[1_500]);
+        TopicImage topic = metadata.image().topic("t").orElseThrow();
+        Function<Optional<TopicPartition>, Stream<PartitionRef>> ongoing =
+                from ->
+                        IntStream.range(from.map(TopicPartition::partition).orElse(0), 1_500)
+                                .mapToObj(index -> new PartitionRef(topic, index));
         ListReassignmentsRequest.Builder request = ListReassignmentsRequest.newBuilder();
 
-        var all = ReassignmentPages.page(request.build(), ongoing, any -> true);
-        var first =
-                ReassignmentPages.page(request.setPageSize(5_000).build(), ongoing, any -> true);
+        var all = ReassignmentPages.page(request.build(), ongoing);
+        var first = ReassignmentPages.page(request.setPageSize(5_000).build(), ongoing);
         var second =
                 ReassignmentPages.page(
-                        request.setPageToken(first.getNextPageToken()).build(),
-                        ongoing,
-                        any -> true);
+                        request.setPageToken(first.getNextPageToken()).build(), ongoing);
 
         assertThat(all.getReassignmentsList()).hasSize(1_500);
         assertThat(first.getReassignmentsList())
@@ -112,7 +114,7 @@ class ListingPagesTest {
         assertThat(second.getNextPageToken()).isEmpty();
         for (String forged : List.of("t", "t:x", ":1")) {
             ListReassignmentsRequest bad = request.setPageToken(PageToken.after(forged)).build();
-            assertThatThrownBy(() -> ReassignmentPages.page(bad, ongoing, any -> true))
+            assertThatThrownBy(() -> ReassignmentPages.page(bad, ongoing))
                     .hasMessageContaining("page_token");
         }
     }
