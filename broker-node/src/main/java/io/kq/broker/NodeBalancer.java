@@ -3,6 +3,7 @@ package io.kq.broker;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.kq.broker.StopSequence.Stage;
+import io.kq.broker.admin.HostedPartitions;
 import io.kq.broker.config.BalancerKeys;
 import io.kq.broker.config.BoundKeys;
 import io.kq.broker.config.NodeKeys;
@@ -20,11 +21,15 @@ import io.kq.metadata.MetadataSource;
 import io.kq.metadata.balancer.Balancer;
 import io.kq.metadata.balancer.BalancerPorts;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.placement.MoveRules;
+import io.kq.metadata.record.PartitionMove;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.runtime.EventLoop;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +55,10 @@ final class NodeBalancer {
                         new UsageService(
                                 storage,
                                 () -> leaderBytes(nodeId, metadata.image(), storage, partitions),
+                                () ->
+                                        copyLags(
+                                                metadata.image(),
+                                                HostedPartitions.of(partitions)::lags),
                                 BoundKeys.capacity(node.config().settings()).replicasMax()));
 
         // Its thread starts with its first task, so only on a node that becomes the controller.
@@ -113,6 +122,26 @@ final class NodeBalancer {
                 "catch-up throttle",
                 node.knowledge().source().subscribe(delta -> throttle.onImage(delta.after())));
         return pace;
+    }
+
+    /** {@code followerLags} is empty for a partition that this node does not lead. */
+    static Map<TopicIdPartition, Long> copyLags(
+            MetadataImage image,
+            Function<TopicIdPartition, Optional<Map<Integer, Long>>> followerLags) {
+        Map<TopicIdPartition, Long> lags = new HashMap<>();
+        for (PartitionMove move : MoveRules.inProgress(image)) {
+            // The leader may not have taken on the new replicas yet.
+            followerLags
+                    .apply(move.partition())
+                    .filter(byReplica -> !Collections.disjoint(byReplica.keySet(), move.targets()))
+                    .map(
+                            byReplica ->
+                                    move.targets().stream()
+                                            .mapToLong(id -> byReplica.getOrDefault(id, 0L))
+                                            .sum())
+                    .ifPresent(lag -> lags.put(move.partition(), lag));
+        }
+        return lags;
     }
 
     private static Map<TopicIdPartition, Long> leaderBytes(

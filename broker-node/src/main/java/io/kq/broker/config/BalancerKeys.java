@@ -34,6 +34,16 @@ public final class BalancerKeys {
                                     + " replicas.")
                     .asClusterWide();
 
+    public static final ConfigKey<Duration> MOVE_TIMEOUT =
+            ConfigKey.of(
+                            "balancer.move.timeout",
+                            ConfigType.duration(
+                                    Duration.ofSeconds(5), Duration.ofDays(365), "5s .. 365d"),
+                            "15m",
+                            "How long a move may make no progress before the balancer reverts it."
+                                + " Its target then gets no replicas for the same time.")
+                    .asClusterWide();
+
     public static final ConfigKey<Integer> TOLERANCE_PERCENT =
             ConfigKey.of(
                             "balancer.tolerance.percent",
@@ -86,6 +96,7 @@ public final class BalancerKeys {
         return new BalanceConfig(
                 settings.get(SETTLE_TIME),
                 settings.get(DOWN_TIMEOUT),
+                settings.get(MOVE_TIMEOUT),
                 settings.get(MAX_MOVES),
                 settings.get(MAX_MOVES_PER_BROKER),
                 settings.get(TOLERANCE_PERCENT),

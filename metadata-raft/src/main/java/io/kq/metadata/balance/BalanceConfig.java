@@ -7,6 +7,7 @@ import java.time.Duration;
  *
  * @param settleTime how long every broker must have been up before replicas are evened out
  * @param downTimeout how long a broker must be down before its replicas are replaced
+ * @param moveTimeout how long a move may make no progress, and how long its target is then avoided
  * @param movesMax reassignments in progress in the cluster
  * @param movesPerBrokerMax copies that one broker receives at a time
  * @param tolerancePercent the difference between two brokers, relative to the mean, that starts a
@@ -16,6 +17,7 @@ import java.time.Duration;
 public record BalanceConfig(
         Duration settleTime,
         Duration downTimeout,
+        Duration moveTimeout,
         int movesMax,
         int movesPerBrokerMax,
         int tolerancePercent,

@@ -73,13 +73,16 @@ public final class BalancePlanner {
                             + " of them have a replica on a lost broker. Reassign or unpin them.");
         }
         List<Integer> full =
-                model.hosts.stream()
-                        .filter(host -> !host.hasRoomFor(0))
-                        .map(host -> host.id)
-                        .toList();
+                model.hosts.stream().filter(Host::isFull).map(host -> host.id).toList();
         if (!full.isEmpty()) {
             draft.note(
                     "At balancer.disk.max.percent or max.broker.partitions: " + names(full) + ".");
+        }
+        if (!model.roles.stalled().isEmpty()) {
+            draft.note(
+                    "No new replicas for balancer.move.timeout, because a copy made no progress: "
+                            + names(List.copyOf(model.roles.stalled()))
+                            + ".");
         }
     }
 

@@ -15,12 +15,14 @@ import java.util.TreeSet;
  *
  * @param eligible those that can get replicas, by id
  * @param lost those that have been down past the timeout
+ * @param stalled those to which a copy has stalled recently; they get no further replicas
  * @param unavailable names a broker that is down or drained, but expected back
  * @param settling names a broker that started recently, as in a rolling restart
  */
 public record BrokerRoles(
         List<Integer> eligible,
         Set<Integer> lost,
+        Set<Integer> stalled,
         Optional<String> unavailable,
         Optional<String> settling) {
 
@@ -68,7 +70,7 @@ public record BrokerRoles(
                 }
             }
         }
-        return new BrokerRoles(eligible, lost, unavailable, settling);
+        return new BrokerRoles(eligible, lost, Set.of(), unavailable, settling);
     }
 
     /** Why only the replicas of lost brokers may move now. */
@@ -78,6 +80,10 @@ public record BrokerRoles(
 
     /** The roles once the settle time has passed. */
     public BrokerRoles settled() {
-        return new BrokerRoles(eligible, lost, unavailable, Optional.empty());
+        return new BrokerRoles(eligible, lost, stalled, unavailable, Optional.empty());
+    }
+
+    public BrokerRoles withStalled(Set<Integer> brokerIds) {
+        return new BrokerRoles(eligible, lost, brokerIds, unavailable, settling);
     }
 }

@@ -1,6 +1,8 @@
 package io.kq.metadata.balance;
 
+import io.kq.protocol.TopicIdPartition;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 /**
@@ -9,13 +11,20 @@ import java.util.UUID;
  * @param disks its data directories that have not failed
  * @param replicasMax its {@code max.broker.partitions}
  * @param topics the sizes of the partitions that it leads, if they were asked for
+ * @param copyLags for each move of a partition that it leads, the records that the new replicas
+ *     lack
  */
 public record BrokerUsage(
-        long logBytes, List<Disk> disks, int replicasMax, List<TopicSizes> topics) {
+        long logBytes,
+        List<Disk> disks,
+        int replicasMax,
+        List<TopicSizes> topics,
+        Map<TopicIdPartition, Long> copyLags) {
 
     public BrokerUsage {
         disks = List.copyOf(disks);
         topics = List.copyOf(topics);
+        copyLags = Map.copyOf(copyLags);
     }
 
     /** The file system of a data directory. */

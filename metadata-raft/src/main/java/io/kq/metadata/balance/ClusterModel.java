@@ -6,6 +6,7 @@ import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.placement.MoveRules;
 import io.kq.protocol.TopicIdPartition;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,8 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The brokers' loads and the partitions that may move, from one pass over an image. A reassignment
@@ -45,6 +48,10 @@ final class ClusterModel {
     private int pinned;
     private int pinnedOnLost;
     private boolean unsized;
+    private int targetSearches;
+
+    /** Of each rack that can take a replica, the broker with the most room. Null: outdated. */
+    private @Nullable Collection<Host> roomiest;
 
     ClusterModel(MetadataImage image, BrokerRoles roles, ClusterUsage usage, BalanceConfig config) {
         this.roles = roles;
@@ -76,7 +83,7 @@ final class ClusterModel {
             holdFor(() -> "broker " + id + " has not reported its disk use");
             return;
         }
-        Host host = new Host(id, reported, config);
+        Host host = new Host(id, reported, config, roles.stalled().contains(id));
         // The sum of the partitions' sizes is better: it does not count unfinished copies twice.
         host.bytes = usage.hasSizes() ? 0 : reported.logBytes();
         hosts.add(host);
@@ -158,6 +165,11 @@ final class ClusterModel {
         return unsized;
     }
 
+    /** How often all brokers were compared for one replica. */
+    int targetSearches() {
+        return targetSearches;
+    }
+
     int pinnedCount() {
         return pinned;
     }
@@ -170,6 +182,7 @@ final class ClusterModel {
      * The best broker for the replica on {@code from}: by rack, then by replica count and disk use.
      */
     Optional<Host> bestTarget(Assignment partition, int from) {
+        targetSearches++;
         List<Integer> staying =
                 partition.replicas.stream()
                         .filter(id -> id != from && !roles.lost().contains(id))
@@ -180,6 +193,33 @@ final class ClusterModel {
                         Comparator.<Host>comparingInt(host -> racks.use(staying, host.id))
                                 .thenComparingInt(host -> host.replicas)
                                 .thenComparingDouble(Host::utilization));
+    }
+
+    /**
+     * Whether a rack that {@code inWantedRack} accepts, given one of its brokers, has room for the
+     * partition. When a rack is full, this spares a search of all brokers for each partition that
+     * needs it.
+     */
+    boolean anyRackHasRoom(Assignment partition, Predicate<Host> inWantedRack) {
+        if (roomiest == null) {
+            Map<Integer, Host> byRack = new HashMap<>();
+            for (Host host : hosts) {
+                if (host.hasRoomFor(0)) {
+                    byRack.merge(
+                            racks.of(host.id),
+                            host,
+                            (one, other) -> one.roomBytes >= other.roomBytes ? one : other);
+                }
+            }
+            roomiest = byRack.values();
+        }
+        return roomiest.stream()
+                .anyMatch(host -> host.hasRoomFor(partition.bytes) && inWantedRack.test(host));
+    }
+
+    /** A planned move has changed the brokers' room. */
+    void loadsChanged() {
+        roomiest = null;
     }
 
     /** Whether the host can take the replica on {@code from} without a worse spread over racks. */

@@ -1,11 +1,14 @@
 package io.kq.metadata.balance;
 
 import io.kq.metadata.image.MetadataImage;
+import io.kq.protocol.TopicIdPartition;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * The reports of one survey.
@@ -37,6 +40,14 @@ public record ClusterUsage(Map<Integer, BrokerUsage> brokers, boolean hasSizes) 
         long drift = Math.max(DRIFT_BYTES_MIN, earlier.logBytes() / 100);
         return Math.abs(now.logBytes() - earlier.logBytes()) < drift
                 && Math.abs(now.roomBytes(100) - earlier.roomBytes(100)) < drift;
+    }
+
+    /** The records that a move has yet to copy; empty unless its leader has reported. */
+    public OptionalLong copyLag(TopicIdPartition partition) {
+        return brokers.values().stream()
+                .flatMap(broker -> Stream.ofNullable(broker.copyLags().get(partition)))
+                .mapToLong(Long::longValue)
+                .max();
     }
 
     /** By topic id and partition; -1 where no leader has reported. */

@@ -34,6 +34,11 @@ record DiskLimitGoal(ClusterModel model) implements Goal {
             if (source.excessBytes <= 0 || draft.isFull()) {
                 return;
             }
+            if (!model.anyRackHasRoom(
+                    partition,
+                    host -> model.racks.allows(partition.replicas, source.id, host.id))) {
+                continue;
+            }
             Optional<Host> target =
                     model.bestTarget(partition, source.id)
                             .filter(host -> model.canMove(partition, source, host));

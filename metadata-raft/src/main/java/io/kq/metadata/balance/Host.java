@@ -26,12 +26,14 @@ final class Host {
     long excessBytes;
 
     private final int replicasMax;
+    private final boolean stalled;
 
     /** The topic index of each movable partition, sorted. Built when it is first needed. */
     private int @Nullable [] topics;
 
-    Host(int id, BrokerUsage usage, BalanceConfig config) {
+    Host(int id, BrokerUsage usage, BalanceConfig config, boolean stalled) {
         this.id = id;
+        this.stalled = stalled;
         this.capacityBytes = usage.capacityBytes();
         this.replicasMax = usage.replicasMax();
         this.roomBytes = usage.roomBytes(config.diskPercentMax());
@@ -84,8 +86,12 @@ final class Host {
         return low;
     }
 
+    boolean isFull() {
+        return roomBytes < 0 || replicas >= replicasMax;
+    }
+
     boolean hasRoomFor(long moreBytes) {
-        return moreBytes <= roomBytes && replicas < replicasMax;
+        return !stalled && !isFull() && moreBytes <= roomBytes;
     }
 
     boolean accepts(Assignment partition) {

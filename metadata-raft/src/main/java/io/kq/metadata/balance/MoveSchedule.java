@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The moves of a plan that have not started, released a few at a time. One thread. */
 public final class MoveSchedule {
@@ -34,16 +35,26 @@ public final class MoveSchedule {
         return Collections.unmodifiableList(pending);
     }
 
-    /** Removes and returns the moves that fit the concurrency limits. Drops outdated ones. */
+    /**
+     * Removes and returns the moves that fit the concurrency limits. Drops outdated ones.
+     *
+     * @param holdsSlot whether a move in progress counts against the limits
+     */
     public List<PartitionMove> take(
-            MetadataImage image, List<PartitionMove> inProgress, BalanceConfig config) {
+            MetadataImage image,
+            List<PartitionMove> inProgress,
+            Predicate<PartitionMove> holdsSlot,
+            BalanceConfig config) {
         Set<TopicIdPartition> moving = new HashSet<>();
         Map<Integer, Integer> incoming = new HashMap<>();
+        int slots = config.movesMax();
         for (PartitionMove move : inProgress) {
             moving.add(move.partition());
-            move.targets().forEach(id -> incoming.merge(id, 1, Integer::sum));
+            if (holdsSlot.test(move)) {
+                slots--;
+                move.targets().forEach(id -> incoming.merge(id, 1, Integer::sum));
+            }
         }
-        int slots = config.movesMax() - inProgress.size();
         int leaderSlots = LEADER_MOVES_PER_STEP_MAX;
         List<PartitionMove> taken = new ArrayList<>();
         List<PartitionMove> waiting = new ArrayList<>();

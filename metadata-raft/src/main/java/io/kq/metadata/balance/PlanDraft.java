@@ -72,6 +72,7 @@ final class PlanDraft {
             source.excessBytes -= partition.bytes;
             source.transfer(partition, to);
         }
+        model.loadsChanged();
         changed.putIfAbsent(partition, new Cause(reason, explanation));
     }
 

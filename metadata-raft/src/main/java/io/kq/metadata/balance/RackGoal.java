@@ -4,6 +4,7 @@ import io.kq.protocol.balance.MoveReason;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Each partition's replicas are spread over the racks as evenly as the brokers allow. */
 record RackGoal(ClusterModel model) implements Goal {
@@ -33,8 +34,12 @@ record RackGoal(ClusterModel model) implements Goal {
                                 .thenComparingInt(
                                         id -> model.host(id).map(host -> host.replicas).orElse(0)));
         int shared = model.racks.use(replicas, from);
-        Host target = model.bestTarget(partition, from).orElse(null);
-        if (target == null || model.racks.use(replicas, target.id) > shared - 2) {
+        Predicate<Host> improves = host -> model.racks.use(replicas, host.id) <= shared - 2;
+        if (!model.anyRackHasRoom(partition, improves)) {
+            return false;
+        }
+        Host target = model.bestTarget(partition, from).filter(improves).orElse(null);
+        if (target == null) {
             return false;
         }
         draft.move(

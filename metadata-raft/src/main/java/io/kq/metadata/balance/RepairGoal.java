@@ -32,6 +32,9 @@ record RepairGoal(ClusterModel model) implements Goal {
 
     /** Replaces all lost replicas or none: a reassignment waits for every replica that stays. */
     private boolean repair(Assignment partition, PlanDraft draft) {
+        if (!model.anyRackHasRoom(partition, any -> true)) {
+            return false;
+        }
         Set<Integer> lostBrokers = model.roles.lost();
         List<Integer> lost = partition.replicas.stream().filter(lostBrokers::contains).toList();
         boolean othersInSync =

@@ -38,6 +38,7 @@ final class BalancerTerm {
 
     private final BalancerPorts ports;
     private final PlanPreview preview;
+    private final MoveProgress progress = new MoveProgress();
     private final long beganNanos;
 
     private @Nullable Planning planning;
@@ -101,8 +102,14 @@ final class BalancerTerm {
     }
 
     private PlanInputs inputs(MetadataImage image) {
-        Duration age = Duration.ofNanos(ports.clock().nanoTime() - beganNanos);
-        return PlanInputs.of(image, ports.config().get(), ports.clock().epochMillis(), age);
+        long now = ports.clock().nanoTime();
+        BalanceConfig config = ports.config().get();
+        return PlanInputs.of(
+                image,
+                config,
+                ports.clock().epochMillis(),
+                Duration.ofNanos(now - beganNanos),
+                progress.stalledTargets(config.moveTimeout(), now));
     }
 
     private Planning planningFor(PlanInputs inputs) {
@@ -118,10 +125,17 @@ final class BalancerTerm {
         BalanceConfig config = current.inputs().config();
         BalancerRun run = image.balancer().run();
         List<PartitionMove> inProgress = MoveRules.inProgress(image);
-        List<PartitionMove> candidates = current.schedule().take(image, inProgress, config);
+        List<PartitionMove> candidates =
+                current.schedule().take(image, inProgress, move -> holdsSlot(move, image), config);
         return ports.survey(brokersToCheck(candidates, inProgress, image), false)
                 .thenCompose(
                         usage -> {
+                            progress.observe(
+                                    inProgress,
+                                    usage,
+                                    image,
+                                    config.moveTimeout(),
+                                    ports.clock().nanoTime());
                             List<PartitionMove> start =
                                     DiskGuard.admit(candidates, inProgress, usage, config);
                             List<TopicIdPartition> revert =
@@ -149,6 +163,13 @@ final class BalancerTerm {
                         });
     }
 
+    /** A stalled move that cannot be reverted may wait for ever, and must not block others. */
+    private boolean holdsSlot(PartitionMove move, MetadataImage image) {
+        return !progress.isStalled(move)
+                || MoveRules.canRevert(image.partition(move.partition()).orElseThrow());
+    }
+
+    /** Targets report their disks, and leaders the progress of their copies. */
     private Set<Integer> brokersToCheck(
             List<PartitionMove> candidates, List<PartitionMove> inProgress, MetadataImage image) {
         Set<Integer> brokers = new TreeSet<>();
@@ -156,14 +177,17 @@ final class BalancerTerm {
         long now = ports.clock().nanoTime();
         if (now - nextDiskCheckNanos >= 0) {
             nextDiskCheckNanos = now + DISK_CHECK_INTERVAL.toNanos();
-            inProgress.forEach(move -> brokers.addAll(move.targets()));
+            for (PartitionMove move : inProgress) {
+                brokers.addAll(move.targets());
+                brokers.add(image.partition(move.partition()).orElseThrow().leader());
+            }
         }
         brokers.removeIf(id -> !image.isUp(id));
         return brokers;
     }
 
-    /** Moves to a broker that is lost, is being decommissioned, or is running out of disk. */
-    private static List<TopicIdPartition> toRevert(
+    /** Stalled moves, and those to a broker that is lost, being decommissioned, or nearly full. */
+    private List<TopicIdPartition> toRevert(
             List<PartitionMove> inProgress,
             ClusterUsage usage,
             PlanInputs inputs,
@@ -171,7 +195,9 @@ final class BalancerTerm {
         return inProgress.stream()
                 .filter(
                         move ->
-                                !Collections.disjoint(move.targets(), inputs.roles().lost())
+                                progress.isStalled(move)
+                                        || !Collections.disjoint(
+                                                move.targets(), inputs.roles().lost())
                                         || !Collections.disjoint(
                                                 move.targets(), inputs.policy().excluded())
                                         || DiskGuard.endangers(move, usage, inputs.config()))
@@ -217,7 +243,8 @@ final class BalancerTerm {
         }
         if (!step.revert().isEmpty()) {
             LOG.warn(
-                    "Balancer reverts moves whose target is lost, excluded or nearly full count={}",
+                    "Balancer reverts moves that stalled, or whose target is lost, excluded or"
+                            + " nearly full count={}",
                     step.revert().size());
         }
         BalancerRun run = image.balancer().run();

@@ -5,6 +5,7 @@ import io.kq.metadata.balance.BrokerRoles;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.record.BalancerPolicy;
 import java.time.Duration;
+import java.util.Set;
 
 /**
  * What makes a plan outdated as soon as it changes. Changes of topics only outdate single moves.
@@ -13,9 +14,13 @@ record PlanInputs(
         BrokerRoles roles, BalanceConfig config, BalancerPolicy policy, long requestedAtMillis) {
 
     static PlanInputs of(
-            MetadataImage image, BalanceConfig config, long nowMillis, Duration controllerAge) {
+            MetadataImage image,
+            BalanceConfig config,
+            long nowMillis,
+            Duration controllerAge,
+            Set<Integer> stalled) {
         return new PlanInputs(
-                BrokerRoles.of(image, config, nowMillis, controllerAge),
+                BrokerRoles.of(image, config, nowMillis, controllerAge).withStalled(stalled),
                 config,
                 image.balancer().policy(),
                 image.balancer().run().requestedAtMillis());

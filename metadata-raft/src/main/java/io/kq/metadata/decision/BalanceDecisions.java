@@ -102,10 +102,26 @@ public final class BalanceDecisions {
                         .filter(index -> isPinned.test(index) != pinned)
                         .boxed()
                         .toList();
-        return changed.isEmpty()
-                ? Decision.nothing(0)
-                : Decision.of(
-                        List.of(new PartitionsPinned(topic.id(), changed, pinned)), changed.size());
+        if (changed.isEmpty()) {
+            return Decision.nothing(0);
+        }
+        List<MetadataRecord> records =
+                new ArrayList<>(pinned ? revertMoves(topic.id(), image) : List.of());
+        records.add(new PartitionsPinned(topic.id(), changed, pinned));
+        return Decision.of(records, changed.size());
+    }
+
+    /**
+     * Once pinned, a move is no longer the balancer's: nothing would throttle it or time it out.
+     */
+    private static List<MetadataRecord> revertMoves(UUID topicId, MetadataImage image) {
+        BalancerRun run = image.balancer().run();
+        RunEdits edits = new RunEdits(image);
+        run.moves().stream()
+                .map(PartitionMove::partition)
+                .filter(id -> id.topicId().equals(topicId))
+                .forEach(edits::revert);
+        return records(edits.records(), image.balancer().policy(), edits.appliedTo(run), image);
     }
 
     /**

@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
@@ -40,7 +41,8 @@ class BalancePlannerTest {
 
     private static final long GIB = 1L << 30;
     private static final BalanceConfig CONFIG =
-            new BalanceConfig(Duration.ZERO, Duration.ofMinutes(1), 20, 4, 10, 80);
+            new BalanceConfig(
+                    Duration.ZERO, Duration.ofMinutes(1), Duration.ofMinutes(1), 20, 4, 10, 80);
     private static final long NOW = Duration.ofDays(1).toMillis();
 
     private MetadataImage image = Images.withBrokers();
@@ -106,7 +108,9 @@ class BalancePlannerTest {
             List<BrokerUsage.Disk> disks =
                     List.of(new BrokerUsage.Disk(capacity, capacity - used[id], 0));
             reports.put(
-                    id, new BrokerUsage(used[id], disks, replicasMax, id == 0 ? sizes : List.of()));
+                    id,
+                    new BrokerUsage(
+                            used[id], disks, replicasMax, id == 0 ? sizes : List.of(), Map.of()));
         }
         return new ClusterUsage(reports, true);
     }
@@ -349,5 +353,32 @@ class BalancePlannerTest {
         assertThat(plan.moves())
                 .hasSize(PlanDraft.MOVES_MAX)
                 .allMatch(move -> move.targets().stream().allMatch(id -> id >= 501));
+    }
+
+    private int targetSearches(Function<ClusterModel, Goal> goal) {
+        ClusterModel model =
+                new ClusterModel(
+                        image, BrokerRoles.of(image, CONFIG, NOW, Duration.ZERO), usage(), CONFIG);
+        assertThat(goal.apply(model).mayBeViolated()).isTrue();
+        goal.apply(model).plan(new PlanDraft(model));
+        return model.targetSearches();
+    }
+
+    @Test
+    void theBrokersAreNotSearchedForEachPartitionWhenTheOnlyBetterRackIsFull() {
+        brokers("a", "a", "b", "b", "c");
+        topic(100, GIB, partition -> List.of(0, 1, 2));
+        capacities.put(4, GIB);
+
+        assertThat(targetSearches(RackGoal::new)).isZero();
+    }
+
+    @Test
+    void theBrokersAreNotSearchedForEachReplicaWhenItsWholeRackIsFull() {
+        brokers("a", "b", "c", "b");
+        topic(100, GIB, partition -> List.of(0, 1, 2));
+        capacities.put(0, 101 * GIB);
+
+        assertThat(targetSearches(DiskLimitGoal::new)).isZero();
     }
 }

@@ -12,12 +12,15 @@ import io.kq.metadata.record.PartitionMove;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.balance.MoveReason;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Checks M11 to M13 on every committed batch of a {@link BalancedCluster}. */
 final class BalanceInvariants {
 
     private final BalancedCluster cluster;
+    private final Map<TopicIdPartition, Long> movingSinceMillis = new HashMap<>();
     int startedMoves;
 
     BalanceInvariants(BalancedCluster cluster) {
@@ -30,9 +33,7 @@ final class BalanceInvariants {
         if (delta.changedTopics().isEmpty()) {
             return;
         }
-        assertThat(MoveRules.inProgress(after))
-                .as("a few at a time")
-                .hasSizeLessThanOrEqualTo(CONFIG.movesMax());
+        checkConcurrency(after);
         BalancedCluster.forEach(
                 after,
                 (id, next) ->
@@ -44,6 +45,19 @@ final class BalanceInvariants {
                 checkStart(move, before, after);
             }
         }
+    }
+
+    /** Only a move that is old enough to have stalled may have given up its slot. */
+    private void checkConcurrency(MetadataImage image) {
+        long now = cluster.quorum.clock.epochMillis();
+        List<TopicIdPartition> moving =
+                MoveRules.inProgress(image).stream().map(PartitionMove::partition).toList();
+        movingSinceMillis.keySet().retainAll(moving);
+        moving.forEach(id -> movingSinceMillis.putIfAbsent(id, now));
+        assertThat(movingSinceMillis.values())
+                .filteredOn(since -> now - since < CONFIG.moveTimeout().toMillis())
+                .as("a few at a time")
+                .hasSizeLessThanOrEqualTo(CONFIG.movesMax());
     }
 
     private void check(

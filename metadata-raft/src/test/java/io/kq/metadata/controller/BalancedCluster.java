@@ -18,7 +18,9 @@ import io.kq.metadata.decision.Registration;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.placement.MoveRules;
 import io.kq.metadata.record.BalancerRun;
+import io.kq.metadata.record.PartitionMove;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.balance.BalanceCommand;
 import io.kq.protocol.balance.BalanceCommand.Action;
@@ -50,8 +52,10 @@ import java.util.stream.Stream;
 final class BalancedCluster {
 
     static final long MIB = 1L << 20;
+    static final Duration MOVE_TIMEOUT = Duration.ofMinutes(3);
     static final BalanceConfig CONFIG =
-            new BalanceConfig(Duration.ofSeconds(10), Duration.ofSeconds(40), 6, 2, 10, 80);
+            new BalanceConfig(
+                    Duration.ofSeconds(10), Duration.ofSeconds(40), MOVE_TIMEOUT, 6, 2, 10, 80);
 
     private static final Duration STEP = Duration.ofMillis(250);
     private static final long COPIED_PER_STEP = 200 * MIB;
@@ -67,6 +71,9 @@ final class BalancedCluster {
     final Map<Integer, Long> otherBytes = new TreeMap<>();
 
     final Set<Integer> silent = new TreeSet<>();
+
+    /** Brokers that are up, but whose replicas do not catch up. */
+    final Set<Integer> stuck = new TreeSet<>();
 
     /** While set, no replica catches up. */
     boolean stalled;
@@ -288,7 +295,34 @@ final class BalancedCluster {
         BrokerUsage.Disk disk =
                 new BrokerUsage.Disk(capacity(brokerId), freeBytes(brokerId, image), 0);
         return completedFuture(
-                new BrokerUsage(logBytes(brokerId, image), List.of(disk), 1_000, led));
+                new BrokerUsage(
+                        logBytes(brokerId, image),
+                        List.of(disk),
+                        1_000,
+                        led,
+                        copyLags(brokerId, image)));
+    }
+
+    /** A record is one byte here. */
+    private Map<TopicIdPartition, Long> copyLags(int leader, MetadataImage image) {
+        Map<TopicIdPartition, Long> lags = new HashMap<>();
+        for (PartitionMove move : MoveRules.inProgress(image)) {
+            TopicIdPartition id = move.partition();
+            PartitionImage partition = image.partition(id).orElseThrow();
+            if (partition.leader() == leader) {
+                lags.put(
+                        id,
+                        move.targets().stream()
+                                .filter(target -> !partition.isr().contains(target))
+                                .mapToLong(
+                                        target ->
+                                                size(id)
+                                                        - copies.getOrDefault(
+                                                                new Copy(id, target), 0L))
+                                .sum());
+            }
+        }
+        return lags;
     }
 
     /** Each leader adds at most one replica that has caught up to its ISR. */
@@ -305,6 +339,7 @@ final class BalancedCluster {
                             wanted.add(copy);
                             if (partition.hasLeader()
                                     && image.isActive(broker)
+                                    && !stuck.contains(broker)
                                     && (!partition.adding().contains(broker) || isCopied(copy))) {
                                 caughtUp = broker;
                             }

@@ -112,7 +112,8 @@ class BalancerSimulationTest {
                 .filter(id -> !cluster.image().isUp(id))
                 .forEach(cluster::start);
         cluster.command(Action.RESUME);
-        cluster.advance(Duration.ofMinutes(1));
+        // The targets of stalled moves are avoided for this long.
+        cluster.advance(CONFIG.moveTimeout().plusSeconds(10));
         cluster.balance();
 
         MetadataImage settled = cluster.image();

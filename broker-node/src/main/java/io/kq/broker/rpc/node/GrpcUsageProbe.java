@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import io.kq.broker.rpc.NodeChannels;
 import io.kq.broker.rpc.UnaryCall;
 import io.kq.broker.rpc.UuidBytes;
+import io.kq.internal.v1.CopyLag;
 import io.kq.internal.v1.DescribeUsageRequest;
 import io.kq.internal.v1.DescribeUsageResponse;
 import io.kq.internal.v1.TopicSizes;
@@ -13,9 +14,11 @@ import io.kq.metadata.balance.BrokerUsage;
 import io.kq.metadata.balancer.BalancerPorts;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /** Asks brokers for their disk use over their node ports. Any thread; never blocks. */
 public final class GrpcUsageProbe implements BalancerPorts.UsageProbe {
@@ -61,7 +64,14 @@ public final class GrpcUsageProbe implements BalancerPorts.UsageProbe {
                                                 disk.getReserveBytes()))
                         .toList(),
                 response.getReplicasMax(),
-                response.getTopicsList().stream().map(GrpcUsageProbe::sizes).toList());
+                response.getTopicsList().stream().map(GrpcUsageProbe::sizes).toList(),
+                response.getCopiesList().stream()
+                        .collect(Collectors.toMap(GrpcUsageProbe::partition, CopyLag::getLag)));
+    }
+
+    private static TopicIdPartition partition(CopyLag copy) {
+        return new TopicIdPartition(
+                UuidBytes.parse(copy.getTopicId(), "topic_id"), copy.getPartition());
     }
 
     private static BrokerUsage.TopicSizes sizes(TopicSizes topic) {

@@ -21,17 +21,23 @@ public final class UsageService extends UsageServiceImplBase {
 
     private final DiskUse disks;
     private final Supplier<Map<TopicIdPartition, Long>> leaderBytes;
+    private final Supplier<Map<TopicIdPartition, Long>> copyLags;
     private final int replicasMax;
 
     /**
      * Reports for this broker.
      *
      * @param leaderBytes the sizes of the logs that it leads; must not wait for a disk
+     * @param copyLags the records that each move of a partition that it leads has yet to copy
      */
     public UsageService(
-            DiskUse disks, Supplier<Map<TopicIdPartition, Long>> leaderBytes, int replicasMax) {
+            DiskUse disks,
+            Supplier<Map<TopicIdPartition, Long>> leaderBytes,
+            Supplier<Map<TopicIdPartition, Long>> copyLags,
+            int replicasMax) {
         this.disks = disks;
         this.leaderBytes = leaderBytes;
+        this.copyLags = copyLags;
         this.replicasMax = replicasMax;
     }
 
@@ -52,6 +58,13 @@ public final class UsageService extends UsageServiceImplBase {
                         .setReserveBytes(directory.reserveBytes());
             }
         }
+        copyLags.get()
+                .forEach(
+                        (partition, lag) ->
+                                usage.addCopiesBuilder()
+                                        .setTopicId(UuidBytes.of(partition.topicId()))
+                                        .setPartition(partition.partition())
+                                        .setLag(lag));
         if (request.getIncludePartitions()) {
             Map<UUID, TopicSizes.Builder> topics = new HashMap<>();
             leaderBytes

@@ -1,0 +1,123 @@
+package io.kq.metadata.controller;
+
+import static io.kq.metadata.controller.BalancedCluster.CONFIG;
+import static io.kq.metadata.controller.BalancedCluster.MIB;
+import static io.kq.metadata.controller.BalancedCluster.MOVE_TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.metadata.decision.BalanceOperation;
+import io.kq.metadata.decision.MetadataOperation.CreateTopic;
+import io.kq.metadata.record.PartitionMove;
+import io.kq.protocol.balance.BalanceCommand;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Moves that do not finish by themselves, against a real controller. */
+class StalledMovesTest {
+
+    private static final Duration SLACK = Duration.ofSeconds(10);
+
+    private final BalancedCluster cluster = new BalancedCluster(1, true);
+
+    private void start(int brokers, int partitions, long partitionBytes) {
+        IntStream.range(0, brokers).forEach(id -> cluster.add(id, ""));
+        cluster.create("t", partitions, 3, () -> partitionBytes);
+    }
+
+    private List<PartitionMove> addAndAwaitMoves(int broker) {
+        cluster.add(broker, "");
+        cluster.until("moves start", () -> !cluster.run().moves().isEmpty());
+        return cluster.run().moves();
+    }
+
+    @Test
+    void aLostBrokerIsRepairedAlthoughTheEmptiestBrokerCopiesNothing() {
+        start(4, 12, 500 * MIB);
+        cluster.stuck.add(4);
+        addAndAwaitMoves(4);
+
+        cluster.brokers.crash(0);
+
+        cluster.until("broker 0 is replaced", () -> cluster.replicaCounts().get(0) == 0);
+        assertThat(cluster.replicaCounts()).containsExactly(0, 12, 12, 12, 0);
+    }
+
+    @Test
+    void aStalledMoveIsRevertedAndItsTargetIsTriedAgainLater() {
+        start(3, 12, 500 * MIB);
+        cluster.stuck.add(3);
+        addAndAwaitMoves(3);
+
+        cluster.advance(MOVE_TIMEOUT.plus(SLACK));
+
+        assertThat(cluster.replicaCounts()).containsExactly(12, 12, 12, 0);
+        assertThat(cluster.status().notes())
+                .containsExactly(
+                        "No new replicas for balancer.move.timeout, because a copy made no"
+                                + " progress: broker 3.");
+        cluster.stuck.clear();
+        cluster.advance(MOVE_TIMEOUT);
+        cluster.balance();
+        assertThat(cluster.replicaCounts()).containsOnly(9);
+    }
+
+    @Test
+    void aCopyThatTakesLongerThanTheTimeoutButProgressesIsLeftAlone() {
+        long bytes = 160_000 * MIB;
+        IntStream.range(0, 4).forEach(id -> cluster.capacities.put(id, 100 * bytes));
+        start(3, 2, bytes);
+        List<PartitionMove> moves = addAndAwaitMoves(3);
+
+        cluster.advance(MOVE_TIMEOUT.plus(SLACK));
+
+        assertThat(cluster.run().moves()).isEqualTo(moves);
+        cluster.balance();
+        assertThat(cluster.copiedBytes).isEqualTo(bytes);
+    }
+
+    @Test
+    void stalledMovesThatCannotBeRevertedGiveUpTheirSlots() {
+        start(3, 12, 500 * MIB);
+        cluster.stalled = true;
+        List<PartitionMove> waiting = addAndAwaitMoves(3);
+        assertThat(waiting).hasSize(CONFIG.movesPerBrokerMax());
+        // The copies join the ISR, but a replica that both moves keep never does.
+        int kept =
+                IntStream.range(0, 3)
+                        .filter(id -> waiting.stream().allMatch(move -> move.after().contains(id)))
+                        .findFirst()
+                        .orElseThrow();
+        cluster.stuck.add(kept);
+        cluster.brokers.crash(kept);
+        cluster.start(kept);
+        cluster.stalled = false;
+        List<List<Integer>> elsewhere = Collections.nCopies(4, List.of((kept + 1) % 3));
+        cluster.create(
+                new CreateTopic("later", 0, 0, elsewhere, Map.of(), false, false), () -> MIB);
+        cluster.brokers.call(new BalanceOperation.Control(BalanceCommand.unpin("later")));
+
+        cluster.advance(MOVE_TIMEOUT.minus(SLACK));
+        assertThat(cluster.replicaCounts().get(3)).isEqualTo(waiting.size());
+        cluster.advance(SLACK.multipliedBy(3));
+
+        assertThat(cluster.run().moves()).containsAll(waiting);
+        assertThat(cluster.replicaCounts().get(3)).isGreaterThan(waiting.size());
+    }
+
+    @Test
+    void pinningATopicRevertsItsMoves() {
+        start(3, 12, 500 * MIB);
+        cluster.stalled = true;
+        addAndAwaitMoves(3);
+
+        int pinned = cluster.brokers.call(new BalanceOperation.Control(BalanceCommand.pin("t")));
+
+        assertThat(pinned).isEqualTo(12);
+        assertThat(cluster.replicaCounts()).containsExactly(12, 12, 12, 0);
+        assertThat(cluster.run().moves()).isEmpty();
+    }
+}
