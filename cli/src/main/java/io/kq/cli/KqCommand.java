@@ -90,7 +90,7 @@ public final class KqCommand {
             failure =
                     CommandFailure.local("OUT_OF_MEMORY", "the command ran out of heap memory", e)
                             .withDetail(String.valueOf(e.getMessage()))
-                            .next("increase the heap: KQ_CLI_OPTS=-Xmx1g kq ...");
+                            .next("increase the heap: KQ_CLI_OPTS=-Xmx4g kq ...");
         } catch (Throwable e) {
             failure = bug(e);
         }

@@ -69,7 +69,7 @@ class KqCommandTest {
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.err())
                 .startsWith("error: the command ran out of heap memory [OUT_OF_MEMORY]  Java heap")
-                .contains("  next: increase the heap: KQ_CLI_OPTS=-Xmx1g")
+                .contains("  next: increase the heap: KQ_CLI_OPTS=-Xmx4g")
                 .doesNotContain("\tat ");
     }
 

@@ -282,7 +282,7 @@ public interface KqAdmin extends AutoCloseable {
 
     /**
      * All that the cluster has agreed on at a moment, as a backup has it; consumer groups are to be
-     * asked for one by one. Refusal: QUORUM_LOST.
+     * asked for one by one. Refusals: QUORUM_LOST, LIMIT_EXCEEDED.
      */
     CompletableFuture<ClusterBackup> exportMetadata();
 

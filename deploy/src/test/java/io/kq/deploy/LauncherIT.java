@@ -178,6 +178,13 @@ class LauncherIT {
     }
 
     @Test
+    void commandsThatHoldAllPartitionsInMemoryMayUseALargerHeap() throws Exception {
+        assertThat(kq("cluster", "backup", "f").lines()).containsSubsequence("-Xmx256m", "-Xmx2g");
+        assertThat(kq("reassign", "--generate").lines()).containsSubsequence("-Xmx256m", "-Xmx2g");
+        assertThat(kq("topics", "--list").lines()).doesNotContain("-Xmx2g");
+    }
+
+    @Test
     void whatANodeWritesIsForItsOwnUser() throws Exception {
         Files.writeString(java17.resolve("bin/java"), "#!/usr/bin/env bash\numask\n");
 

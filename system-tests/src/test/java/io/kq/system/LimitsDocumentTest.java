@@ -60,6 +60,7 @@ class LimitsDocumentTest {
             Operations waiting for the=metadata.controller.ControllerTenure#QUEUE_MAX
             Responses kept=metadata.controller.RequestMemory#REPLY_BYTES_MAX
             Backup file=protocol.backup.BackupFile#BYTES_MAX
+            Metadata export=client.rpc.UnaryCalls#LARGE_RESPONSE_BYTES_MAX
             Concurrent calls=broker.rpc.EventLoops#CALLS_PER_CONNECTION_MAX
             gRPC headers=broker.rpc.EventLoops#METADATA_BYTES_MAX
             Partitions in a fetch=broker.fetch.PartitionReads#SUBSCRIPTIONS_MAX

@@ -14,6 +14,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -26,6 +27,9 @@ import java.util.stream.Collectors;
  */
 final class LeaderElections {
 
+    /** Keeps a request and its results below the message limit, whatever the topics' names. */
+    private static final int PARTITIONS_PER_CALL = 5_000;
+
     private final Session session;
 
     LeaderElections(Session session) {
@@ -35,7 +39,7 @@ final class LeaderElections {
     /** Empty: all partitions. */
     void preferred(List<TopicPartition> partitions) {
         List<ElectionOutcome> outcomes =
-                session.await(session.admin().electLeaders(false, partitions));
+                partitions.isEmpty() ? electAllPreferred() : elect(false, partitions);
         if (outcomes.isEmpty()) {
             session.notice("Every partition is led by its preferred leader.");
         }
@@ -75,10 +79,54 @@ final class LeaderElections {
                         + PartitionLookup.names(leaderless.keySet())
                         + " and lose those records?",
                 "No leader was elected.");
-        report(
-                "UNCLEAN",
-                session.await(
-                        session.admin().electLeaders(true, List.copyOf(leaderless.keySet()))));
+        report("UNCLEAN", elect(true, List.copyOf(leaderless.keySet())));
+    }
+
+    private List<ElectionOutcome> electAllPreferred() {
+        try {
+            return session.await(session.admin().electLeaders(false, List.of()));
+        } catch (RejectedException e) {
+            if (e.code() != ErrorCode.MESSAGE_TOO_LARGE) {
+                throw e;
+            }
+        }
+        session.notice(
+                "The election ran, but its results do not fit in one response. Repeating it for the"
+                    + " partitions that still need it.");
+        SortedMap<TopicPartition, PartitionDescription> displaced =
+                PartitionLookup.describeAll(
+                        session, partition -> partition.leader() != partition.replicas().get(0));
+        return elect(false, List.copyOf(displaced.keySet()));
+    }
+
+    /** If a later request fails, the results so far are kept: they may report lost records. */
+    private List<ElectionOutcome> elect(boolean unclean, List<TopicPartition> partitions) {
+        List<ElectionOutcome> outcomes = new ArrayList<>();
+        for (int from = 0; from < partitions.size(); from += PARTITIONS_PER_CALL) {
+            List<TopicPartition> some =
+                    partitions.subList(
+                            from, Math.min(partitions.size(), from + PARTITIONS_PER_CALL));
+            try {
+                outcomes.addAll(session.await(session.admin().electLeaders(unclean, some)));
+            } catch (RejectedException e) {
+                if (from == 0) {
+                    throw e;
+                }
+                partitions
+                        .subList(from, partitions.size())
+                        .forEach(
+                                id ->
+                                        outcomes.add(
+                                                new ElectionOutcome(
+                                                        id,
+                                                        false,
+                                                        -1,
+                                                        Optional.empty(),
+                                                        Optional.of(e))));
+                break;
+            }
+        }
+        return outcomes;
     }
 
     private void announce(SortedMap<TopicPartition, PartitionDescription> leaderless) {

@@ -10,7 +10,9 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -49,14 +51,12 @@ public final class PartitionLookup {
     static SortedMap<TopicPartition, PartitionDescription> describe(
             Session session, Collection<TopicPartition> named) {
         SortedMap<TopicPartition, PartitionDescription> found = new TreeMap<>();
-        for (String name : named.stream().map(TopicPartition::topic).distinct().toList()) {
-            TopicDescription topic = topic(session, name);
-            for (TopicPartition each : named) {
-                if (each.topic().equals(name)) {
-                    existing(name, each.partition(), topic.partitions().size());
-                    found.put(each, topic.partitions().get(each.partition()));
-                }
-            }
+        Map<String, TopicDescription> topics = new HashMap<>();
+        for (TopicPartition each : named) {
+            List<PartitionDescription> partitions =
+                    topics.computeIfAbsent(each.topic(), name -> topic(session, name)).partitions();
+            existing(each.topic(), each.partition(), partitions.size());
+            found.put(each, partitions.get(each.partition()));
         }
         return found;
     }

@@ -25,6 +25,9 @@ final class ReassignmentStatus {
     /** Some may be done between the look and the call; then one looks again. */
     private static final int CANCEL_TRIES = 5;
 
+    /** The most that the controller takes in one request. */
+    private static final int CANCELLATIONS_PER_CALL = 5_000;
+
     private final Session session;
 
     ReassignmentStatus(Session session) {
@@ -174,21 +177,36 @@ final class ReassignmentStatus {
         }
         named.topics.forEach(topic -> PartitionLookup.topic(session, topic));
         Set<TopicPartition> ofFile = byFile ? named.named().keySet() : Set.of();
+        Set<TopicPartition> cancelled = new TreeSet<>();
         for (int tries = 1; ; tries++) {
             Set<TopicPartition> active = new TreeSet<>();
             session.await(session.admin().listReassignments()).stream()
                     .map(ReassignmentDescription::partition)
                     .filter(id -> all || ofFile.contains(id) || named.includes(id))
                     .forEach(active::add);
-            if (active.isEmpty() || cancelAll(active, tries)) {
-                print(active);
+            if (cancelAll(List.copyOf(active), cancelled, tries)) {
+                print(cancelled);
                 return;
             }
         }
     }
 
+    /** Adds to {@code cancelled}. False: one of them was done meanwhile, and some are left. */
+    private boolean cancelAll(
+            List<TopicPartition> active, Set<TopicPartition> cancelled, int tries) {
+        for (int from = 0; from < active.size(); from += CANCELLATIONS_PER_CALL) {
+            List<TopicPartition> some =
+                    active.subList(from, Math.min(active.size(), from + CANCELLATIONS_PER_CALL));
+            if (!cancelAtomically(some, tries)) {
+                return false;
+            }
+            cancelled.addAll(some);
+        }
+        return true;
+    }
+
     /** False: one of them was done meanwhile, and none was cancelled. */
-    private boolean cancelAll(Set<TopicPartition> active, int tries) {
+    private boolean cancelAtomically(List<TopicPartition> active, int tries) {
         Map<TopicPartition, Optional<List<Integer>>> cancellations = new TreeMap<>();
         active.forEach(id -> cancellations.put(id, Optional.empty()));
         try {

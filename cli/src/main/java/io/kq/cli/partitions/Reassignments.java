@@ -206,12 +206,15 @@ public final class Reassignments {
             SortedMap<TopicPartition, List<Integer>> changes) {
         for (BrokerDescription broker :
                 session.await(session.admin().describeCluster()).brokers()) {
+            if (broker.state() == NodeState.UP) {
+                continue;
+            }
             List<TopicPartition> waiting =
                     changes.entrySet().stream()
                             .filter(change -> change.getValue().contains(broker.id()))
                             .map(Map.Entry::getKey)
                             .toList();
-            if (broker.state() != NodeState.UP && !waiting.isEmpty()) {
+            if (!waiting.isEmpty()) {
                 session.notice(
                         "WARNING: broker "
                                 + broker.id()

@@ -274,6 +274,9 @@ public final class Session implements AutoCloseable {
             if (e.getCause() instanceof RejectedException rejected) {
                 throw rejected;
             }
+            if (e.getCause() instanceof OutOfMemoryError exhausted) {
+                throw exhausted;
+            }
             throw new IllegalStateException("a request failed unexpectedly", e.getCause());
         } catch (InterruptedException e) {
             throw CommandFailure.local("INTERRUPTED", "interrupted", e);

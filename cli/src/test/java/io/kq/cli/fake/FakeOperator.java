@@ -60,6 +60,7 @@ public final class FakeOperator {
 
     private int remainingLeaders;
     private boolean neededByWrites;
+    private boolean tooManyElectionResults;
 
     FakeOperator(FakeCluster cluster) {
         this.cluster = cluster;
@@ -95,6 +96,11 @@ public final class FakeOperator {
     /** The next election comes to this. */
     public void electionComesTo(ElectionOutcome outcome) {
         elections.add(outcome);
+    }
+
+    /** The results of an election for all partitions do not fit in a message. */
+    public void hasTooManyElectionResults() {
+        tooManyElectionResults = true;
     }
 
     /** A plan has this. */
@@ -229,6 +235,9 @@ public final class FakeOperator {
 
     List<ElectionOutcome> electLeaders(boolean unclean, List<TopicPartition> partitions) {
         asked.add("elect " + (unclean ? "unclean " : "preferred ") + partitions);
+        if (partitions.isEmpty() && tooManyElectionResults) {
+            throw new RejectedException(ErrorCode.MESSAGE_TOO_LARGE, "exceeds maximum size");
+        }
         return List.copyOf(elections);
     }
 

@@ -224,4 +224,26 @@ class LeadersCommandTest {
                             + " 1 cannot lead t-0\"}}]}\n");
         assertThat(run.exitCode()).isEqualTo(4);
     }
+
+    @Test
+    void electsByNameWhenTheResultsForAllPartitionsDoNotFitInOneResponse() {
+        losesLeader();
+        cluster.operator().hasTooManyElectionResults();
+
+        CommandRun run = run("leaders --elect --election-type preferred --all-topic-partitions");
+
+        assertThat(run.exitCode()).isZero();
+        assertThat(cluster.operator().asked())
+                .containsExactly("elect preferred []", "elect preferred [t-1]");
+    }
+
+    @Test
+    void electsManyNamedPartitionsInSeveralRequests() {
+        cluster.addTopic("wide", 5_001);
+
+        assertThat(run("leaders --elect --election-type preferred --topic wide").exitCode())
+                .isZero();
+
+        assertThat(cluster.operator().asked()).hasSize(2).endsWith("elect preferred [wide-5000]");
+    }
 }

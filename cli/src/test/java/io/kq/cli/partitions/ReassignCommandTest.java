@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -342,5 +343,21 @@ class ReassignCommandTest {
         assertThat(throttled.exitCode()).isEqualTo(1);
         assertThat(throttled.err()).contains("[UNSUPPORTED]");
         assertThat(cluster.operator().asked()).isEmpty();
+    }
+
+    @Test
+    void cancelsMoreReassignmentsThanOneRequestTakes() {
+        cluster.addTopic("wide", 5_001);
+        cluster.operator()
+                .isUnderWay(
+                        IntStream.range(0, 5_001)
+                                .mapToObj(i -> moving(new TopicPartition("wide", i)))
+                                .toArray(ReassignmentDescription[]::new));
+
+        assertThat(run("--cancel --all").out()).endsWith(" and 4901 more\n");
+
+        assertThat(cluster.operator().asked())
+                .hasSize(2)
+                .endsWith("replicas {wide-5000=Optional.empty}");
     }
 }

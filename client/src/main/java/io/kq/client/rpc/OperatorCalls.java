@@ -223,7 +223,11 @@ public final class OperatorCalls {
                         .setSpread(wish.spread())
                         .setReplicationFactor(wish.replicationFactor())
                         .build();
-        return calls.call(PartitionServiceGrpc.getPlanReassignmentsMethod(), request)
+        return calls.callLarge(
+                        PartitionServiceGrpc.getPlanReassignmentsMethod(),
+                        request,
+                        "The reassignment plan",
+                        "plan some topics at a time")
                 .thenApply(response -> OperatorMapping.plan(response.getReassignmentsList()));
     }
 
@@ -269,9 +273,11 @@ public final class OperatorCalls {
 
     /** What {@code KqAdmin.exportMetadata} says. */
     public CompletableFuture<ClusterBackup> exportMetadata() {
-        return calls.call(
+        return calls.callLarge(
                         ClusterServiceGrpc.getExportMetadataMethod(),
-                        ExportMetadataRequest.newBuilder().setIncludeCredentials(true).build())
+                        ExportMetadataRequest.newBuilder().setIncludeCredentials(true).build(),
+                        "The metadata backup",
+                        "stop a voter and run kq server backup on it")
                 .thenApply(response -> BackupText.parse(response.getBackup()));
     }
 

@@ -13,6 +13,7 @@ import io.kq.client.metadata.Patience;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -61,8 +62,10 @@ final class UnaryCall<Q, A> {
     /** Whether older nodes lack the method. */
     private boolean isNewer;
 
-    /** Attempts of the present round that found a server without the method. */
-    private int unimplemented;
+    private CallOptions baseOptions = CallOptions.DEFAULT;
+
+    /** The addresses of the present round whose server lacks the method. */
+    private final List<NodeAddress> unimplemented = new ArrayList<>();
 
     /**
      * Time of attempts that say nothing of whether a node is there, and so are no search: it was
@@ -86,6 +89,10 @@ final class UnaryCall<Q, A> {
 
     void failFastIfUnimplemented() {
         isNewer = true;
+    }
+
+    void acceptResponseBytes(int bytesMax) {
+        baseOptions = baseOptions.withMaxInboundMessageSize(bytesMax);
     }
 
     void start() {
@@ -114,7 +121,7 @@ final class UnaryCall<Q, A> {
     private void newRound() {
         round = calls.addresses();
         next = 0;
-        unimplemented = 0;
+        unimplemented.clear();
         send();
     }
 
@@ -160,7 +167,7 @@ final class UnaryCall<Q, A> {
         NodeAddress address = round.get(next++);
         ManagedChannel channel = calls.channels().channel(address);
         CallOptions options =
-                CallOptions.DEFAULT.withDeadlineAfter(attemptMax().toNanos(), TimeUnit.NANOSECONDS);
+                baseOptions.withDeadlineAfter(attemptMax().toNanos(), TimeUnit.NANOSECONDS);
         ClientCall<Q, A> call = channel.newCall(method, options);
         Attempt listener = new Attempt(address, channel, call);
         call.start(listener, calls.headers(address, requestId));
@@ -180,18 +187,10 @@ final class UnaryCall<Q, A> {
         calls.channels().discard(address, channel);
         failures.failed(address, failure.rejection().getMessage());
         if (failure.rejection().getMessage().equals(CallFailure.NOT_KQ)) {
-            unimplemented++;
+            unimplemented.add(address);
         }
-        if (isNewer && unimplemented == round.size()) {
-            result.completeExceptionally(
-                    new RejectedException(
-                            ErrorCode.UPGRADE_NEEDED,
-                            "The server at "
-                                    + address
-                                    + " does not have "
-                                    + method.getBareMethodName()
-                                    + ": it is an older version of kq, or not a client port of"
-                                    + " kq."));
+        if (isNewer && unimplemented.size() == round.size()) {
+            result.completeExceptionally(upgradeNeeded());
         } else if (next < round.size() && !left().isNegative()) {
             send();
         } else if (refusal == null) {
@@ -201,10 +200,23 @@ final class UnaryCall<Q, A> {
         }
     }
 
+    private RejectedException upgradeNeeded() {
+        return new RejectedException(
+                ErrorCode.UPGRADE_NEEDED,
+                "The server at "
+                        + unimplemented.get(unimplemented.size() - 1)
+                        + " does not have "
+                        + method.getBareMethodName()
+                        + ": it is an older version of kq, or not a client port of kq.");
+    }
+
     private void searchAgain() {
         boolean over = emptyRounds == SEARCH_PAUSES.size();
         if (over || SEARCH_PAUSES.get(emptyRounds).compareTo(searchLeft()) >= 0) {
-            result.completeExceptionally(failures.unreachable(elapsed(), !maybeDone));
+            // Addresses that are down say nothing about the version, but those that answered do.
+            boolean older = isNewer && !maybeDone && !unimplemented.isEmpty();
+            result.completeExceptionally(
+                    older ? upgradeNeeded() : failures.unreachable(elapsed(), !maybeDone));
             return;
         }
         later(SEARCH_PAUSES.get(emptyRounds), this::newRound);

@@ -3,7 +3,10 @@ package io.kq.client.rpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.kq.client.metadata.NodeAddress;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.CallHeaders;
+import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.runtime.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * answered or its time is up; mutations therefore carry a request id. Any thread.
  */
 public final class UnaryCalls {
+
+    /** A million partitions fit, in any number of topics with names of ordinary length. */
+    private static final int LARGE_RESPONSE_BYTES_MAX = 256 << 20;
 
     private final ClientLoop loop;
     private final NodeChannels channels;
@@ -68,6 +74,36 @@ public final class UnaryCalls {
         call.failFastIfUnimplemented();
         loop.run(call.step(call::start));
         return loop.awaited(call.result());
+    }
+
+    /**
+     * The same for a read whose response grows with the cluster. If it is too large, the call fails
+     * with LIMIT_EXCEEDED.
+     *
+     * @param what names the response in that error
+     * @param alternative tells the user what to do instead
+     */
+    <Q, A> CompletableFuture<A> callLarge(
+            MethodDescriptor<Q, A> method, Q request, String what, String alternative) {
+        UnaryCall<Q, A> call = new UnaryCall<>(this, method, request, "");
+        call.acceptResponseBytes(LARGE_RESPONSE_BYTES_MAX);
+        loop.run(call.step(call::start));
+        String tooLarge =
+                what
+                        + " exceeds the limit of "
+                        + (LARGE_RESPONSE_BYTES_MAX >> 20)
+                        + " MiB; "
+                        + alternative
+                        + ".";
+        return loop.awaited(call.result())
+                .exceptionallyCompose(
+                        failure ->
+                                CompletableFuture.failedFuture(
+                                        RejectionCodec.fromThrowable(failure).code()
+                                                        == ErrorCode.MESSAGE_TOO_LARGE
+                                                ? new RejectedException(
+                                                        ErrorCode.LIMIT_EXCEEDED, tooLarge)
+                                                : failure));
     }
 
     ClientLoop loop() {
