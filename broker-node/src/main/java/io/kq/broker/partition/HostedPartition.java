@@ -276,9 +276,11 @@ final class HostedPartition {
     /**
      * Leads from {@code leaderEpoch} on; in the epoch it leads already, takes the ISR. Not yet
      * while the log is being cut: to be asked again after that.
+     *
+     * @param uncleanEpoch of the partition's last unclean election, -1: none
      */
-    void lead(int leaderEpoch, IsrView isr, RejectedException superseded) {
-        if (log == null || !endsFollowing(leaderEpoch)) {
+    void lead(int leaderEpoch, int uncleanEpoch, IsrView isr, RejectedException superseded) {
+        if (log == null || !endsFollowing(leaderEpoch, uncleanEpoch)) {
             return;
         }
         PartitionLog opened = log;
@@ -288,7 +290,7 @@ final class HostedPartition {
             current = null;
         }
         if (current == null) {
-            current = elected(opened, leaderEpoch, isr);
+            current = elected(opened, leaderEpoch, uncleanEpoch, isr);
             LOGGER.info(
                     "Became leader partition={} leaderEpoch={} logEndOffset={}",
                     name,
@@ -301,12 +303,12 @@ final class HostedPartition {
     }
 
     /** False while the follower's files are being changed. */
-    private boolean endsFollowing(int leaderEpoch) {
+    private boolean endsFollowing(int leaderEpoch, int uncleanEpoch) {
         PartitionFollower following = follower;
         if (following == null) {
             return true;
         }
-        following.follow(new FollowedLeader(FollowedLeader.NOBODY, leaderEpoch, -1));
+        following.follow(new FollowedLeader(FollowedLeader.NOBODY, leaderEpoch, uncleanEpoch));
         if (following.isCutting()) {
             return false;
         }
@@ -372,7 +374,7 @@ final class HostedPartition {
         return Optional.ofNullable(following == null ? log : following.log());
     }
 
-    private PartitionLeader elected(PartitionLog opened, int leaderEpoch, IsrView isr) {
+    private PartitionLeader elected(PartitionLog opened, int leaderEpoch, int uncleanEpoch, IsrView isr) {
         if (isr.replicas().size() == 1 && !compacted) {
             DisplacedRecords.restore(opened, leaderEpoch, around.clock().epochMillis());
         }
@@ -383,7 +385,7 @@ final class HostedPartition {
                 LeaderState.elected(
                         term,
                         Math.max(opened.durableEndOffset(), opened.logStartOffset()),
-                        Math.max(watermark.offset(), opened.logStartOffset()),
+                        watermark.asLeader(leaderEpoch, uncleanEpoch, opened.logStartOffset()),
                         isr,
                         around.clock().nanoTime());
         return new PartitionLeader(

@@ -63,18 +63,22 @@ final class Roles {
             here.follow(leaderIn(partition), files, elsewhere);
         } else {
             IsrView isr = IsrViews.of(topic, partition, word.image());
-            here.lead(partition.leaderEpoch(), isr, elsewhere);
+            here.lead(partition.leaderEpoch(), uncleanEpoch(partition), isr, elsewhere);
         }
         here.controllerReach(word.controllerLost());
         return true;
     }
 
     private static FollowedLeader leaderIn(PartitionImage partition) {
-        int unclean = partition.uncleanElectionEpoch();
         return new FollowedLeader(
                 partition.hasLeader() ? partition.leader() : FollowedLeader.NOBODY,
                 partition.leaderEpoch(),
-                unclean == 0 ? -1 : unclean);
+                uncleanEpoch(partition));
+    }
+
+    private static int uncleanEpoch(PartitionImage partition) {
+        int epoch = partition.uncleanElectionEpoch();
+        return epoch == 0 ? -1 : epoch;
     }
 
     /** What it was the last to have stays as it is: others have to do without it before. */

@@ -122,7 +122,12 @@ public final class HandMadeMetadata implements MetadataSource {
     /** The same, with members of the ISR. */
     public void lead(
             String name, int index, int leader, List<Integer> replicas, List<Integer> isr) {
-        partition(name, index, leader, replicas, isr, 1);
+        partition(name, index, leader, replicas, isr, 1, false);
+    }
+
+    /** An unclean election of {@code leader}, which becomes the only member of the ISR. */
+    public void leadUncleanly(String name, int index, int leader, List<Integer> replicas) {
+        partition(name, index, leader, replicas, List.of(leader), 1, true);
     }
 
     /** The partition's only replica is being moved from one broker to another. */
@@ -149,7 +154,7 @@ public final class HandMadeMetadata implements MetadataSource {
     /** Another ISR in the same leader epoch. */
     public void isr(String name, int index, List<Integer> isr) {
         PartitionImage old = image.topic(name).orElseThrow().partitions().get(index);
-        partition(name, index, old.leader(), old.replicas(), isr, 0);
+        partition(name, index, old.leader(), old.replicas(), isr, 0, false);
     }
 
     private void partition(
@@ -158,7 +163,8 @@ public final class HandMadeMetadata implements MetadataSource {
             int leader,
             List<Integer> replicas,
             List<Integer> isr,
-            int epochs) {
+            int epochs,
+            boolean unclean) {
         change(
                 i -> {
                     TopicImage topic = i.topic(name).orElseThrow();
@@ -172,7 +178,7 @@ public final class HandMadeMetadata implements MetadataSource {
                                     List.of(),
                                     leader,
                                     old.leaderEpoch() + epochs,
-                                    old.partitionEpoch() + 1));
+                                    old.partitionEpoch() + 1, List.of(), List.of(), List.of(), unclean ? old.leaderEpoch() + epochs : old.uncleanElectionEpoch()));
                     TopicImage changed =
                             new TopicImage(topic.id(), name, partitions, topic.configs(), false, 0);
                     return with(i, i.brokers(), i.topics().plus(name, changed));

@@ -274,6 +274,31 @@ class ReadRoutingTest {
     }
 
     @Test
+    void aLeaderElectedAfterAnUncleanElectionServesNothingThatItKnewBeforeIt() {
+        leader.push(10);
+        metadata.leadUncleanly("t", 0, 3, ALL);
+        metadata.lead("t", 0, 1, ALL);
+        settle();
+
+        ReadReplica replica = (ReadReplica) route(ANYWHERE);
+        assertThat(replica.reads().highWatermark()).isZero();
+        assertThat(refusal(replica.reads()::latestOffset).code())
+                .isEqualTo(ErrorCode.OFFSET_NOT_AVAILABLE);
+    }
+
+    @Test
+    void theWinnerOfAnUncleanElectionKeepsItsHighWatermarkAlsoInLaterEpochs() {
+        leader.push(10);
+        metadata.leadUncleanly("t", 0, 1, ALL);
+        settle();
+        assertThat(((ReadReplica) route(ANYWHERE)).reads().latestOffset()).isEqualTo(10);
+
+        metadata.lead("t", 0, 1, ALL);
+        settle();
+        assertThat(((ReadReplica) route(ANYWHERE)).reads().latestOffset()).isEqualTo(10);
+    }
+
+    @Test
     void aNodeWithoutAReplicaNamesTheOthersInSyncFirst() {
         metadata.lead("t", 1, 2, List.of(2, 4, 3), List.of(2, 3));
         assertThat(((RemoteLeader) routing.route("t", 1, null, ANYWHERE)).standIns()).isEmpty();

@@ -194,7 +194,7 @@ public final class Replica {
                         LeaderState.elected(
                                 term,
                                 Math.max(log.durableEnd(), log.start()),
-                                knownWatermark,
+                                knownWatermark().asLeader(shown.leaderEpoch(), uncleanEpoch(shown), log.start()),
                                 view.isr(),
                                 ports.nowNanos()));
         ports.began(this);

@@ -1,6 +1,7 @@
 package io.kq.broker.partition.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.kq.runtime.Seeds;
 import java.util.EnumMap;
@@ -8,6 +9,8 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The deciding code of replication (leader, follower, controller) through schedules of crashes,
@@ -52,6 +55,20 @@ class ReplicationSimulationTest {
             Schedules.run(seed, Rules.STANDARD, focus, seen);
         }
         assertThat(seen).containsKey(Sometimes.LED_BY_AN_AUTOMATIC_UNCLEAN_ELECTION);
+    }
+
+    /**
+     * Seeds that have broken R6 and R7: a log comparison elected a replica that had followed nobody
+     * since an unclean election. Schedules shift with the controller's decisions, so {@code
+     * ReadRoutingTest} pins the rule itself.
+     */
+    @ParameterizedTest
+    @ValueSource(longs = {1142, 1328, 1515})
+    void aLaterLeaderDropsItsHighWatermarkFromBeforeAnUncleanElection(long seed) {
+        Set<Fault> focus =
+                EnumSet.of(Fault.UNCLEAN_ELECTION, Fault.KILL, Fault.ISOLATE, Fault.SLOW_NETWORK);
+
+        assertThatNoException().isThrownBy(() -> Schedules.run(seed, Rules.STANDARD, focus, new EnumMap<>(Sometimes.class)));
     }
 
     @Test

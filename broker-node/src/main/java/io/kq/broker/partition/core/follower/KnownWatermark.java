@@ -10,6 +10,19 @@ package io.kq.broker.partition.core.follower;
  */
 public record KnownWatermark(long offset, int epoch, long told) {
 
+    /**
+     * The high watermark that this replica starts from as the leader of {@code leaderEpoch} (rule
+     * 15). The winner of an unclean election defines what is committed from then on. A later leader
+     * that has not heard from that one may still have records that the election discarded, and it
+     * must commit them again before consumers see them.
+     *
+     * @param uncleanEpoch of the partition's last unclean election, -1: none
+     */
+    public long asLeader(int leaderEpoch, int uncleanEpoch, long logStart) {
+        KnownWatermark valid = leaderEpoch == uncleanEpoch ? this : after(uncleanEpoch, logStart);
+        return Math.max(valid.offset(), logStart);
+    }
+
     /** Told by a leader of {@code leaderEpoch} to a follower whose log ends at {@code logEnd}. */
     KnownWatermark raised(long leaderHighWatermark, int leaderEpoch, long logEnd) {
         long most = Math.max(told, leaderHighWatermark);
