@@ -374,7 +374,8 @@ final class HostedPartition {
         return Optional.ofNullable(following == null ? log : following.log());
     }
 
-    private PartitionLeader elected(PartitionLog opened, int leaderEpoch, int uncleanEpoch, IsrView isr) {
+    private PartitionLeader elected(
+            PartitionLog opened, int leaderEpoch, int uncleanEpoch, IsrView isr) {
         if (isr.replicas().size() == 1 && !compacted) {
             DisplacedRecords.restore(opened, leaderEpoch, around.clock().epochMillis());
         }

@@ -178,7 +178,13 @@ public final class HandMadeMetadata implements MetadataSource {
                                     List.of(),
                                     leader,
                                     old.leaderEpoch() + epochs,
-                                    old.partitionEpoch() + 1, List.of(), List.of(), List.of(), unclean ? old.leaderEpoch() + epochs : old.uncleanElectionEpoch()));
+                                    old.partitionEpoch() + 1,
+                                    List.of(),
+                                    List.of(),
+                                    List.of(),
+                                    unclean
+                                            ? old.leaderEpoch() + epochs
+                                            : old.uncleanElectionEpoch()));
                     TopicImage changed =
                             new TopicImage(topic.id(), name, partitions, topic.configs(), false, 0);
                     return with(i, i.brokers(), i.topics().plus(name, changed));

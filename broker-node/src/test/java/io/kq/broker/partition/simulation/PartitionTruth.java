@@ -180,7 +180,12 @@ final class PartitionTruth {
             }
         }
         acknowledgedDeletion = Math.min(acknowledgedDeletion, deleted);
-        if (kept < committed.end() || resetting) {
+        // A deletion that an unclean election undid returns with a log that has it. That may skip
+        // offsets, but it excuses the loss of no record written since that election.
+        ReplicaLog elected = disks.log(now.leader(), partition);
+        boolean skips = elected != null && elected.start() > committed.end();
+        boolean deletesAgain = skips && committed.lastEpoch() < uncleanEpoch;
+        if (kept < committed.end() || resetting || deletesAgain) {
             uncleanEpoch = now.leaderEpoch();
             resetting = true;
         }

@@ -194,7 +194,11 @@ public final class Replica {
                         LeaderState.elected(
                                 term,
                                 Math.max(log.durableEnd(), log.start()),
-                                knownWatermark().asLeader(shown.leaderEpoch(), uncleanEpoch(shown), log.start()),
+                                knownWatermark()
+                                        .asLeader(
+                                                shown.leaderEpoch(),
+                                                uncleanEpoch(shown),
+                                                log.start()),
                                 view.isr(),
                                 ports.nowNanos()));
         ports.began(this);

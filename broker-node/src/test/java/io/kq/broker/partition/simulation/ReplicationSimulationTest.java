@@ -63,12 +63,19 @@ class ReplicationSimulationTest {
      * ReadRoutingTest} pins the rule itself.
      */
     @ParameterizedTest
-    @ValueSource(longs = {1142, 1328, 1515})
-    void aLaterLeaderDropsItsHighWatermarkFromBeforeAnUncleanElection(long seed) {
+    @ValueSource(longs = {1142, 1328, 1515, 1827})
+    void holdsItsInvariantsWhenALogFromBeforeAnUncleanElectionLeadsAgain(long seed) {
         Set<Fault> focus =
                 EnumSet.of(Fault.UNCLEAN_ELECTION, Fault.KILL, Fault.ISOLATE, Fault.SLOW_NETWORK);
 
-        assertThatNoException().isThrownBy(() -> Schedules.run(seed, Rules.STANDARD, focus, new EnumMap<>(Sometimes.class)));
+        assertThatNoException()
+                .isThrownBy(
+                        () ->
+                                Schedules.run(
+                                        seed,
+                                        Rules.STANDARD,
+                                        focus,
+                                        new EnumMap<>(Sometimes.class)));
     }
 
     @Test
