@@ -41,7 +41,17 @@ final class ConsumerClient implements KqConsumer {
     /** Counts the polls: each ends the views of the one before. */
     private long polls;
 
-    ConsumerClient(ClientConfig client, ConsumerConfig config) {
+    /** A consumer without a group, which can start to read while there is no metadata quorum. */
+    static ConsumerClient standalone(ClientConfig client, ConsumerConfig config) {
+        return new ConsumerClient(client, config, true);
+    }
+
+    /** A member commits the offsets that it looks up, so a stale one would rewind its group. */
+    static ConsumerClient ofGroupMember(ClientConfig client, ConsumerConfig config) {
+        return new ConsumerClient(client, config, false);
+    }
+
+    private ConsumerClient(ClientConfig client, ConsumerConfig config, boolean allowsStaleOffsets) {
         FetchSettings settings =
                 new FetchSettings(
                         config.partitionBytesMax(),
@@ -55,7 +65,8 @@ final class ConsumerClient implements KqConsumer {
                         config.rack());
         cluster = new ClusterAccess(() -> ClientLoop.ofReader(this::onBug), client);
         boolean readCommitted = config.isolation() == ConsumerConfig.Isolation.READ_COMMITTED;
-        OffsetCalls offsets = new OffsetCalls(cluster.unary()).allowingStale();
+        OffsetCalls fromLeaders = new OffsetCalls(cluster.unary());
+        OffsetCalls offsets = allowsStaleOffsets ? fromLeaders.allowingStale() : fromLeaders;
         lookup = readCommitted ? offsets.readCommitted() : offsets;
         poller =
                 new RecordPoller(

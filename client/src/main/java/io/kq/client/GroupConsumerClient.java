@@ -72,7 +72,7 @@ final class GroupConsumerClient implements KqGroupConsumer {
     GroupConsumerClient(ClientConfig client, ConsumerConfig config, GroupConfig group) {
         this.config = config;
         this.group = group;
-        this.reader = new ConsumerClient(client, config);
+        this.reader = ConsumerClient.ofGroupMember(client, config);
         ClusterAccess cluster = reader.cluster();
         this.session =
                 new GroupSession(

@@ -14,7 +14,7 @@ public interface KqConsumer extends KqReader {
      * @throws RejectedException INVALID_ARGUMENT if an address is malformed
      */
     static KqConsumer open(ClientConfig client, ConsumerConfig config) {
-        return new ConsumerClient(client, config);
+        return ConsumerClient.standalone(client, config);
     }
 
     /**

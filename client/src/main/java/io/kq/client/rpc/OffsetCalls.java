@@ -93,7 +93,7 @@ public final class OffsetCalls implements OffsetLookup {
                             request.addQueries(
                                     AdminMapping.toProto(query).toBuilder()
                                             .setIsolation(isolation)
-                                            .setForbidStale(!allowsStale)
+                                            .setAllowStale(allowsStale)
                                             .setSkipTrailingMarkers(skipsMarkers)));
             var unused =
                     calls.call(LogServiceGrpc.getListOffsetsMethod(), request.build())

@@ -59,6 +59,7 @@ public final class FakeNode {
     private volatile int breakAfterBatches = Integer.MAX_VALUE;
     private volatile int messageBytesMax = 1 << 20;
     private volatile boolean mute;
+    private volatile boolean stale;
 
     FakeNode(FakeCluster cluster, int id) {
         this.cluster = cluster;
@@ -95,6 +96,11 @@ public final class FakeNode {
     /** It takes the question for its topics and never answers. */
     public void setMute(boolean mute) {
         this.mute = mute;
+    }
+
+    /** It answers only those offset queries that allow a stale replica. */
+    public void setStale(boolean stale) {
+        this.stale = stale;
     }
 
     boolean isMute() {
@@ -247,6 +253,9 @@ public final class FakeNode {
                     String refusal = offsetRefusals.poll();
                     if (refusal != null) {
                         throw new RejectedException(ErrorCode.valueOf(refusal), "not now");
+                    }
+                    if (stale && !query.getAllowStale()) {
+                        throw new RejectedException(ErrorCode.NO_LEADER, "only a stale replica");
                     }
                     answer.setOffset(query.hasEarliest() ? log.startOffset() : log.endOffset());
                 } catch (RejectedException refused) {

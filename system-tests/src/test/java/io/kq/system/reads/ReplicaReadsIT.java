@@ -265,26 +265,26 @@ class ReplicaReadsIT {
         return file.toString().matches(".*/partitions/[^/]*/\\d+\\.log");
     }
 
-    private OffsetAnswer latest(int partition, boolean forbidStale) {
+    private OffsetAnswer latest(int partition, boolean allowStale) {
         OffsetQuery.Builder query =
                 OffsetQuery.newBuilder()
                         .setTopic("last")
                         .setPartition(partition)
                         .setLatest(true)
-                        .setForbidStale(forbidStale);
+                        .setAllowStale(allowStale);
         return cluster.stub(2)
                 .listOffsets(ListOffsetsRequest.newBuilder().addQueries(query).build())
                 .getAnswers(0);
     }
 
     private void assertStubsRead() {
-        eventually("the survivor answers for the dead leader", () -> !latest(1, false).hasError());
-        assertThat(latest(1, false).getSource()).isEqualTo(ReadSource.READ_SOURCE_STALE);
-        assertThat(latest(1, true).hasError()).isTrue();
+        eventually("the survivor answers for the dead leader", () -> !latest(1, true).hasError());
+        assertThat(latest(1, true).getSource()).isEqualTo(ReadSource.READ_SOURCE_STALE);
+        assertThat(latest(1, false).hasError()).isTrue();
         assertThat(cluster.fetchOnce(2, subscription("last", 1).setForbidStale(true)).hasError())
                 .isTrue();
         for (int partition = 0; partition < 3; partition++) {
-            assertThat(latest(partition, false).getOffset()).isEqualTo(1);
+            assertThat(latest(partition, true).getOffset()).isEqualTo(1);
             assertThat(values(cluster.fetchOnce(2, subscription("last", partition))))
                     .containsExactly("old" + partition);
             assertThat(

@@ -79,7 +79,7 @@ final class ListOffsetsCall {
                                             FetchTargets.isolation(
                                                     query.getIsolation(),
                                                     query.getIsolationValue())),
-                            !query.getForbidStale())
+                            query.getAllowStale())
                     .orForward(found -> answer(query, found), leader -> forward(query, leader));
         } catch (RejectedException invalid) {
             return CompletableFuture.failedFuture(invalid);

@@ -11,6 +11,7 @@ import io.kq.metadata.image.PartitionImage;
 import io.kq.v1.ListOffsetsRequest;
 import io.kq.v1.LogServiceGrpc;
 import io.kq.v1.OffsetAnswer;
+import io.kq.v1.OffsetQuery;
 import io.kq.v1.ProduceOnceRequest;
 import io.kq.v1.ReadSource;
 import io.kq.v1.RecordFormat;
@@ -64,7 +65,7 @@ class SurvivorForwardIT {
 
     private OffsetAnswer latest() {
         ListOffsetsRequest.Builder request = ListOffsetsRequest.newBuilder();
-        request.addQueriesBuilder().setTopic("t").setLatest(true);
+        request.addQueriesBuilder().setTopic("t").setLatest(true).setAllowStale(true);
         return stub.listOffsets(request.build()).getAnswers(0);
     }
 
@@ -89,6 +90,25 @@ class SurvivorForwardIT {
         }
     }
 
+    /** Clients of 0.1.0 cannot see {@code source}, and may commit the offset that they get. */
+    @Test
+    void aQueryThatDoesNotAllowAStaleOffsetFails() {
+        metadata.lead("t", 0, PartitionImage.NO_LEADER, List.of(2, 3), List.of(2));
+        eventually(
+                "the survivor answers", () -> latest().getSource() == ReadSource.READ_SOURCE_STALE);
+        OffsetQuery query = OffsetQuery.newBuilder().setTopic("t").build();
+        ListOffsetsRequest request =
+                ListOffsetsRequest.newBuilder()
+                        .addQueries(query.toBuilder().setLatest(true))
+                        .addQueries(query.toBuilder().setEarliest(true))
+                        .addQueries(query.toBuilder().setTimestampMs(0))
+                        .build();
+
+        assertThat(stub.listOffsets(request).getAnswersList())
+                .extracting(answer -> answer.getError().getReason())
+                .containsExactly("NO_LEADER", "NO_LEADER", "NO_LEADER");
+    }
+
     @Test
     void eachPartitionWithoutALeaderOrASurvivorHasItsOwnError() {
         eventually(
@@ -98,7 +118,11 @@ class SurvivorForwardIT {
         ListOffsetsRequest.Builder request = ListOffsetsRequest.newBuilder();
         for (int partition = 0; partition < 2; partition++) {
             metadata.lead("lost", partition, PartitionImage.NO_LEADER, List.of(2));
-            request.addQueriesBuilder().setTopic("lost").setPartition(partition).setLatest(true);
+            request.addQueriesBuilder()
+                    .setTopic("lost")
+                    .setPartition(partition)
+                    .setLatest(true)
+                    .setAllowStale(true);
         }
 
         assertThat(stub.listOffsets(request.build()).getAnswersList())

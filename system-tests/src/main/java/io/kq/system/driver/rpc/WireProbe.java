@@ -72,10 +72,7 @@ public final class WireProbe implements AutoCloseable {
     }
 
     private OffsetQuery.Builder query(int partition) {
-        return OffsetQuery.newBuilder()
-                .setTopic(topic)
-                .setPartition(partition)
-                .setForbidStale(true);
+        return OffsetQuery.newBuilder().setTopic(topic).setPartition(partition);
     }
 
     private List<Told> ask(ListOffsetsRequest request, boolean earliest) {
