@@ -112,6 +112,8 @@ enum KafkaClients implements Clients {
      * unexpected server error keeps its identity, because the checker forbids it.
      */
     private static RejectedException unknownOutcome(Exception failure) {
+        // The history keeps only the code.
+        System.err.println("Kafka's client failed: " + failure);
         boolean serverBug =
                 failure instanceof UnknownServerException
                         || failure.getCause() instanceof UnknownServerException;
@@ -123,7 +125,6 @@ enum KafkaClients implements Clients {
         try {
             return request.get();
         } catch (KafkaException failure) {
-            System.err.println("Kafka's consumer failed: " + failure);
             throw unknownOutcome(failure);
         }
     }
