@@ -84,6 +84,12 @@ final class InJvmNode implements AutoCloseable {
         stop.runEarly(StopSequence.Stage.SERVICES);
     }
 
+    /** Stops without handing over its partitions: the controller has to fence it. */
+    void closeWithoutDraining() {
+        stop.skip(StopSequence.Stage.DRAIN);
+        close();
+    }
+
     @Override
     public void close() {
         channel.shutdownNow();
