@@ -8,7 +8,7 @@ part='groups'
 # shellcheck source=nodes.bash
 . "$root/benchmarks/scale/nodes.bash"
 
-sizes=(1000 3000 10000) seconds=6
+sizes=(1000 3000 10000) seconds=10
 if [[ $quick ]]; then sizes=(200 1000) seconds=2; fi
 export KQ_HEAP_OPTS='-Xms128m -Xmx512m'
 node_settings=(

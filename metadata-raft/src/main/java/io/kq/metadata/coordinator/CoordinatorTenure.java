@@ -46,23 +46,11 @@ final class CoordinatorTenure implements OperationQueue {
     private static final Duration IDLE = Duration.ofSeconds(3);
 
     /**
-     * From one entry to the next, for each operation in the first, and at most. An entry costs all
-     * voters a write to the disk and many threads their turn: under load there are fewer, and all
-     * of it is done sooner. Less than {@link #PACE_MIN} is not waited: who commits alone never
-     * does.
-     */
-    private static final Duration PACE_PER_OPERATION = Duration.ofNanos(100_000);
-
-    private static final Duration PACE_MIN = Duration.ofMillis(1);
-    private static final Duration PACE_MAX = Duration.ofMillis(10);
-
-    /**
      * Of a classic group. Kafka applications that use a random group id and never commit rely on
      * the broker to remove the group; otherwise they would fill the shard.
      */
     private static final Duration RETENTION_WITHOUT_OFFSETS = Duration.ofMinutes(10);
 
-    private static final Duration TURN_MAX = Duration.ofMillis(5);
     private static final int OPERATIONS_PER_BATCH_MAX = 10_000;
     private static final int EXPIRED_PER_SWEEP_MAX = 10_000;
     private static final int QUEUE_MAX = 100_000;
@@ -91,6 +79,9 @@ final class CoordinatorTenure implements OperationQueue {
 
     /** Until when after that the next one is held back. */
     private long paceNanos;
+
+    /** How long the last entry took from submission until it was applied. */
+    private long lastCommitNanos;
 
     private long nowMillis;
     private boolean turnScheduled;
@@ -378,7 +369,7 @@ final class CoordinatorTenure implements OperationQueue {
         if (!turnScheduled && inFlight == null && !queue.isEmpty()) {
             turnScheduled = true;
             long pause = submittedNanos + paceNanos - ports.clock().nanoTime();
-            if (pause < PACE_MIN.toNanos()) {
+            if (pause < BatchTiming.PAUSE_MIN.toNanos()) {
                 ports.loop().submit(this::turn);
             } else {
                 ports.loop().schedule(Duration.ofNanos(pause), this::turn);
@@ -409,7 +400,7 @@ final class CoordinatorTenure implements OperationQueue {
     }
 
     private void decideAll(TurnBatch batch) {
-        long endNanos = ports.clock().nanoTime() + TURN_MAX.toNanos();
+        long endNanos = ports.clock().nanoTime() + BatchTiming.turnNanos(lastCommitNanos);
         int count = 0;
         while (count < OPERATIONS_PER_BATCH_MAX) {
             Waiting next = queue.poll();
@@ -427,7 +418,7 @@ final class CoordinatorTenure implements OperationQueue {
         // their answers bring the next step.
         paceNanos =
                 queue.isEmpty() && batch.changedGroups().isEmpty()
-                        ? Math.min(PACE_MAX.toNanos(), count * PACE_PER_OPERATION.toNanos())
+                        ? BatchTiming.pauseNanos(count)
                         : 0;
         List<TurnBatch.Postponed> again = batch.postponed();
         for (int i = again.size() - 1; i >= 0; i--) {
@@ -466,6 +457,7 @@ final class CoordinatorTenure implements OperationQueue {
         }
         inFlight = null;
         sequence++;
+        lastCommitNanos = ports.clock().nanoTime() - submittedNanos;
         ShardImage image = ports.committed().get();
         transactions.onCommitted(batch.records(), image);
         batch.answer();

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.pcollections.PMap;
 
-/** A coordinator's periodic work follows what is due, not how many groups and topics exist. */
+/** A coordinator's work follows what is due, not how many groups and topics exist. */
 class CoordinatorCostTest {
 
     private static final int SECONDS = 60;
@@ -82,6 +82,50 @@ class CoordinatorCostTest {
         }
         assertThat(image.groupOrEmpty("g").topics().names()).containsExactly("a");
         assertThat(topicScans).isEqualTo(1);
+    }
+
+    @Test
+    void backlogIsWrittenInLargerEntriesAfterASlowCommit() {
+        assertThat(entriesForBacklogAfterCommitOf(Duration.ZERO)).as("fast log").isEqualTo(4);
+        assertThat(entriesForBacklogAfterCommitOf(Duration.ofMillis(20))).as("slow").isEqualTo(1);
+    }
+
+    @Test
+    void stalledCommitDoesNotLetOneTurnHoldTheLoop() {
+        shard.stalls();
+        submitTaking(Duration.ZERO);
+        shard.loop.runDue();
+        shard.clock.advance(Duration.ofSeconds(1));
+        int before = shard.entries;
+        submitTaking(Duration.ofMillis(100));
+        submitTaking(Duration.ofMillis(100));
+        shard.answers();
+        assertThat(shard.entries - before).isEqualTo(3);
+    }
+
+    /** The backlog takes 20 ms to decide. */
+    private int entriesForBacklogAfterCommitOf(Duration commitTime) {
+        shard.stalls();
+        submitTaking(Duration.ZERO);
+        shard.pass(Duration.ofMillis(1));
+        shard.clock.advance(commitTime);
+        int before = shard.entries + 1;
+        for (int i = 0; i < 20; i++) {
+            submitTaking(Duration.ofMillis(1));
+        }
+        shard.answers();
+        return shard.entries - before;
+    }
+
+    /** An operation that needs an entry and takes this long to decide. */
+    private void submitTaking(Duration time) {
+        var unused =
+                shard.coordinator.submit(
+                        ShardOperation.read(
+                                image -> {
+                                    shard.clock.advance(time);
+                                    return true;
+                                }));
     }
 
     private long count(ToLongFunction<CoordinatorTenure> counter) {

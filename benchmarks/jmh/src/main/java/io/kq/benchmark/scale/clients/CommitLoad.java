@@ -15,14 +15,15 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
 /**
- * Makes each member commit once per interval, and send a heartbeat with every second commit. The
- * members are spread evenly over the interval, and none waits for its previous response.
+ * Makes each member commit and send a heartbeat once per interval. The members are spread evenly
+ * over the interval, and none waits for its previous response.
  */
 final class CommitLoad {
 
-    static final Duration INTERVAL = Duration.ofSeconds(2);
+    /** The default of Kafka's {@code auto.commit.interval.ms}. */
+    static final Duration INTERVAL = Duration.ofSeconds(5);
 
-    private static final int SLOTS = 400;
+    private static final int SLOTS = 1_000;
     private static final long SLOT_NANOS = INTERVAL.toNanos() / SLOTS;
 
     private final List<List<Committer>> slots =
@@ -53,9 +54,7 @@ final class CommitLoad {
         void commit(long dueNanos) {
             lastCommit = member.commit(++offset).thenRun(() -> recordLatency(dueNanos));
             watch(lastCommit);
-            if (offset % 2 == 1) {
-                watch(member.heartbeat());
-            }
+            watch(member.heartbeat());
         }
     }
 

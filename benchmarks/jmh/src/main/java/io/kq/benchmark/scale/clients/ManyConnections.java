@@ -24,8 +24,11 @@ public final class ManyConnections {
     private static final int WARM_UP_CONNECTIONS = 300;
     private static final int RECORD_BYTES = 100;
 
-    /** For the node to notice that connections have closed. */
-    private static final Duration CLOSING = Duration.ofSeconds(2);
+    private static final Duration CLOSING_MAX = Duration.ofMinutes(1);
+    private static final Duration CLOSING_POLL = Duration.ofSeconds(1);
+
+    /** What an idle node uses, with a margin. Closing connections takes a whole core. */
+    private static final Duration IDLE_CPU_PER_POLL = Duration.ofMillis(150);
 
     private final Transport transport = new Transport();
     private final String protocol;
@@ -137,8 +140,19 @@ public final class ManyConnections {
     private double heapMibAfterClosing() throws IOException, InterruptedException {
         producers.forEach(Producer::close);
         producers.clear();
-        Thread.sleep(CLOSING.toMillis());
+        awaitIdleNode();
         return node.meanLiveHeapMib();
+    }
+
+    private void awaitIdleNode() throws InterruptedException {
+        for (long poll = 0; poll < CLOSING_MAX.dividedBy(CLOSING_POLL); poll++) {
+            Duration before = node.cpu();
+            Thread.sleep(CLOSING_POLL.toMillis());
+            if (node.cpu().minus(before).compareTo(IDLE_CPU_PER_POLL) < 0) {
+                return;
+            }
+        }
+        throw new IllegalStateException("the node stays busy after all connections have closed");
     }
 
     private long endOffset() {
