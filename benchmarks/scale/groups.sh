@@ -12,7 +12,8 @@ sizes=(1000 3000 10000) seconds=10
 if [[ $quick ]]; then sizes=(200 1000) seconds=2; fi
 export KQ_HEAP_OPTS='-Xms128m -Xmx512m'
 node_settings=(
-  metadata.election.timeout=2s # measuring the live heap pauses a node for a full collection
+  metadata.election.timeout=5s # measuring the live heap pauses a node for a full collection
+  broker.session.timeout=10s
   group.initial.rebalance.delay.ms=0
   max.connections.per.ip=10000
 )
