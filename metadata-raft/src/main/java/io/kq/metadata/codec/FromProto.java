@@ -55,7 +55,6 @@ import io.kq.metadata.record.MetadataRecord.TopicConfigChanged;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.MetadataRecord.TopicDeleted;
 import io.kq.metadata.record.MetadataRecord.VotersChanged;
-import io.kq.metadata.record.PartitionState;
 import io.kq.metadata.record.VoterSet;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.acl.AclBinding;
@@ -122,7 +121,7 @@ final class FromProto {
 
     /** Fields that this version does not know would be lost silently. */
     static <M extends Message> M known(M message) {
-        if (!message.getUnknownFields().asMap().isEmpty()) {
+        if (!message.getUnknownFields().isEmpty()) {
             throw new UnknownRecordException(
                     message.getDescriptorForType().getName()
                             + " has fields that this version does not know: "
@@ -224,37 +223,24 @@ final class FromProto {
         return new TopicCreated(
                 uuid(record.getTopicId()),
                 record.getName(),
-                record.getPartitionsList().stream().map(FromProto::partition).toList(),
+                record.getPartitionsList().stream().map(PartitionStateCodec::fromProto).toList(),
                 record.getConfigsMap(),
                 record.getInternal(),
                 record.getCreatedAtMs());
-    }
-
-    private static PartitionState partition(io.kq.internal.v1.PartitionState state) {
-        known(state);
-        return new PartitionState(
-                state.getReplicaIdsList(),
-                state.getIsrIdsList(),
-                state.getElrIdsList(),
-                state.getLeaderId(),
-                state.getLeaderEpoch(),
-                state.getPartitionEpoch(),
-                state.getAddingIdsList(),
-                state.getRemovingIdsList(),
-                state.getUncleanIdsList(),
-                state.getUncleanElectionEpoch());
     }
 
     private static MetadataRecord partitionsAdded(PartitionsAddedRecord record) {
         return new PartitionsAdded(
                 uuid(record.getTopicId()),
                 record.getFirstPartition(),
-                record.getPartitionsList().stream().map(FromProto::partition).toList());
+                record.getPartitionsList().stream().map(PartitionStateCodec::fromProto).toList());
     }
 
     private static MetadataRecord partitionChanged(PartitionChangedRecord record) {
         return new PartitionChanged(
-                uuid(record.getTopicId()), record.getPartition(), partition(record.getState()));
+                uuid(record.getTopicId()),
+                record.getPartition(),
+                PartitionStateCodec.fromProto(record.getState()));
     }
 
     private static MetadataRecord topicDeleted(TopicDeletedRecord record) {

@@ -62,7 +62,6 @@ import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.MetadataRecord.TopicDeleted;
 import io.kq.metadata.record.MetadataRecord.Visitor;
 import io.kq.metadata.record.MetadataRecord.VotersChanged;
-import io.kq.metadata.record.PartitionState;
 import io.kq.metadata.record.VoterSet;
 import io.kq.protocol.rpc.AclCodec;
 import io.kq.protocol.rpc.QuotaCodec;
@@ -189,7 +188,8 @@ enum ToProto implements Visitor<MetadataRecord> {
                         .putAllConfigs(record.configs())
                         .setInternal(record.internal())
                         .setCreatedAtMs(record.createdAtMillis());
-        record.partitions().forEach(state -> topic.addPartitions(partition(state)));
+        record.partitions()
+                .forEach(state -> topic.addPartitions(PartitionStateCodec.toProto(state)));
         return MetadataRecord.newBuilder().setTopicCreated(topic).build();
     }
 
@@ -200,22 +200,8 @@ enum ToProto implements Visitor<MetadataRecord> {
                         PartitionChangedRecord.newBuilder()
                                 .setTopicId(bytes(record.topicId()))
                                 .setPartition(record.partition())
-                                .setState(partition(record.state())))
+                                .setState(PartitionStateCodec.toProto(record.state())))
                 .build();
-    }
-
-    private static io.kq.internal.v1.PartitionState.Builder partition(PartitionState state) {
-        return io.kq.internal.v1.PartitionState.newBuilder()
-                .addAllReplicaIds(state.replicas())
-                .addAllIsrIds(state.isr())
-                .addAllElrIds(state.elr())
-                .setLeaderId(state.leader())
-                .setLeaderEpoch(state.leaderEpoch())
-                .setPartitionEpoch(state.partitionEpoch())
-                .addAllAddingIds(state.adding())
-                .addAllRemovingIds(state.removing())
-                .addAllUncleanIds(state.unclean())
-                .setUncleanElectionEpoch(state.uncleanElectionEpoch());
     }
 
     @Override
@@ -224,7 +210,8 @@ enum ToProto implements Visitor<MetadataRecord> {
                 PartitionsAddedRecord.newBuilder()
                         .setTopicId(bytes(record.topicId()))
                         .setFirstPartition(record.firstPartition());
-        record.partitions().forEach(state -> added.addPartitions(partition(state)));
+        record.partitions()
+                .forEach(state -> added.addPartitions(PartitionStateCodec.toProto(state)));
         return MetadataRecord.newBuilder().setPartitionsAdded(added).build();
     }
 

@@ -4,6 +4,7 @@ import io.kq.metadata.record.MetadataRecord.PartitionChanged;
 import io.kq.metadata.record.MetadataRecord.PartitionsAdded;
 import io.kq.metadata.record.MetadataRecord.TopicConfigChanged;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
+import io.kq.metadata.record.PartitionState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ final class TopicsTransition {
     private final MetadataImage before;
     private PSortedMap<String, TopicImage> topics;
     private PMap<UUID, String> names;
+    private final SummaryChanges summary;
 
     /**
      * Partitions of topics that this batch changes, by topic name: copied once however many of them
@@ -35,6 +37,7 @@ final class TopicsTransition {
         this.before = before;
         this.topics = before.topics();
         this.names = before.topicNames();
+        this.summary = new SummaryChanges(before.summary());
     }
 
     boolean create(TopicCreated record) {
@@ -42,13 +45,15 @@ final class TopicsTransition {
             return false;
         }
         touched.add(record.name());
+        List<PartitionImage> partitions = images(record.partitions());
+        summary.add(record.name(), 0, partitions);
         topics =
                 topics.plus(
                         record.name(),
                         new TopicImage(
                                 record.topicId(),
                                 record.name(),
-                                record.partitions().stream().map(PartitionImage::of).toList(),
+                                partitions,
                                 record.configs(),
                                 record.internal(),
                                 record.createdAtMillis()));
@@ -73,6 +78,7 @@ final class TopicsTransition {
         }
         touched.add(topic.name());
         partitions.set(record.partition(), changed);
+        summary.replace(topic.name(), record.partition(), old, changed);
         return true;
     }
 
@@ -86,7 +92,9 @@ final class TopicsTransition {
             return false;
         }
         touched.add(topic.name());
-        record.partitions().forEach(state -> partitions.add(PartitionImage.of(state)));
+        List<PartitionImage> added = images(record.partitions());
+        summary.add(topic.name(), partitions.size(), added);
+        partitions.addAll(added);
         return true;
     }
 
@@ -96,6 +104,7 @@ final class TopicsTransition {
             return false;
         }
         touched.add(topic.name());
+        summary.removeTopic(topic.name(), open(topic));
         openPartitions.remove(topic.name());
         topics = topics.minus(topic.name());
         names = names.minus(id);
@@ -138,7 +147,7 @@ final class TopicsTransition {
     }
 
     PartitionSummary summary() {
-        return before.summary().updated(touched, before.topics(), topics);
+        return summary.result();
     }
 
     Set<String> changed() {
@@ -155,6 +164,10 @@ final class TopicsTransition {
         Set<UUID> gone = new TreeSet<>(removed);
         gone.removeIf(id -> !before.topicNames().containsKey(id));
         return gone;
+    }
+
+    private static List<PartitionImage> images(List<PartitionState> states) {
+        return states.stream().map(PartitionImage::of).toList();
     }
 
     private List<PartitionImage> open(TopicImage topic) {

@@ -3,6 +3,8 @@ package io.kq.benchmark.scale.quorum;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
+import java.util.HashSet;
+import java.util.Set;
 
 /** What must hold of an image, however fast the cluster is. */
 final class ImageChecks {
@@ -11,11 +13,13 @@ final class ImageChecks {
 
     /** All partitions exist, each with a live leader and all of its live replicas in sync. */
     static void requireLed(MetadataImage image, int partitionCount) {
+        Set<Integer> up = new HashSet<>(image.brokers().keySet());
+        up.removeIf(id -> !image.isUp(id));
         int count = 0;
         for (TopicImage topic : image.topics().values()) {
             for (PartitionImage partition : topic.partitions()) {
                 count++;
-                if (!isLed(partition, image)) {
+                if (!isLed(partition, up)) {
                     throw new IllegalStateException(
                             "a partition of " + topic.name() + " is " + partition);
                 }
@@ -24,13 +28,13 @@ final class ImageChecks {
         require(count == partitionCount, count + " partitions instead of " + partitionCount);
     }
 
-    private static boolean isLed(PartitionImage partition, MetadataImage image) {
+    private static boolean isLed(PartitionImage partition, Set<Integer> up) {
         if (partition.replicas().size() != Topics.REPLICATION_FACTOR
-                || !image.isUp(partition.leader())) {
+                || !up.contains(partition.leader())) {
             return false;
         }
         for (Integer replica : partition.replicas()) {
-            if (image.isUp(replica) != partition.isr().contains(replica)) {
+            if (up.contains(replica) != partition.isr().contains(replica)) {
                 return false;
             }
         }

@@ -45,18 +45,22 @@ record RecoverySteps(Cluster cluster, Figures figures) {
                         .filter(broker -> rackOf(broker).equals(rack))
                         .limit(KILLED_BROKERS)
                         .toList();
+        double slowestApplied = 0;
         double slowest = 0;
         for (LightBroker victim : victims) {
             Stopwatch watch = Stopwatch.start();
             cluster.kill(victim);
             // The record that fences a broker comes after those that move its leaderships.
-            cluster.await(
-                    watch,
-                    "the fencing of broker " + victim.id(),
-                    () -> !cluster.image().isUp(victim.id()));
+            double applied =
+                    cluster.await(
+                            watch,
+                            "the fencing of broker " + victim.id(),
+                            () -> !cluster.image().isUp(victim.id()));
+            slowestApplied = Math.max(slowestApplied, applied);
             slowest = Math.max(slowest, cluster.awaitDelivery(watch, cluster.image().index()));
             ImageChecks.requireLed(cluster.image(), figures.partitions());
         }
+        figures.print("dead-broker-witness", slowestApplied, "ms");
         figures.print("dead-broker-leaders-moved", slowest, "ms");
     }
 
