@@ -22,7 +22,50 @@ final class MoveProgress {
 
     private static final Logger LOG = LoggerFactory.getLogger(MoveProgress.class);
 
-    private record Progress(long lowestLag, long atNanos, boolean stalled) {}
+    /** The lags of one move. */
+    private static final class Progress {
+        private long lowestLag = Long.MAX_VALUE;
+
+        /** A lag below this is progress. Above {@link #lowestLag} only after a setback. */
+        private long lagToBeat = Long.MAX_VALUE;
+
+        private long latestLag;
+        private long highestLagSinceProgress;
+        private long progressNanos;
+        private boolean stalled;
+
+        Progress(long nowNanos) {
+            progressNanos = nowNanos;
+        }
+
+        void report(long lag, long nowNanos) {
+            latestLag = lag;
+            lowestLag = Math.min(lowestLag, lag);
+            highestLagSinceProgress = Math.max(highestLagSinceProgress, lag);
+            if (lag < lagToBeat) {
+                restartTimeout(nowNanos);
+            }
+        }
+
+        /**
+         * Whether the lag has risen and is on its way back to its lowest, as after a burst of
+         * writes or a restart of the target. A second setback before a new low does not count, or a
+         * copy that keeps starting again would never stall.
+         */
+        boolean isRecovering() {
+            return !stalled
+                    && lagToBeat == lowestLag
+                    && lowestLag < latestLag
+                    && latestLag < highestLagSinceProgress;
+        }
+
+        void restartTimeout(long nowNanos) {
+            lagToBeat = latestLag;
+            highestLagSinceProgress = latestLag;
+            progressNanos = nowNanos;
+            stalled = false;
+        }
+    }
 
     private final Map<PartitionMove, Progress> moves = new HashMap<>();
 
@@ -38,15 +81,18 @@ final class MoveProgress {
             long nowNanos) {
         moves.keySet().retainAll(Set.copyOf(inProgress));
         for (PartitionMove move : inProgress) {
-            long lag = usage.copyLag(move.partition()).orElse(Long.MAX_VALUE);
-            Progress last = moves.get(move);
-            if (last == null || lag < last.lowestLag()) {
-                moves.put(move, new Progress(lag, nowNanos, false));
-            } else if (nowNanos - last.atNanos() >= timeout.toNanos()) {
-                if (!last.stalled()) {
+            Progress progress = moves.computeIfAbsent(move, started -> new Progress(nowNanos));
+            usage.copyLag(move.partition()).ifPresent(lag -> progress.report(lag, nowNanos));
+            if (nowNanos - progress.progressNanos < timeout.toNanos()) {
+                continue;
+            }
+            if (progress.isRecovering()) {
+                progress.restartTimeout(nowNanos);
+            } else {
+                if (!progress.stalled) {
                     warn(move, image);
                 }
-                moves.put(move, new Progress(last.lowestLag(), last.atNanos(), true));
+                progress.stalled = true;
                 suspects(move, image).forEach(id -> stalledNanos.put(id, nowNanos));
             }
         }
@@ -54,7 +100,7 @@ final class MoveProgress {
 
     boolean isStalled(PartitionMove move) {
         Progress progress = moves.get(move);
-        return progress != null && progress.stalled();
+        return progress != null && progress.stalled;
     }
 
     /** The brokers to which a copy has stalled within the last {@code timeout}. */

@@ -303,6 +303,11 @@ final class BalancedCluster {
                         copyLags(brokerId, image)));
     }
 
+    /** The unfinished copies start again from nothing, as on a replaced disk. */
+    void loseCopies() {
+        copies.clear();
+    }
+
     /** A record is one byte here. */
     private Map<TopicIdPartition, Long> copyLags(int leader, MetadataImage image) {
         Map<TopicIdPartition, Long> lags = new HashMap<>();

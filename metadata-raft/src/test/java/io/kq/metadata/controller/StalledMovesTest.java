@@ -79,6 +79,40 @@ class StalledMovesTest {
         assertThat(cluster.copiedBytes).isEqualTo(bytes);
     }
 
+    /** The copy runs for longer than the timeout, so it needs as long to regain its lowest lag. */
+    private List<PartitionMove> startLongCopy() {
+        long bytes = 200_000 * MIB;
+        IntStream.range(0, 4).forEach(id -> cluster.capacities.put(id, 100 * bytes));
+        start(3, 2, bytes);
+        List<PartitionMove> moves = addAndAwaitMoves(3);
+        cluster.advance(MOVE_TIMEOUT.plus(SLACK.multipliedBy(2)));
+        return moves;
+    }
+
+    @Test
+    void aCopyThatIsRecoveringFromASetbackIsLeftAlone() {
+        List<PartitionMove> moves = startLongCopy();
+
+        cluster.loseCopies();
+        cluster.advance(MOVE_TIMEOUT.plus(SLACK));
+
+        assertThat(cluster.run().moves()).isEqualTo(moves);
+        cluster.until("the move ends", () -> cluster.run().moves().isEmpty());
+        assertThat(cluster.replicaCounts().get(3)).isOne();
+    }
+
+    @Test
+    void aCopyThatKeepsStartingAgainIsReverted() {
+        startLongCopy();
+
+        for (int restart = 0; restart < 8 && !cluster.run().moves().isEmpty(); restart++) {
+            cluster.loseCopies();
+            cluster.advance(MOVE_TIMEOUT.multipliedBy(2).dividedBy(3));
+        }
+
+        assertThat(cluster.replicaCounts()).containsExactly(2, 2, 2, 0);
+    }
+
     @Test
     void stalledMovesThatCannotBeRevertedGiveUpTheirSlots() {
         start(3, 12, 500 * MIB);
