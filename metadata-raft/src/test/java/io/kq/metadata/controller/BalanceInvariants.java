@@ -13,14 +13,17 @@ import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.balance.MoveReason;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Checks M11 to M13 on every committed batch of a {@link BalancedCluster}. */
 final class BalanceInvariants {
 
     private final BalancedCluster cluster;
     private final Map<TopicIdPartition, Long> movingSinceMillis = new HashMap<>();
+    private final Set<TopicIdPartition> withoutSlot = new HashSet<>();
     int startedMoves;
 
     BalanceInvariants(BalancedCluster cluster) {
@@ -33,7 +36,7 @@ final class BalanceInvariants {
         if (delta.changedTopics().isEmpty()) {
             return;
         }
-        checkConcurrency(after);
+        checkConcurrency(delta);
         BalancedCluster.forEach(
                 after,
                 (id, next) ->
@@ -47,15 +50,22 @@ final class BalanceInvariants {
         }
     }
 
-    /** Only a move that is old enough to have stalled may have given up its slot. */
-    private void checkConcurrency(MetadataImage image) {
+    /** A move may give up its slot only once it is old enough to stall and cannot be reverted. */
+    private void checkConcurrency(MetadataDelta delta) {
         long now = cluster.quorum.clock.epochMillis();
         List<TopicIdPartition> moving =
-                MoveRules.inProgress(image).stream().map(PartitionMove::partition).toList();
+                MoveRules.inProgress(delta.after()).stream().map(PartitionMove::partition).toList();
         movingSinceMillis.keySet().retainAll(moving);
-        moving.forEach(id -> movingSinceMillis.putIfAbsent(id, now));
-        assertThat(movingSinceMillis.values())
-                .filteredOn(since -> now - since < CONFIG.moveTimeout().toMillis())
+        withoutSlot.retainAll(moving);
+        for (TopicIdPartition id : moving) {
+            long age = now - movingSinceMillis.computeIfAbsent(id, started -> now);
+            if (age >= CONFIG.moveTimeout().toMillis()
+                    && !MoveRules.canRevert(delta.before().partition(id).orElseThrow())) {
+                withoutSlot.add(id);
+            }
+        }
+        assertThat(moving)
+                .filteredOn(id -> !withoutSlot.contains(id))
                 .as("a few at a time")
                 .hasSizeLessThanOrEqualTo(CONFIG.movesMax());
     }
