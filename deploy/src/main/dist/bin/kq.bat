@@ -70,6 +70,7 @@ if "%KQ_KIND%"=="server" (
 ) else (
   call :add cli
   call :add %KQ_KIND%
+  for %%C in (cluster reassign leaders node) do if "%~1"=="%%C" call :add cli-large
   set "KQ_OPTS=!KQ_OPTS! %KQ_CLI_OPTS%"
 )
 if %KQ_MAJOR% GEQ 24 call :add java-24
