@@ -11,9 +11,7 @@ import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.TopicPartition;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,15 +40,14 @@ final class LeaderKeeper {
     private final ComparisonLog report = new ComparisonLog();
     private final long pauseNanos;
 
+    private final DisplacedScan decidableScan = new DisplacedScan();
+    private final DisplacedScan misledScan = new DisplacedScan();
+
     /** Since when partitions could be led by their preferred leader and are not. */
-    private Map<TopicIdPartition, Long> misled = new LinkedHashMap<>();
+    private final FirstSeen<TopicIdPartition> misled = new FirstSeen<>();
 
     private long lastLookNanos;
     private boolean surveying;
-
-    /** Where the next survey begins among those that wait, so that each has its turn. */
-    private int nextSurveyed;
-
     private boolean restoring;
 
     LeaderKeeper(ControllerTenure tenure, ControllerPorts ports, ControllerConfig config) {
@@ -67,7 +64,7 @@ final class LeaderKeeper {
         }
     }
 
-    /** A broker came back: at the next tick, not in a second. */
+    /** There may be work already: at the next tick, not in a second. */
     void lookSoon() {
         lastLookNanos -= LOOK_INTERVAL.toNanos();
     }
@@ -75,19 +72,12 @@ final class LeaderKeeper {
     private void look(long nowNanos) {
         lastLookNanos = nowNanos;
         MetadataImage image = tenure.image();
-        List<TopicIdPartition> waiting = new ArrayList<>();
-        Map<TopicIdPartition, Long> seen = new LinkedHashMap<>();
-        for (PartitionRef ref : image.displacedPartitions().toList()) {
-            if (isDecidable(ref.state(), image)) {
-                waiting.add(ref.id());
-            } else if (isMisled(ref.state(), image)) {
-                seen.put(ref.id(), misled.getOrDefault(ref.id(), nowNanos));
-            }
-        }
-        misled = seen;
-        electLargest(waiting, image);
+        electLargest(image);
         unclean.check(image, nowNanos);
-        restorePreferred(nowNanos);
+        restorePreferred(image, nowNanos);
+        if (misledScan.isMidPass()) {
+            lookSoon();
+        }
     }
 
     private static boolean isDecidable(PartitionImage partition, MetadataImage image) {
@@ -101,15 +91,16 @@ final class LeaderKeeper {
                 && ElectionDecisions.preferred(partition, image).isPresent();
     }
 
-    private void electLargest(List<TopicIdPartition> waiting, MetadataImage image) {
-        if (surveying || waiting.isEmpty()) {
+    private void electLargest(MetadataImage image) {
+        if (surveying) {
             return;
         }
-        surveying = true;
-        int from = nextSurveyed < waiting.size() ? nextSurveyed : 0;
-        int to = Math.min(waiting.size(), from + SURVEYED_MAX);
-        nextSurveyed = to;
-        surveys.make(waiting.subList(from, to), image, this::surveyed);
+        List<PartitionRef> waiting =
+                decidableScan.step(image, ref -> isDecidable(ref.state(), image), SURVEYED_MAX);
+        if (!waiting.isEmpty()) {
+            surveying = true;
+            surveys.make(waiting.stream().map(PartitionRef::id).toList(), image, this::surveyed);
+        }
     }
 
     /**
@@ -147,21 +138,25 @@ final class LeaderKeeper {
         }
     }
 
-    private void restorePreferred(long nowNanos) {
+    private void restorePreferred(MetadataImage image, long nowNanos) {
         List<TopicIdPartition> due = new ArrayList<>();
-        misled.forEach(
-                (id, since) -> {
-                    if (nowNanos - since >= pauseNanos && due.size() < RESTORED_PER_LOOK_MAX) {
-                        due.add(id);
-                    }
-                });
+        for (PartitionRef ref :
+                misledScan.step(image, one -> isMisled(one.state(), image), Integer.MAX_VALUE)) {
+            long since = misled.note(ref.id(), nowNanos);
+            if (nowNanos - since >= pauseNanos && due.size() < RESTORED_PER_LOOK_MAX) {
+                due.add(ref.id());
+            }
+        }
+        if (!misledScan.isMidPass()) {
+            misled.endPass();
+        }
         if (due.isEmpty() || restoring) {
             return;
         }
         restoring = true;
         tenure.enqueue(
                 PendingOperation.internal(
-                        (image, turn) -> ElectionDecisions.restorePreferred(due, image),
+                        (latest, turn) -> ElectionDecisions.restorePreferred(due, latest),
                         new Outcome<>(this::restored, refusal -> restoring = false)));
     }
 

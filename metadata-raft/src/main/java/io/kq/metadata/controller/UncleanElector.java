@@ -4,13 +4,12 @@ import io.kq.metadata.decision.ElectionResult;
 import io.kq.metadata.decision.LogSurvey;
 import io.kq.metadata.decision.UncleanElectionPolicy;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.PartitionRef;
 import io.kq.protocol.TopicIdPartition;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,8 +30,10 @@ final class UncleanElector {
     private final UncleanElectionPolicy policy;
     private final long delayNanos;
 
-    /** When each outage was first seen or last surveyed, the oldest first. */
-    private final Map<Outage, Long> waitingSince = new LinkedHashMap<>();
+    private final DisplacedScan scan = new DisplacedScan();
+
+    /** When each outage was first seen or last surveyed. */
+    private final FirstSeen<Outage> waitingSince = new FirstSeen<>();
 
     private boolean electing;
 
@@ -48,33 +49,36 @@ final class UncleanElector {
 
     /** Notes which partitions need an unclean election, and starts those that are due. */
     void check(MetadataImage image, long nowNanos) {
-        Set<Outage> outages = outages(image);
-        waitingSince.keySet().retainAll(outages);
-        outages.forEach(outage -> waitingSince.putIfAbsent(outage, nowNanos));
-        List<Outage> due =
-                waitingSince.entrySet().stream()
-                        .filter(entry -> nowNanos - entry.getValue() >= delayNanos)
-                        .limit(PARTITIONS_PER_SURVEY_MAX)
-                        .map(Map.Entry::getKey)
-                        .toList();
-        if (electing || due.isEmpty()) {
-            return;
-        }
-        electing = true;
-        for (Outage outage : due) {
+        List<Outage> due = nextDue(image, nowNanos);
+        if (!electing && !due.isEmpty()) {
+            electing = true;
             // To the end of the queue, so that undecidable partitions do not starve the others.
-            waitingSince.remove(outage);
-            waitingSince.put(outage, nowNanos);
+            due.forEach(outage -> waitingSince.restart(outage, nowNanos));
+            surveys.make(due.stream().map(Outage::partition).toList(), image, this::elect);
         }
-        surveys.make(due.stream().map(Outage::partition).toList(), image, this::elect);
+        if (!scan.isMidPass()) {
+            waitingSince.endPass();
+        }
     }
 
-    private Set<Outage> outages(MetadataImage image) {
-        return image.displacedPartitions()
-                .filter(ref -> UncleanElectionPolicy.hasOnlyUncleanCandidates(ref.state(), image))
-                .filter(ref -> policy.isEnabled(ref.topic(), image))
-                .map(ref -> new Outage(ref.id(), ref.state().leaderEpoch()))
-                .collect(Collectors.toCollection(LinkedHashSet::new));
+    /** The outages of the scan's next step that have waited long enough, the oldest first. */
+    private List<Outage> nextDue(MetadataImage image, long nowNanos) {
+        Map<Outage, Long> waitedNanos = new LinkedHashMap<>();
+        for (PartitionRef ref : scan.step(image, one -> isOutage(one, image), Integer.MAX_VALUE)) {
+            Outage outage = new Outage(ref.id(), ref.state().leaderEpoch());
+            waitedNanos.put(outage, nowNanos - waitingSince.note(outage, nowNanos));
+        }
+        return waitedNanos.entrySet().stream()
+                .filter(entry -> entry.getValue() >= delayNanos)
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                .limit(PARTITIONS_PER_SURVEY_MAX)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private boolean isOutage(PartitionRef ref, MetadataImage image) {
+        return UncleanElectionPolicy.hasOnlyUncleanCandidates(ref.state(), image)
+                && policy.isEnabled(ref.topic(), image);
     }
 
     private void elect(List<LogSurvey> surveyed) {

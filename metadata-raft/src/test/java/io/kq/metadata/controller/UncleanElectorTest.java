@@ -25,6 +25,7 @@ class UncleanElectorTest {
 
     private static final String KEY = "unclean.leader.election.enable";
     private static final int ALL_BROKERS = -1;
+    private static final int SMALL_BATCH = 3;
 
     /** The delay is the default session timeout, and the controller checks once a second. */
     private static final int LONGER_THAN_THE_DELAY = 5;
@@ -37,13 +38,13 @@ class UncleanElectorTest {
 
     @BeforeEach
     void startEnabled() {
-        startCluster(true);
+        startCluster(true, SMALL_BATCH);
     }
 
-    private void startCluster(boolean staticDefault) {
+    private void startCluster(boolean staticDefault, int partitionsPerBatchMax) {
         ControllerConfig config =
                 ControllerConfig.DEFAULT.withUncleanElectionDefault(staticDefault);
-        quorum = new SimulatedQuorum(2, config, RandomSource.seeded(3), 3);
+        quorum = new SimulatedQuorum(2, config, RandomSource.seeded(3), partitionsPerBatchMax);
         brokers = new SimulatedBrokers(quorum);
         quorum.elect(0, false);
         quorum.settle();
@@ -102,7 +103,7 @@ class UncleanElectorTest {
     })
     void topicOverridesClusterOverridesNode(
             boolean node, String cluster, String topic, boolean elects) {
-        startCluster(node);
+        startCluster(node, SMALL_BATCH);
         crashAllReplicas(1);
         brokers.restart(3, true);
         brokers.call(new AlterBrokerConfigs(ALL_BROKERS, change(cluster), false));
@@ -111,6 +112,17 @@ class UncleanElectorTest {
         passSeconds(LONGER_THAN_THE_DELAY);
 
         assertThat(partition().hasLeader()).isEqualTo(elects);
+    }
+
+    @Test
+    void electsMorePartitionsThanOneStepOfTheScanVisits() {
+        startCluster(true, 8_000);
+        crashAllReplicas(DisplacedScan.VISITS_PER_STEP_MAX + 500);
+        brokers.restart(3, true);
+
+        passSeconds(4 * LONGER_THAN_THE_DELAY);
+
+        assertThat(brokers.partitions("t")).allMatch(partition -> partition.leader() == 3);
     }
 
     @Test
