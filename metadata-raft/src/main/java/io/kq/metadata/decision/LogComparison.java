@@ -42,7 +42,8 @@ public final class LogComparison {
     /**
      * This replica leads.
      *
-     * @param losesRecords a replica remembers a high watermark that no surviving log reaches
+     * @param losesRecords a replica remembers a high watermark that no surviving log reaches, or
+     *     the leader's log may skip or reuse offsets
      */
     public record Elect(Answer leader, boolean losesRecords) implements Verdict {}
 
@@ -72,7 +73,9 @@ public final class LogComparison {
         Optional<Answer> base =
                 best(
                         this::holdsAllKnownCommitted,
-                        Comparator.comparing(this::wasEligible).thenComparing(BY_LOG));
+                        Comparator.comparing(
+                                        (Answer answer) -> wasEligible(answer) && isCurrent(answer))
+                                .thenComparing(BY_LOG));
         return base.flatMap(shorter -> best(longer -> continues(longer, shorter), BY_LOG))
                 .flatMap(longest -> best(same -> continues(same, longest), BY_START))
                 .<Verdict>map(leader -> new Elect(leader, losesRecords(leader)))
@@ -115,7 +118,7 @@ public final class LogComparison {
                     log.readable()
                             ? Math.min(highWatermark(other), log.endOffset())
                             : highWatermark(other);
-            if (!candidate.log().holdsPrefixOf(log, known)) {
+            if (!holdsPrefix(candidate, log, known)) {
                 return false;
             }
         }
@@ -125,13 +128,50 @@ public final class LogComparison {
     /** Whether {@code longer} has all of {@code shorter}, and nothing that was deleted there. */
     private boolean continues(Answer longer, Answer shorter) {
         ReplicaReport log = shorter.log();
-        return longer.log().holdsPrefixOf(log, log.endOffset())
+        return holdsPrefix(longer, log, log.endOffset())
                 && longer.log().startOffset() >= log.startOffset()
                 && holdsAllKnownCommitted(longer);
     }
 
+    /**
+     * Only committed records are deleted, so a current log has held whatever is committed below its
+     * start. A log from before an unclean election may have deleted other records at those offsets.
+     */
+    private boolean holdsPrefix(Answer candidate, ReplicaReport other, long offset) {
+        return switch (candidate.log().comparePrefix(other, offset)) {
+            case SAME -> true;
+            case DIFFERENT -> false;
+            case UNKNOWN -> isCurrent(candidate) || candidate.log().equals(other);
+        };
+    }
+
+    /**
+     * Whether the log belongs to the history that the last unclean election chose. A former ISR or
+     * ELR member may have crashed before it saved any sign of that. It is presumed current, unless
+     * another log has records written since: then it may be a copy from before the election.
+     */
+    private boolean isCurrent(Answer answer) {
+        int election = partition.uncleanElectionEpoch();
+        return answer.log().hasSeen(election)
+                || (wasEligible(answer)
+                        && answers.stream().allMatch(other -> other.log().lastEpoch() < election));
+    }
+
     private boolean losesRecords(Answer leader) {
-        return answers.stream().anyMatch(other -> highWatermark(other) > leader.log().endOffset());
+        ReplicaReport log = leader.log();
+        boolean reusesOffsets =
+                answers.stream()
+                        .anyMatch(
+                                other ->
+                                        highWatermark(other) > log.endOffset()
+                                                || (wasEligible(other)
+                                                        && other.log().startOffset()
+                                                                > log.endOffset()));
+        boolean skipsOffsets =
+                answers.stream()
+                        .filter(this::isCurrent)
+                        .allMatch(current -> current.log().endOffset() < log.startOffset());
+        return reusesOffsets || skipsOffsets;
     }
 
     /**

@@ -59,24 +59,65 @@ public record ReplicaReport(
         return new ReplicaReport(false, 0, 0, -1, List.of(), knowledge);
     }
 
+    /** What two reports show about the logs' records below an offset. */
+    enum Prefix {
+        SAME,
+        /** This log is too short or has other records. */
+        DIFFERENT,
+        /** The records are deleted, or older than the reported epochs. */
+        UNKNOWN
+    }
+
     /**
-     * Whether this log has the same records as {@code other} below {@code offset}. One leader
-     * writes each epoch, so two logs that have the same epoch at an offset are equal up to it.
-     * Where either epoch is unknown (deleted, or older than the reported epochs) only the length is
-     * compared.
+     * Compares this log with {@code other} below {@code offset}. One leader writes each epoch, so
+     * two logs that have the same epoch at an offset are equal up to it.
      */
-    boolean holdsPrefixOf(ReplicaReport other, long offset) {
+    Prefix comparePrefix(ReplicaReport other, long offset) {
         if (endOffset < offset) {
-            return false;
+            return Prefix.DIFFERENT;
         }
-        OptionalInt own = epochAt(offset - 1);
-        OptionalInt theirs = other.epochAt(offset - 1);
-        return own.isEmpty() || theirs.isEmpty() || own.getAsInt() == theirs.getAsInt();
+        if (offset == 0) {
+            return Prefix.SAME;
+        }
+        Prefix prefix = compareRecord(other, offset - 1);
+        long commonEnd = Math.min(endOffset, other.endOffset);
+        boolean sameLater =
+                commonEnd > offset && compareRecord(other, commonEnd - 1) == Prefix.SAME;
+        return sameLater ? Prefix.SAME : prefix;
+    }
+
+    /** Whether the log or its saved high watermark comes from this leader epoch or a later one. */
+    boolean hasSeen(int leaderEpoch) {
+        return Math.max(0, Math.max(lastEpoch, knowledge.watermarkEpoch())) >= leaderEpoch;
+    }
+
+    private Prefix compareRecord(ReplicaReport other, long offset) {
+        OptionalInt own = epochAt(offset);
+        OptionalInt theirs = other.epochAt(offset);
+        if (own.orElse(-1) > other.maxEpochAt(offset) || theirs.orElse(-1) > maxEpochAt(offset)) {
+            return Prefix.DIFFERENT;
+        }
+        // An epoch that this log has here or later, and the other has here, is one leader's log.
+        return offset >= startOffset && theirs.equals(OptionalInt.of(maxEpochAt(offset)))
+                ? Prefix.SAME
+                : Prefix.UNKNOWN;
+    }
+
+    /** Epochs never decrease along a log, so the next known one bounds an unknown one. */
+    private int maxEpochAt(long offset) {
+        if (startOffset == endOffset) {
+            return Integer.MAX_VALUE;
+        }
+        return epochAt(offset).orElse(epochs.isEmpty() ? lastEpoch : epochs.get(0).leaderEpoch());
     }
 
     private OptionalInt epochAt(long offset) {
-        if (offset < startOffset) {
+        if (offset < startOffset || offset >= endOffset) {
             return OptionalInt.empty();
+        }
+        if (offset == endOffset - 1) {
+            // The only epoch that version 0.1.0 reports.
+            return OptionalInt.of(lastEpoch);
         }
         return epochs.stream()
                 .filter(epoch -> epoch.startOffset() <= offset)

@@ -26,27 +26,10 @@ class LogComparisonTest {
 
     private static final long FENCED_AT = 77;
 
-    private MetadataImage image =
-            with(
-                    Images.withBrokers(0, 1, 2),
-                    new TopicCreated(
-                            TOPIC,
-                            "t",
-                            List.of(
-                                    new PartitionState(
-                                            List.of(0, 1, 2),
-                                            List.of(0),
-                                            List.of(),
-                                            -1,
-                                            5,
-                                            9,
-                                            List.of(),
-                                            List.of(),
-                                            List.of(0),
-                                            0)),
-                            Map.of(),
-                            false,
-                            1));
+    /** The epoch of the unclean election, in the tests that have one. */
+    private static final int UNCLEAN = 11;
+
+    private MetadataImage image = image(List.of(0, 1, 2), 0);
 
     @Test
     void replicaOutsideTheIsrLeadsIfTheLastMemberWentBack() {
@@ -133,6 +116,110 @@ class LogComparisonTest {
                 .isEqualTo(new Undecidable());
     }
 
+    @Test
+    void aTrimmedLogOfOlderEpochsDoesNotHoldNewerRecords() {
+        afterUncleanElection();
+        Answer current = log(0, 0, 12, knows(12, 11), epoch(0, 0), epoch(11, 9));
+        Answer old = log(1, 13, 29, knows(29, 2), epoch(2, 13));
+
+        assertThat(verdict(current, old)).isEqualTo(new Elect(current, false));
+    }
+
+    @Test
+    void aDeletionFromBeforeAnUncleanElectionDoesNotReplaceTheWinnersLog() {
+        afterUncleanElection();
+        Answer winner = log(0, 0, 9, knows(9, 0), epoch(0, 0));
+
+        assertThat(verdict(winner, log(1, 13, 29, knows(29, 2), epoch(2, 13))))
+                .isEqualTo(new Elect(winner, false));
+        assertThat(verdict(winner, log(1, 29, 29, knows(29, 2))))
+                .isEqualTo(new Elect(winner, false));
+    }
+
+    @Test
+    void aDeletionSinceAnUncleanElectionOutlivesACopyFromBeforeIt() {
+        afterUncleanElection();
+        Answer empty = log(1, 29, 29, knows(29, 11));
+
+        assertThat(verdict(log(0, 0, 9, knows(9, 0), epoch(0, 0)), empty))
+                .isEqualTo(new Elect(empty, false));
+    }
+
+    @Test
+    void aMemberRestoredFromBeforeAnUncleanElectionLosesToRecordsWrittenSince() {
+        afterUncleanElection();
+        Answer current = log(1, 0, 12, Knowledge.NONE, epoch(0, 0), epoch(11, 9));
+
+        assertThat(verdict(log(0, 0, 29, knows(29, 2), epoch(0, 0), epoch(2, 9)), current))
+                .isEqualTo(new Elect(current, false));
+        // The member may instead have deleted everything, and then offsets are used again.
+        assertThat(verdict(log(0, 29, 29, knows(29, 2)), current))
+                .isEqualTo(new Elect(current, true));
+    }
+
+    @Test
+    void aTrimmedLogFromBeforeAnUncleanElectionReplacesALostDiskUncleanly() {
+        afterUncleanElection();
+        Answer old = log(1, 13, 29, knows(29, 2), epoch(2, 13));
+
+        assertThat(verdict(log(0, 0, 0, Knowledge.NONE), old)).isEqualTo(new Elect(old, true));
+    }
+
+    /** A restored member reports the same, so the comparison cannot serve both (R17). */
+    @Test
+    void aWinnerThatCrashedBeforeSavingAnythingKeepsItsDivergingLog() {
+        afterUncleanElection();
+        Answer winner = log(0, 0, 10, knows(3, 1), epoch(0, 0), epoch(1, 4));
+
+        assertThat(verdict(winner, log(1, 0, 20, knows(3, 0), epoch(0, 0))))
+                .isEqualTo(new Elect(winner, false));
+    }
+
+    @Test
+    void aReportWithoutEpochsIsComparedByItsLastEpoch() {
+        afterUncleanElection();
+        Answer member = withoutEpochs(0, 0, 12, 11);
+        Answer longer = withoutEpochs(1, 0, 29, 11);
+
+        assertThat(verdict(member, withoutEpochs(1, 13, 29, 2)))
+                .isEqualTo(new Elect(member, false));
+        assertThat(verdict(member, longer)).isEqualTo(new Elect(longer, false));
+    }
+
+    private void afterUncleanElection() {
+        image = image(List.of(0, 1), UNCLEAN);
+    }
+
+    private static MetadataImage image(List<Integer> replicas, int uncleanElectionEpoch) {
+        PartitionState state =
+                new PartitionState(
+                        replicas,
+                        List.of(0),
+                        List.of(),
+                        -1,
+                        uncleanElectionEpoch + 5,
+                        20,
+                        List.of(),
+                        List.of(),
+                        List.of(0),
+                        uncleanElectionEpoch);
+        return with(
+                Images.withBrokers(0, 1, 2),
+                new TopicCreated(TOPIC, "t", List.of(state), Map.of(), false, 1));
+    }
+
+    /** As version 0.1.0 reports. */
+    private static Answer withoutEpochs(int broker, long start, long end, int lastEpoch) {
+        return new Answer(
+                broker,
+                100 + broker,
+                new ReplicaReport(true, start, end, lastEpoch, List.of(), knows(0, 0)));
+    }
+
+    private static EpochStart epoch(int leaderEpoch, long startOffset) {
+        return new EpochStart(leaderEpoch, startOffset);
+    }
+
     private void fence(int broker) {
         image = with(image, new BrokerFenced(broker, 100 + broker, FENCED_AT));
     }
@@ -144,14 +231,21 @@ class LogComparisonTest {
     }
 
     private static Knowledge knows(long highWatermark) {
-        return new Knowledge(highWatermark, 3, List.of());
+        return knows(highWatermark, 3);
     }
 
-    private static Answer log(int broker, long start, long end, Knowledge knowledge) {
+    private static Knowledge knows(long highWatermark, int epoch) {
+        return new Knowledge(highWatermark, epoch, List.of());
+    }
+
+    private static Answer log(
+            int broker, long start, long end, Knowledge knowledge, EpochStart... epochs) {
+        List<EpochStart> starts =
+                epochs.length == 0 && start < end ? List.of(epoch(3, start)) : List.of(epochs);
+        int lastEpoch = starts.isEmpty() ? -1 : starts.get(starts.size() - 1).leaderEpoch();
         return new Answer(
                 broker,
                 100 + broker,
-                new ReplicaReport(
-                        true, start, end, 3, List.of(new EpochStart(3, start)), knowledge));
+                new ReplicaReport(true, start, end, lastEpoch, starts, knowledge));
     }
 }
