@@ -1,11 +1,15 @@
 package io.kq.broker.partition.simulation;
 
 import io.kq.metadata.decision.ElectionDecisions;
+import io.kq.metadata.decision.ReplicaReport;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.record.MetadataBatch;
 import io.kq.metadata.record.MetadataRecord.BrokerRegistered;
+import java.util.List;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /** What follows from an entry of the metadata log: it is judged, counted, and fed to the nodes. */
 final class Commits {
@@ -53,7 +57,7 @@ final class Commits {
                         checkUncleanElection(was, before, after);
                     }
                     if (isByComparison(was, now)) {
-                        world.truth(p).electedByComparison(was, now);
+                        world.truth(p).electedByComparison(was, now, provable(p, was, now));
                     }
                 }
                 world.truth(p).decided(now);
@@ -90,6 +94,45 @@ final class Commits {
                 now.uncleanElectionEpoch() > before.uncleanElectionEpoch()
                         && (has(Fault.UNCLEAN_ELECTION) || has(Fault.AUTOMATIC_UNCLEAN_ELECTION));
         return ElectionDecisions.waitsForUnclean(before) && now.hasLeader() && !maybeByOperator;
+    }
+
+    /**
+     * R17 cannot cover a replica that shows no sign of the last unclean election and does not
+     * visibly extend the elected member's log. If that member has gone back in time, both report
+     * what they would if it had won that election with this log and crashed, and then it must lead.
+     */
+    private List<Integer> provable(int partition, PartitionImage was, PartitionImage now) {
+        ReplicaReport elected = report(now.leader(), partition);
+        if (elected == null || elected.endOffset() == 0 || !was.unclean().contains(now.leader())) {
+            return was.replicas();
+        }
+        return was.replicas().stream()
+                .filter(
+                        id -> {
+                            ReplicaReport other = report(id, partition);
+                            return other == null
+                                    || Math.max(
+                                                    0,
+                                                    Math.max(
+                                                            other.lastEpoch(),
+                                                            other.knowledge().watermarkEpoch()))
+                                            >= was.uncleanElectionEpoch()
+                                    || hasLastRecordOf(other, elected);
+                        })
+                .toList();
+    }
+
+    private static boolean hasLastRecordOf(ReplicaReport log, ReplicaReport other) {
+        return log.epochs().stream()
+                .filter(epoch -> epoch.startOffset() < other.endOffset())
+                .mapToInt(ReplicaReport.EpochStart::leaderEpoch)
+                .max()
+                .equals(OptionalInt.of(other.lastEpoch()));
+    }
+
+    private @Nullable ReplicaReport report(int node, int partition) {
+        SimulatedProcess process = world.node(node).process();
+        return process == null ? null : process.report(partition).orElse(null);
     }
 
     /** Rule 25: it needs an operator or the config, and no clean candidate is up. */

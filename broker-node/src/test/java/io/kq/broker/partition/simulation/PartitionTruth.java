@@ -148,11 +148,13 @@ final class PartitionTruth {
      * R17: an election by comparing logs loses a committed record only if no replica has it, apart
      * from one that was fenced before the record was committed. What is lost that way is forgotten
      * as after an unclean election.
+     *
+     * @param provable the replicas whose committed records a comparison can recognize
      */
-    void electedByComparison(PartitionImage before, PartitionImage now) {
+    void electedByComparison(PartitionImage before, PartitionImage now, List<Integer> provable) {
         long kept = committedPrefixOn(now.leader());
         if (kept < committed.end() && !resetting && disks.isWhole(now.leader())) {
-            for (int replica : before.replicas()) {
+            for (int replica : provable) {
                 Violation.check(
                         Math.min(
                                         committedPrefixOn(replica),
@@ -180,12 +182,7 @@ final class PartitionTruth {
             }
         }
         acknowledgedDeletion = Math.min(acknowledgedDeletion, deleted);
-        // A deletion that an unclean election undid returns with a log that has it. That may skip
-        // offsets, but it excuses the loss of no record written since that election.
-        ReplicaLog elected = disks.log(now.leader(), partition);
-        boolean skips = elected != null && elected.start() > committed.end();
-        boolean deletesAgain = skips && committed.lastEpoch() < uncleanEpoch;
-        if (kept < committed.end() || resetting || deletesAgain) {
+        if (kept < committed.end() || resetting) {
             uncleanEpoch = now.leaderEpoch();
             resetting = true;
         }

@@ -58,12 +58,12 @@ class ReplicationSimulationTest {
     }
 
     /**
-     * Seeds that have broken R6 and R7: a log comparison elected a replica that had followed nobody
-     * since an unclean election. Schedules shift with the controller's decisions, so {@code
+     * Seeds that have broken R6, R7 and R17: a log comparison elected a replica that had followed
+     * nobody since an unclean election. Schedules shift with the controller's decisions, so {@code
      * ReadRoutingTest} pins the rule itself.
      */
     @ParameterizedTest
-    @ValueSource(longs = {1142, 1328, 1515, 1827})
+    @ValueSource(longs = {1142, 1328, 1515, 1827, 1877})
     void holdsItsInvariantsWhenALogFromBeforeAnUncleanElectionLeadsAgain(long seed) {
         Set<Fault> focus =
                 EnumSet.of(Fault.UNCLEAN_ELECTION, Fault.KILL, Fault.ISOLATE, Fault.SLOW_NETWORK);
