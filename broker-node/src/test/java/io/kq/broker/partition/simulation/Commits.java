@@ -57,7 +57,7 @@ final class Commits {
                         checkUncleanElection(was, before, after);
                     }
                     if (isByComparison(was, now)) {
-                        world.truth(p).electedByComparison(was, now, provable(p, was, now));
+                        world.truth(p).electedByComparison(now, provable(p, was, now));
                     }
                 }
                 world.truth(p).decided(now);
@@ -97,9 +97,10 @@ final class Commits {
     }
 
     /**
-     * R17 cannot cover a replica that shows no sign of the last unclean election and does not
-     * visibly extend the elected member's log. If that member has gone back in time, both report
-     * what they would if it had won that election with this log and crashed, and then it must lead.
+     * R17 and R18 cannot cover a replica that shows no sign of the last unclean election and does
+     * not visibly extend the elected member's log. If that member has gone back in time, both
+     * report what they would if it had won that election with this log and crashed, and then it
+     * must lead.
      */
     private List<Integer> provable(int partition, PartitionImage was, PartitionImage now) {
         ReplicaReport elected = report(now.leader(), partition);
@@ -111,6 +112,7 @@ final class Commits {
                         id -> {
                             ReplicaReport other = report(id, partition);
                             return other == null
+                                    || id == now.leader()
                                     || Math.max(
                                                     0,
                                                     Math.max(

@@ -149,9 +149,9 @@ final class PartitionTruth {
      * from one that was fenced before the record was committed. What is lost that way is forgotten
      * as after an unclean election.
      *
-     * @param provable the replicas whose committed records a comparison can recognize
+     * @param provable the replicas whose records and deletions a comparison can recognize
      */
-    void electedByComparison(PartitionImage before, PartitionImage now, List<Integer> provable) {
+    void electedByComparison(PartitionImage now, List<Integer> provable) {
         long kept = committedPrefixOn(now.leader());
         if (kept < committed.end() && !resetting && disks.isWhole(now.leader())) {
             for (int replica : provable) {
@@ -174,7 +174,7 @@ final class PartitionTruth {
         }
         // A deletion is lost with the replicas that had it, if only another one has all records.
         long deleted = 0;
-        for (int replica : before.replicas()) {
+        for (int replica : provable) {
             ReplicaLog log = disks.log(replica, partition);
             boolean present = replica == now.leader() || !committedWhenFenced.containsKey(replica);
             if (log != null && present && committedPrefixOn(replica) >= kept) {
