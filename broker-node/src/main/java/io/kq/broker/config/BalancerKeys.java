@@ -41,7 +41,7 @@ public final class BalancerKeys {
                                     Duration.ofSeconds(5), Duration.ofDays(365), "5s .. 365d"),
                             "15m",
                             "How long a move may make no progress before the balancer reverts it."
-                                + " Its target then gets no replicas for the same time.")
+                                    + " Its target then gets no replicas for the same time.")
                     .asClusterWide();
 
     public static final ConfigKey<Integer> TOLERANCE_PERCENT =

@@ -92,7 +92,7 @@ final class LeaderElections {
         }
         session.notice(
                 "The election ran, but its results do not fit in one response. Repeating it for the"
-                    + " partitions that still need it.");
+                        + " partitions that still need it.");
         SortedMap<TopicPartition, PartitionDescription> displaced =
                 PartitionLookup.describeAll(
                         session, partition -> partition.leader() != partition.replicas().get(0));
