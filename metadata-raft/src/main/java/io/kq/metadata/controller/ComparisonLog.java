@@ -48,7 +48,7 @@ final class ComparisonLog {
                 .log(
                         "Elected the most complete log after unclean restarts{} partition={}-{}"
                                 + " leader={} lastEpoch={} logEndOffset={}",
-                        elect.losesRecords() ? "; every replica has lost committed records" : "",
+                        elect.losesRecords() ? "; committed records may have been lost" : "",
                         partition.topic(),
                         partition.partition(),
                         elect.leader().brokerId(),
