@@ -33,8 +33,10 @@ final class CommitLoad {
     private final Recorder latencyMicros = new Recorder(3);
     private final CompletableFuture<Void> firstFailure = new CompletableFuture<>();
 
-    // Timer thread only.
-    private long startNanos;
+    /** Before the timer starts, so that no commit is sent before it is due. */
+    private final long startNanos = System.nanoTime();
+
+    /** Timer thread only. */
     private long slotCount;
 
     private final class Committer {
@@ -92,9 +94,6 @@ final class CommitLoad {
     }
 
     private void nextSlot() {
-        if (slotCount == 0) {
-            startNanos = System.nanoTime();
-        }
         long dueNanos = startNanos + slotCount * SLOT_NANOS;
         try {
             slots.get((int) (slotCount++ % SLOTS)).forEach(committer -> committer.commit(dueNanos));
@@ -104,7 +103,7 @@ final class CommitLoad {
     }
 
     private void recordLatency(long dueNanos) {
-        latencyMicros.recordValue(Math.max(0, System.nanoTime() - dueNanos) / 1000);
+        latencyMicros.recordValue((System.nanoTime() - dueNanos) / 1000);
     }
 
     private void watch(CompletableFuture<Void> response) {
