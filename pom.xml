@@ -17,6 +17,7 @@
     <module>runtime</module>
     <module>protocol</module>
     <module>log-store</module>
+    <module>remote-s3</module>
     <module>metadata-raft</module>
     <module>kafka-messages</module>
     <module>schema-formats</module>
@@ -43,6 +44,7 @@
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <avro.version>1.12.2</avro.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <checkstyle.version>12.3.1</checkstyle.version>
     <error-prone.version>2.42.0</error-prone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
@@ -54,6 +56,8 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <kafka.version>4.3.1</kafka.version>
+    <!-- The node's message classes. Tests use kafka.version, the newest whose own tests are published. -->
+    <kafka-messages.version>4.4.0</kafka-messages.version>
     <kubernetes-client.version>27.0.0</kubernetes-client.version>
     <logback.version>1.5.32</logback.version>
     <lz4.version>1.14.1</lz4.version>
@@ -90,6 +94,7 @@
       <dependency><groupId>io.kq</groupId><artifactId>kq-runtime</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-log-store</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.kq</groupId><artifactId>kq-remote-s3</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-metadata-raft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-kafka-messages</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-broker-node</artifactId><version>${project.version}</version></dependency>

@@ -29,8 +29,8 @@ final class CheckoutBuild {
     private static final Pattern VERSION =
             Pattern.compile("<artifactId>kq-parent</artifactId>\\s*<version>([^<]+)</version>");
     private static final String MODULES =
-            "runtime protocol log-store metadata-raft kafka-messages schema-formats broker-node"
-                    + " client client-schemas cli deploy";
+            "runtime protocol log-store remote-s3 metadata-raft kafka-messages schema-formats"
+                    + " broker-node client client-schemas cli deploy";
 
     private final Path root;
     private final Path target;

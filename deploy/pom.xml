@@ -18,10 +18,12 @@
   <dependencies>
     <dependency><groupId>io.kq</groupId><artifactId>kq-cli</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-broker-node</artifactId></dependency>
+    <!-- The node finds it as a service, so that the embedded node comes without the SDK. -->
+    <dependency><groupId>io.kq</groupId><artifactId>kq-remote-s3</artifactId></dependency>
     <!-- Optional for the command line, which has it only where it opens a node's files. -->
     <dependency><groupId>io.kq</groupId><artifactId>kq-log-store</artifactId></dependency>
     <!-- Not copied, but listed in the bill of materials: kq-kafka-messages contains its classes. -->
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka-messages.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.kubernetes</groupId><artifactId>client-java-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><scope>test</scope></dependency>

@@ -3,7 +3,7 @@ package io.kq.broker.kafka.codec;
 import io.kq.kafka.shaded.common.protocol.ApiKeys;
 import io.kq.kafka.shaded.common.protocol.Readable;
 import io.kq.kafka.shaded.common.record.internal.MemoryRecords;
-import io.kq.kafka.shaded.common.utils.ByteUtils;
+import io.kq.kafka.shaded.common.utils.internals.ByteUtils;
 import io.kq.runtime.Clock;
 import java.nio.ByteBuffer;
 import java.time.Duration;

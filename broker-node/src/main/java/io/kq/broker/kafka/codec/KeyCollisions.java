@@ -7,7 +7,7 @@ import io.kq.kafka.shaded.common.protocol.types.Schema;
 import io.kq.kafka.shaded.common.protocol.types.TaggedFields;
 import io.kq.kafka.shaded.common.protocol.types.Type;
 import io.kq.kafka.shaded.common.record.internal.BaseRecords;
-import io.kq.kafka.shaded.common.utils.ByteUtils;
+import io.kq.kafka.shaded.common.utils.internals.ByteUtils;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.List;

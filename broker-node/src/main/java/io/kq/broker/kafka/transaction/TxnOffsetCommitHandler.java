@@ -62,7 +62,7 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequestD
                 new GroupOffsets.Requester(
                         body.groupId(),
                         Fields.member(body.memberId(), body.groupInstanceId()),
-                        body.generationId());
+                        body.generationIdOrMemberEpoch());
         List<PartitionOffset> offsets = new ArrayList<>();
         for (TxnOffsetCommitRequestTopic topic : body.topics()) {
             topic.partitions().forEach(sent -> offsets.add(offset(topic.name(), sent)));

@@ -113,9 +113,9 @@ record Requests(String topic, UUID topicId) {
 
     /** For partition 0. */
     DescribeProducersRequestData describeProducers() {
-        return new DescribeProducersRequestData()
-                .setTopics(
-                        List.of(new TopicRequest().setName(topic).setPartitionIndexes(List.of(0))));
+        DescribeProducersRequestData request = new DescribeProducersRequestData();
+        request.topics().add(new TopicRequest().setName(topic).setPartitionIndexes(List.of(0)));
+        return request;
     }
 
     static List<PartitionProduceResponse> partitions(ProduceResponseData response) {

@@ -116,11 +116,12 @@ final class LogRows {
     }
 
     private static ApiMessage describeProducers() {
-        return new DescribeProducersRequestData()
-                .setTopics(
-                        List.of(
-                                new DescribeProducersRequestData.TopicRequest()
-                                        .setName(TOPIC)
-                                        .setPartitionIndexes(List.of(0))));
+        DescribeProducersRequestData request = new DescribeProducersRequestData();
+        request.topics()
+                .add(
+                        new DescribeProducersRequestData.TopicRequest()
+                                .setName(TOPIC)
+                                .setPartitionIndexes(List.of(0)));
+        return request;
     }
 }

@@ -187,9 +187,9 @@ class TransactionalOffsetsTest {
 
         wire.succeed(request, 5);
         wire.succeed(
-                request.setMemberId(joined.memberId()).setGenerationId(joined.generationId()), 5);
+                request.setMemberId(joined.memberId()).setGenerationIdOrMemberEpoch(joined.generationId()), 5);
         wire.fail(
-                request.duplicate().setGenerationId(joined.generationId() - 1),
+                request.duplicate().setGenerationIdOrMemberEpoch(joined.generationId() - 1),
                 5,
                 ILLEGAL_GENERATION);
         wire.fail(request.duplicate().setMemberId("gone"), 5, UNKNOWN_MEMBER_ID);
@@ -213,8 +213,8 @@ class TransactionalOffsetsTest {
         TxnOffsetCommitRequestData request =
                 wire.init("consumer").commitOffset("consumer", "a", 1).setMemberId("m");
 
-        wire.succeed(request.setGenerationId(epoch), 5);
-        wire.fail(request.setGenerationId(epoch - 1), 5, ILLEGAL_GENERATION);
-        wire.fail(request.setGenerationId(epoch).setMemberId("gone"), 5, UNKNOWN_MEMBER_ID);
+        wire.succeed(request.setGenerationIdOrMemberEpoch(epoch), 5);
+        wire.fail(request.setGenerationIdOrMemberEpoch(epoch - 1), 5, ILLEGAL_GENERATION);
+        wire.fail(request.setGenerationIdOrMemberEpoch(epoch).setMemberId("gone"), 5, UNKNOWN_MEMBER_ID);
     }
 }
