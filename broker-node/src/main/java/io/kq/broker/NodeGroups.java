@@ -96,10 +96,10 @@ final class NodeGroups {
                         ? GroupConfig.heartbeatMillisAsTimeout(configs, settings)
                         : GroupConfig.heartbeatMillis(configs, settings);
         return new MemberTiming(
-                GroupConfig.SESSION_TIMEOUT.millis(configs, settings),
+                GroupConfig.SESSION_TIMEOUT.number(configs, settings),
                 intervalIsTimeout ? interval : HEARTBEAT_AFTER_CHANGE_MILLIS,
                 interval,
-                GroupConfig.ASSIGNMENT_INTERVAL.millis(configs, settings),
+                GroupConfig.ASSIGNMENT_INTERVAL.number(configs, settings),
                 settings.find(GroupKeys.CONSUMER_OFFSET_RESET).orElse(false));
     }
 

@@ -299,7 +299,8 @@ public final class ConfigSources {
             }
             Settings settings = new Settings(found, values);
             Optional<String> conflict =
-                    TopicDefaultKeys.conflict(TopicDefaultKeys.values(settings));
+                    TopicDefaultKeys.conflict(TopicDefaultKeys.values(settings))
+                            .or(() -> ShareGroupKeys.conflict(settings));
             if (conflict.isPresent()) {
                 throw StartRefusedException.config(
                         "INVALID_CONFIG", conflict.get(), "lower the first or raise the second");

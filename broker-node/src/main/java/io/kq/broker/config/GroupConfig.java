@@ -1,20 +1,77 @@
 package io.kq.broker.config;
 
+import io.kq.broker.config.ShareGroupConfig.OffsetReset;
+import io.kq.broker.config.ShareGroupKeys.Bounded;
+import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicName;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** The configs of a group, under Kafka's names. Each overrides a node setting. Pure. */
+/** The configs of a group, under Kafka's names. Some override a node setting. Pure. */
 public enum GroupConfig {
     ASSIGNMENT_INTERVAL("consumer.assignment.interval.ms", GroupKeys.CONSUMER_ASSIGNMENT_INTERVAL),
     HEARTBEAT_INTERVAL("consumer.heartbeat.interval.ms", GroupKeys.CONSUMER_HEARTBEAT_INTERVAL),
-    SESSION_TIMEOUT("consumer.session.timeout.ms", GroupKeys.CONSUMER_SESSION_TIMEOUT);
+    SESSION_TIMEOUT("consumer.session.timeout.ms", GroupKeys.CONSUMER_SESSION_TIMEOUT),
+    SHARE_SESSION_TIMEOUT(ShareGroupKeys.SESSION_TIMEOUT),
+    SHARE_HEARTBEAT_INTERVAL(ShareGroupKeys.HEARTBEAT_INTERVAL),
+    SHARE_ASSIGNMENT_INTERVAL(ShareGroupKeys.ASSIGNMENT_INTERVAL),
+    SHARE_LOCK_DURATION(ShareGroupKeys.LOCK_DURATION),
+    SHARE_DELIVERY_COUNT_LIMIT(ShareGroupKeys.DELIVERY_COUNT_LIMIT),
+    SHARE_RECORD_LOCKS(ShareGroupKeys.RECORD_LOCKS),
+    SHARE_OFFSET_RESET(
+            "share.auto.offset.reset",
+            new ConfigType<>("text", OffsetReset.RANGE, GroupConfig::offsetReset),
+            "latest",
+            "Where a share group starts in a topic that it has not consumed before. Partitions that"
+                    + " are created after it subscribed start at their beginning."),
+    SHARE_ISOLATION_LEVEL(
+            "share.isolation.level",
+            ConfigType.oneOf("read_uncommitted", "read_committed"),
+            "read_uncommitted",
+            "With `read_committed`, a share group skips aborted transactions and waits for open"
+                    + " ones."),
+    SHARE_RENEW_ENABLE(
+            "share.renew.acknowledge.enable",
+            ConfigType.flag(),
+            "true",
+            "Whether members of a share group may renew the lock on a record."),
+    SHARE_BACKOFF_MODE(
+            "share.release.backoff.mode",
+            ConfigType.oneOf("off", "fixed", "exponential"),
+            "off",
+            "Whether a record waits before it is delivered again, after a release or an expired"
+                    + " lock."),
+    SHARE_BACKOFF(
+            "share.release.backoff.ms",
+            ConfigType.integer(1, ShareGroupKeys.DAY_MILLIS),
+            "2000",
+            "The fixed backoff, or the first exponential one."),
+    SHARE_BACKOFF_MAX(
+            "share.release.backoff.max.ms",
+            ConfigType.integer(1, ShareGroupKeys.DAY_MILLIS),
+            "60000",
+            "Where an exponential backoff stops doubling. It is never below"
+                    + " `share.release.backoff.ms`."),
+    DEAD_LETTER_TOPIC(
+            "errors.deadletterqueue.topic.name",
+            new ConfigType<>("text", "", GroupConfig::deadLetterTopic),
+            "",
+            "The topic for records that a share group rejects, or that reach its delivery limit. If"
+                    + " empty, they are archived."),
+    DEAD_LETTER_COPY(
+            "errors.deadletterqueue.copy.record.enable",
+            ConfigType.flag(),
+            "false",
+            "Whether a dead letter has the key, value and headers of its record, and not only its"
+                    + " position.");
 
     /** A member must be able to lose two heartbeats. */
-    private static final int HEARTBEATS_PER_SESSION_MIN = 3;
+    static final int HEARTBEATS_PER_SESSION_MIN = 3;
 
     /** Kafka's default interval, which clients are tested with. */
     private static final int HEARTBEAT_AS_TIMEOUT_MILLIS = 5_000;
@@ -22,20 +79,62 @@ public enum GroupConfig {
     private final String key;
 
     @SuppressWarnings("ImmutableEnumChecker") // a key is a constant
-    private final ConfigKey<Integer> setting;
+    private final ConfigKey<?> setting;
 
-    GroupConfig(String key, ConfigKey<Integer> setting) {
+    @SuppressWarnings("ImmutableEnumChecker") // so are these
+    private final @Nullable Bounded bounds;
+
+    GroupConfig(String key, ConfigKey<?> setting) {
         this.key = key;
         this.setting = setting;
+        this.bounds = null;
+    }
+
+    /** A config that has a default and limits among the node's settings. */
+    GroupConfig(Bounded bounds) {
+        this.key = bounds.value().name().substring("group.".length());
+        this.setting = bounds.value();
+        this.bounds = bounds;
+    }
+
+    /** A config without a node setting. */
+    GroupConfig(String key, ConfigType<?> type, String defaultText, String doc) {
+        this(key, ConfigKey.of(key, type, defaultText, doc));
+    }
+
+    private static String offsetReset(String text) {
+        OffsetReset unused = OffsetReset.parse(text);
+        return text;
+    }
+
+    private static String deadLetterTopic(String text) {
+        if (text.startsWith("__")) {
+            throw new IllegalArgumentException("starts with __, which is for internal topics");
+        }
+        if (!text.isEmpty() && TopicName.problem(text).isPresent()) {
+            throw new IllegalArgumentException("is not a valid topic name");
+        }
+        return text;
     }
 
     public String key() {
         return key;
     }
 
-    /** The node setting that applies to groups without this config. */
-    public ConfigKey<Integer> setting() {
+    /** Declares the type and the default: the node setting that this overrides, if it has one. */
+    public ConfigKey<?> setting() {
         return setting;
+    }
+
+    Optional<Bounded> bounds() {
+        return Optional.ofNullable(bounds);
+    }
+
+    /** The lowest {@code metadata.version} at which every node applies it. */
+    public int appliedFrom() {
+        return key.startsWith("consumer.")
+                ? FeatureLevel.METADATA_KAFKA
+                : FeatureLevel.METADATA_0_3;
     }
 
     public static Optional<GroupConfig> of(String key) {
@@ -74,16 +173,69 @@ public enum GroupConfig {
     }
 
     /** The value for a group with these stored configs. */
-    public int millis(Map<String, String> configs, Settings node) {
+    String text(Map<String, String> configs, Settings node) {
         String own = configs.get(key);
-        return own == null ? node.get(setting) : Integer.parseInt(own);
+        return own != null
+                ? own
+                : node.find(setting).map(Object::toString).orElse(setting.defaultText());
+    }
+
+    /** The same for a config that is a number. */
+    public int number(Map<String, String> configs, Settings node) {
+        return Integer.parseInt(text(configs, node));
+    }
+
+    /**
+     * Checks a {@linkplain #normalize normalized} value against the node's limits.
+     *
+     * @throws RejectedException INVALID_CONFIG
+     */
+    public void requireAllowed(String value, Settings node) {
+        if (bounds != null) {
+            if (Integer.parseInt(value) < node.get(bounds.min())) {
+                throw beyond(value, "less", bounds.min(), node);
+            }
+            requireAtMost(value, bounds.max(), node);
+        } else if (this == SHARE_BACKOFF || this == SHARE_BACKOFF_MAX) {
+            requireAtMost(value, ShareGroupKeys.MAX_BACKOFF, node);
+        } else if (this == DEAD_LETTER_TOPIC && !value.isEmpty()) {
+            String prefix = ShareGroupKeys.deadLetterPrefix(node);
+            if (!value.startsWith(prefix)) {
+                throw invalid(
+                        key
+                                + "="
+                                + value
+                                + " does not start with "
+                                + ShareGroupKeys.DEAD_LETTER_PREFIX.name()
+                                + "="
+                                + prefix);
+            }
+        }
+    }
+
+    private void requireAtMost(String value, ConfigKey<Integer> max, Settings node) {
+        if (Integer.parseInt(value) > node.get(max)) {
+            throw beyond(value, "more", max, node);
+        }
+    }
+
+    private RejectedException beyond(String value, String side, ConfigKey<?> limit, Settings node) {
+        return invalid(
+                key
+                        + "="
+                        + value
+                        + " is "
+                        + side
+                        + " than the node setting "
+                        + ShareGroupKeys.shown(limit, node)
+                        + ".");
     }
 
     /** The heartbeat interval in effect, which a short session timeout limits. */
     public static int heartbeatMillis(Map<String, String> configs, Settings node) {
         return Math.min(
-                HEARTBEAT_INTERVAL.millis(configs, node),
-                SESSION_TIMEOUT.millis(configs, node) / HEARTBEATS_PER_SESSION_MIN);
+                HEARTBEAT_INTERVAL.number(configs, node),
+                SESSION_TIMEOUT.number(configs, node) / HEARTBEATS_PER_SESSION_MIN);
     }
 
     /** The same for a client that may use it as a timeout, for which the default is too short. */
@@ -95,7 +247,7 @@ public enum GroupConfig {
         }
         return Math.min(
                 HEARTBEAT_AS_TIMEOUT_MILLIS,
-                SESSION_TIMEOUT.millis(configs, node) / HEARTBEATS_PER_SESSION_MIN);
+                SESSION_TIMEOUT.number(configs, node) / HEARTBEATS_PER_SESSION_MIN);
     }
 
     /**
@@ -104,7 +256,7 @@ public enum GroupConfig {
      * @throws RejectedException INVALID_CONFIG
      */
     public static void requireConsistent(Map<String, String> configs, Settings node) {
-        int interval = HEARTBEAT_INTERVAL.millis(configs, node);
+        int interval = HEARTBEAT_INTERVAL.number(configs, node);
         if (configs.containsKey(HEARTBEAT_INTERVAL.key)
                 && interval > heartbeatMillis(configs, node)) {
             throw HEARTBEAT_INTERVAL.invalid(
@@ -114,7 +266,7 @@ public enum GroupConfig {
                             + " is more than a third of "
                             + SESSION_TIMEOUT.key
                             + "="
-                            + SESSION_TIMEOUT.millis(configs, node)
+                            + SESSION_TIMEOUT.number(configs, node)
                             + ".");
         }
     }

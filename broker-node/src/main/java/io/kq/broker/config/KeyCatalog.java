@@ -172,7 +172,9 @@ public final class KeyCatalog {
 
     /** All settings, in the order of the reference. */
     public static final List<ConfigKey<?>> ALL =
-            Stream.concat(LISTED.stream(), TopicDefaultKeys.ALL.stream()).toList();
+            Stream.of(LISTED, ShareGroupKeys.ALL, TopicDefaultKeys.ALL)
+                    .flatMap(List::stream)
+                    .toList();
 
     /** The settings that can be changed while a node runs. */
     public static final List<ConfigKey<?>> LIVE =

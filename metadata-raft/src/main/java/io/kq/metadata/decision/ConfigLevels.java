@@ -48,6 +48,9 @@ final class ConfigLevels {
     static void requireForTopic(String key, String value, MetadataImage image) {
         TopicConfig config = TopicConfig.require(key);
         requireRangeOfEarlierVersions(config, key, value, image);
+        if (config == TopicConfig.DEAD_LETTER_ENABLE) {
+            FeatureLevel.require(FeatureLevel.METADATA_0_3, image.cluster().metadataVersion(), key);
+        }
         if (SchemaRules.CONFIGS.contains(config)) {
             FeatureLevel.require(
                     FeatureLevel.METADATA_SCHEMAS, image.cluster().metadataVersion(), key);

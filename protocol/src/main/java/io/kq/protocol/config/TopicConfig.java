@@ -192,6 +192,13 @@ public enum TopicConfig {
             "topic",
             Effect.APPLIED,
             "The same for record keys, where `topic` means TOPIC-key."),
+    DEAD_LETTER_ENABLE(
+            "errors.deadletterqueue.group.enable",
+            ValueRule.bool(),
+            "false",
+            Effect.APPLIED,
+            "Whether share groups may use this topic for their dead letters. Brokers write those"
+                    + " without checking ACLs."),
     UNCLEAN_LEADER_ELECTION_ENABLE(
             "unclean.leader.election.enable",
             ValueRule.bool(),

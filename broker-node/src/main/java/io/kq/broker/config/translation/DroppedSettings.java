@@ -25,7 +25,8 @@ final class DroppedSettings {
                             "committed offsets and transactions are stored by the metadata voters,"
                                     + " not in a topic",
                             "offsets.topic.* transaction.state.log.*"),
-                    group("kq does not have this feature", "share.* remote.*"),
+                    group("kq does not have this feature", "remote.*"),
+                    group("kq's share groups do not need this setting", "share.*"),
                     group(
                             "kq has only some of Kafka's group settings; consumers choose with"
                                 + " settings such as session.timeout.ms and group.remote.assignor",

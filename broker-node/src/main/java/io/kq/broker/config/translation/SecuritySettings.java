@@ -47,9 +47,10 @@ final class SecuritySettings {
                             "kq does not have this feature",
                             """
                             delegation.token.expiry.* delegation.token.max.lifetime.ms
-                            group.share.* group.streams.* remote.log.* rsm.config.* rlmm.config.*
+                            group.streams.* remote.log.* rsm.config.* rlmm.config.*
                             sasl.kerberos.*
                             """),
+                    group("kq's share groups do not need this setting", "group.share.*"),
                     group("kq loads no config providers", "config.providers config.providers.*"),
                     group(
                             "kq does not need this setting of Kafka",

@@ -31,7 +31,8 @@ final class KeyedArrays {
             case OFFSET_FOR_LEADER_EPOCH, DESCRIBE_LOG_DIRS -> Map.of("topics", TOPIC);
             case DELETE_RECORDS, OFFSET_DELETE -> Map.of("topics", NAME, "partitions", PARTITION);
             case CREATE_TOPICS -> Map.of("topics", NAME, "assignments", PARTITION, "configs", NAME);
-            case CREATE_PARTITIONS -> Map.of("topics", NAME);
+            case CREATE_PARTITIONS, DESCRIBE_PRODUCERS -> Map.of("topics", NAME);
+            case ALTER_SHARE_GROUP_OFFSETS -> Map.of("topics", List.of("topic_name"));
             case ALTER_CONFIGS -> Map.of("resources", RESOURCE, "configs", NAME);
             case INCREMENTAL_ALTER_CONFIGS ->
                     Map.of("resources", RESOURCE, "configs", List.of("name", "config_operation"));

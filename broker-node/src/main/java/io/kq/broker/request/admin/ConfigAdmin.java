@@ -24,6 +24,7 @@ import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.metadata.image.BrokerConfigsImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -371,6 +372,14 @@ public final class ConfigAdmin {
         GroupConfigDecisions.requireSupported(image);
         Map<String, Optional<String>> values = scalarValues(edits);
         values.replaceAll((name, value) -> value.map(GroupConfig.require(name)::normalize));
+        present(values)
+                .forEach(
+                        (name, value) -> {
+                            GroupConfig config = GroupConfig.require(name);
+                            FeatureLevel.require(
+                                    config.appliedFrom(), image.cluster().metadataVersion(), name);
+                            config.requireAllowed(value, settings.now());
+                        });
         Map<String, String> after =
                 new TreeMap<>(image.groupConfigs().of(GroupLimits.groupId(groupId)));
         after.keySet().removeAll(values.keySet());

@@ -44,7 +44,18 @@ class GroupConfigsTest {
         "consumer.heartbeat.interval.ms, 15001, a third of consumer.session.timeout.ms=45000",
         "consumer.assignment.interval.ms, -1, 0 .. 15000",
         "consumer.assignment.interval.ms, 15001, 0 .. 15000",
-        "share.auto.offset.reset, earliest, no group config 'share.auto.offset.reset'",
+        "streams.num.standby.replicas, 1, no group config 'streams.num.standby.replicas'",
+        "share.auto.offset.reset, none, is not one of latest",
+        "share.auto.offset.reset, by_duration:1h, ISO 8601",
+        "share.auto.offset.reset, by_duration:-PT1H, negative",
+        "share.auto.offset.reset, by_duration:PT9223372036854775807S, ISO 8601",
+        "share.record.lock.duration.ms, 14999, group.share.min.record.lock.duration.ms=15000",
+        "share.delivery.count.limit, 11, group.share.max.delivery.count.limit=10",
+        "share.release.backoff.ms, 86400001, 1 .. 86400000",
+        "share.release.backoff.mode, linear, is not one of off",
+        "errors.deadletterqueue.topic.name, orders, errors.deadletterqueue.topic.name.prefix=dlq.",
+        "errors.deadletterqueue.topic.name, __consumer_offsets, internal topics",
+        "errors.deadletterqueue.topic.name, dlq.a/b, not a valid topic name",
     })
     void rejectsAValueThatWouldNotTakeEffect(String name, String value, String message) {
         assertError(
@@ -67,6 +78,16 @@ class GroupConfigsTest {
 
         assertError(
                 set(TestPolicy.ROOT, ConfigCodes.GROUP, "g", SESSION, "9000"),
+                Errors.UNSUPPORTED_VERSION,
+                "kq cluster upgrade");
+    }
+
+    @Test
+    void shareGroupConfigsNeedEveryNodeToApplyThem() {
+        apis.node.metadata.metadataVersion(FeatureLevel.METADATA_SCALE);
+
+        assertError(
+                set(TestPolicy.ROOT, ConfigCodes.GROUP, "g", "share.auto.offset.reset", "earliest"),
                 Errors.UNSUPPORTED_VERSION,
                 "kq cluster upgrade");
     }

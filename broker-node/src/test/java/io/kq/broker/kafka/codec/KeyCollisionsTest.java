@@ -8,11 +8,15 @@ import io.kq.kafka.shaded.common.Uuid;
 import io.kq.kafka.shaded.common.message.AddPartitionsToTxnRequestData;
 import io.kq.kafka.shaded.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
 import io.kq.kafka.shaded.common.message.AlterConfigsRequestData;
+import io.kq.kafka.shaded.common.message.AlterShareGroupOffsetsRequestData;
+import io.kq.kafka.shaded.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestTopic;
 import io.kq.kafka.shaded.common.message.CreatePartitionsRequestData;
 import io.kq.kafka.shaded.common.message.CreateTopicsRequestData;
 import io.kq.kafka.shaded.common.message.DeleteGroupsRequestData;
 import io.kq.kafka.shaded.common.message.DeleteRecordsRequestData;
 import io.kq.kafka.shaded.common.message.DescribeLogDirsRequestData;
+import io.kq.kafka.shaded.common.message.DescribeProducersRequestData;
+import io.kq.kafka.shaded.common.message.DescribeProducersRequestData.TopicRequest;
 import io.kq.kafka.shaded.common.message.ElectLeadersRequestData;
 import io.kq.kafka.shaded.common.message.IncrementalAlterConfigsRequestData;
 import io.kq.kafka.shaded.common.message.JoinGroupRequestData;
@@ -74,6 +78,14 @@ class KeyCollisionsTest {
     private static List<Keyed> topicArrays() {
         return List.of(
                 new Keyed("Produce", KeyCollisionsTest::produce),
+                new Keyed(
+                        "DescribeProducers",
+                        keys -> {
+                            var request = new DescribeProducersRequestData();
+                            keys.addNamed(
+                                    request.topics(), name -> new TopicRequest().setName(name));
+                            return request;
+                        }),
                 new Keyed(
                         "OffsetForLeaderEpoch",
                         keys -> {
@@ -264,7 +276,18 @@ class KeyCollisionsTest {
                                                     .setName(name));
                             return request;
                         }),
-                new Keyed("DeleteGroups", KeyCollisionsTest::deleteGroups));
+                new Keyed("DeleteGroups", KeyCollisionsTest::deleteGroups),
+                new Keyed(
+                        "AlterShareGroupOffsets",
+                        keys -> {
+                            var request = new AlterShareGroupOffsetsRequestData();
+                            keys.addNamed(
+                                    request.topics(),
+                                    name ->
+                                            new AlterShareGroupOffsetsRequestTopic()
+                                                    .setTopicName(name));
+                            return request;
+                        }));
     }
 
     private static ApiMessage deleteGroups(Keys keys) {

@@ -1,0 +1,221 @@
+package io.kq.broker.config;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Settings of share groups, under Kafka's names; part of {@link KeyCatalog#ALL}. */
+public final class ShareGroupKeys {
+    private static final int HOUR_MILLIS = 3_600_000;
+    static final int DAY_MILLIS = 24 * HOUR_MILLIS;
+
+    /** The default of a group config, and the limits of the values that groups may set. */
+    record Bounded(ConfigKey<Integer> value, ConfigKey<Integer> min, ConfigKey<Integer> max) {
+        /** The nearest value within the limits, which may have changed since it was set. */
+        int clamp(int own, Settings node) {
+            return Math.max(node.get(min), Math.min(own, node.get(max)));
+        }
+
+        private Stream<ConfigKey<?>> keys() {
+            return Stream.of(value, min, max);
+        }
+    }
+
+    static final Bounded SESSION_TIMEOUT =
+            bounded(
+                    "session.timeout.ms",
+                    ConfigType.integer(1, Integer.MAX_VALUE),
+                    45_000,
+                    45_000,
+                    60_000,
+                    "A member of a share group is removed after this long without a heartbeat.");
+
+    static final Bounded HEARTBEAT_INTERVAL =
+            bounded(
+                    "heartbeat.interval.ms",
+                    ConfigType.integer(1, Integer.MAX_VALUE),
+                    5_000,
+                    5_000,
+                    15_000,
+                    "How often a member of a share group sends a heartbeat, which also brings it a"
+                            + " new assignment. At most a third of its session timeout is used.");
+
+    static final Bounded ASSIGNMENT_INTERVAL =
+            bounded(
+                    "assignment.interval.ms",
+                    ConfigType.integer(0, Integer.MAX_VALUE),
+                    1_000,
+                    0,
+                    15_000,
+                    "Has no effect: a share group's assignment changes at once, because no member"
+                            + " has to give up a partition first.");
+
+    static final Bounded LOCK_DURATION =
+            bounded(
+                    "record.lock.duration.ms",
+                    ConfigType.integer(100, HOUR_MILLIS),
+                    30_000,
+                    15_000,
+                    60_000,
+                    "How long a member of a share group holds a record. Unless it acknowledges or"
+                            + " renews the record in that time, the record is delivered again.");
+
+    static final Bounded DELIVERY_COUNT_LIMIT =
+            bounded(
+                    "delivery.count.limit",
+                    ConfigType.integer(2, 100),
+                    5,
+                    2,
+                    10,
+                    "How often a share group delivers a record before it moves the record to its"
+                            + " dead-letter topic or archives it.");
+
+    static final Bounded RECORD_LOCKS =
+            bounded(
+                    "partition.max.record.locks",
+                    ConfigType.integer(1, 10_000),
+                    2_000,
+                    100,
+                    4_000,
+                    "How many unfinished records a share group may have in one partition.");
+
+    private static final List<Bounded> BOUNDED =
+            List.of(
+                    SESSION_TIMEOUT,
+                    HEARTBEAT_INTERVAL,
+                    ASSIGNMENT_INTERVAL,
+                    LOCK_DURATION,
+                    DELIVERY_COUNT_LIMIT,
+                    RECORD_LOCKS);
+
+    static final ConfigKey<Integer> MAX_BACKOFF =
+            ConfigKey.of(
+                    "group.share.max.release.backoff.ms",
+                    ConfigType.integer(1, DAY_MILLIS),
+                    Integer.toString(DAY_MILLIS),
+                    "The longest backoff that a share group may set.");
+
+    public static final ConfigKey<Integer> MAX_SIZE =
+            ConfigKey.of(
+                    "group.share.max.size",
+                    ConfigType.integer(1, 1_000),
+                    "200",
+                    "The maximum number of members in a share group.");
+
+    public static final ConfigKey<Integer> MAX_SESSIONS =
+            ConfigKey.of(
+                    "group.share.max.share.sessions",
+                    ConfigType.integer(1, Integer.MAX_VALUE),
+                    "2000",
+                    "How many members of share groups may fetch from this node at a time.");
+
+    public static final ConfigKey<Integer> STATE_TOPIC_PARTITIONS =
+            ConfigKey.of(
+                    "share.coordinator.state.topic.num.partitions",
+                    ConfigType.integer(1, 1_000),
+                    "12",
+                    "The number of partitions with which `__share_group_state` is created.");
+
+    public static final ConfigKey<Integer> STATE_TOPIC_REPLICAS =
+            ConfigKey.of(
+                    "share.coordinator.state.topic.replication.factor",
+                    ConfigType.integer(1, Short.MAX_VALUE),
+                    "3",
+                    "Its replication factor, limited to the number of brokers.");
+
+    public static final ConfigKey<Integer> STATE_TOPIC_MIN_ISR =
+            ConfigKey.of(
+                    "share.coordinator.state.topic.min.isr",
+                    ConfigType.integer(1, Short.MAX_VALUE),
+                    "2",
+                    "Its `min.insync.replicas`, limited to its replication factor.");
+
+    public static final ConfigKey<Integer> STATE_TOPIC_SEGMENT_BYTES =
+            ConfigKey.of(
+                    "share.coordinator.state.topic.segment.bytes",
+                    ConfigType.integer(4_096, Integer.MAX_VALUE),
+                    "16777216",
+                    "Its `segment.bytes`. A new leader reads all that is not compacted yet.");
+
+    static final ConfigKey<String> DEAD_LETTER_PREFIX =
+            ConfigKey.absent(
+                    "errors.deadletterqueue.topic.name.prefix",
+                    ConfigType.text(),
+                    "`dlq.`",
+                    "What the name of a dead-letter topic must start with. An empty value allows"
+                            + " any name.");
+
+    static final ConfigKey<Boolean> DEAD_LETTER_AUTO_CREATE =
+            ConfigKey.of(
+                    "errors.deadletterqueue.auto.create.topics.enable",
+                    ConfigType.flag(),
+                    "false",
+                    "Whether a share group's dead-letter topic is created when it is first"
+                            + " needed.");
+
+    /** In the order of the reference. */
+    static final List<ConfigKey<?>> ALL =
+            Stream.concat(
+                            BOUNDED.stream().flatMap(Bounded::keys),
+                            Stream.<ConfigKey<?>>of(
+                                    MAX_BACKOFF,
+                                    MAX_SIZE,
+                                    MAX_SESSIONS,
+                                    STATE_TOPIC_PARTITIONS,
+                                    STATE_TOPIC_REPLICAS,
+                                    STATE_TOPIC_MIN_ISR,
+                                    STATE_TOPIC_SEGMENT_BYTES,
+                                    DEAD_LETTER_PREFIX,
+                                    DEAD_LETTER_AUTO_CREATE))
+                    .toList();
+
+    private ShareGroupKeys() {}
+
+    private static Bounded bounded(
+            String suffix, ConfigType<Integer> type, int value, int min, int max, String doc) {
+        String config = "`share." + suffix + "` that a group may set.";
+        return new Bounded(
+                ConfigKey.of("group.share." + suffix, type, Integer.toString(value), doc),
+                ConfigKey.of(
+                        "group.share.min." + suffix,
+                        type,
+                        Integer.toString(min),
+                        "The lowest " + config),
+                ConfigKey.of(
+                        "group.share.max." + suffix,
+                        type,
+                        Integer.toString(max),
+                        "The highest " + config));
+    }
+
+    /** The prefix that dead-letter topics need; empty if any name is allowed. */
+    static String deadLetterPrefix(Settings node) {
+        Settings.Setting setting = node.all().get(DEAD_LETTER_PREFIX);
+        return setting == null || setting.origin() == Settings.Origin.DEFAULT
+                ? "dlq."
+                : setting.text();
+    }
+
+    /** A default that is outside its own limits, as a message. */
+    static Optional<String> conflict(Settings node) {
+        return BOUNDED.stream()
+                .flatMap(
+                        one ->
+                                Stream.of(
+                                        exceeds(one.min(), one.value(), node),
+                                        exceeds(one.value(), one.max(), node)))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private static Optional<String> exceeds(
+            ConfigKey<Integer> low, ConfigKey<Integer> high, Settings node) {
+        return node.get(low) > node.get(high)
+                ? Optional.of(shown(low, node) + " is more than " + shown(high, node))
+                : Optional.empty();
+    }
+
+    static String shown(ConfigKey<?> key, Settings node) {
+        return key.name() + "=" + node.get(key);
+    }
+}
