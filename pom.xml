@@ -94,6 +94,7 @@
       <dependency><groupId>io.kq</groupId><artifactId>kq-runtime</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-log-store</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.kq</groupId><artifactId>kq-log-store</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-remote-s3</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-metadata-raft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-kafka-messages</artifactId><version>${project.version}</version></dependency>

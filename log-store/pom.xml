@@ -17,4 +17,14 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+        <!-- The test doubles of tiered storage. Also with -Dmaven.test.skip: other modules still resolve it. -->
+        <executions><execution><goals><goal>test-jar</goal></goals>
+          <configuration><skip>false</skip><includes><include>io/kq/log/remote/**</include></includes></configuration></execution></executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

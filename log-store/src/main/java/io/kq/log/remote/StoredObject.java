@@ -1,0 +1,8 @@
+package io.kq.log.remote;
+
+/**
+ * An entry of a list.
+ *
+ * @param modifiedMillis by the store's clock
+ */
+public record StoredObject(String key, long sizeBytes, long modifiedMillis) {}
