@@ -37,7 +37,7 @@ class ArchitectureTest {
     void allModulesAreSeen() {
         assertThat(KQ.size()).isGreaterThan(100);
         for (String room :
-                List.of("runtime", "protocol", "log", "metadata", "broker", "client", "cli")) {
+                List.of("runtime", "protocol", "log", "metadata", "broker", "client", "cli", "remote")) {
             assertThat(KQ.stream().anyMatch(c -> c.getPackageName().startsWith("io.kq." + room)))
                     .as("classes of io.kq." + room)
                     .isTrue();
@@ -50,6 +50,7 @@ class ArchitectureTest {
         mayOnlyUse("io.kq.embedded..");
         mayOnlyUse("io.kq.protocol..", "io.kq.runtime..");
         mayOnlyUse("io.kq.log..", "io.kq.protocol..", "io.kq.runtime..");
+        mayOnlyUse("io.kq.remote..", "io.kq.log.remote", "io.kq.runtime..");
         mayOnlyUse("io.kq.metadata..", "io.kq.protocol..", "io.kq.runtime..");
         mayOnlyUse("io.kq.schema..", "io.kq.protocol..", "io.kq.runtime..");
         mayOnlyUse("io.kq.serde..", "io.kq.client..", "io.kq.schema..", "io.kq.protocol..");
@@ -106,6 +107,7 @@ class ArchitectureTest {
     void librariesStayInTheRoomsThatHaveTheirPassport() {
         passport("org.apache.ratis..", "io.kq.metadata.raft..");
         passport("org.rocksdb..", "io.kq.log.index..");
+        passport("software.amazon..", "io.kq.remote.s3..");
         passport("com.sun.jna..", "io.kq.log.io..");
         passport("io.grpc..", "io.kq..rpc..", "io.kq.v1..", "io.kq.internal..");
         passport(
