@@ -1,5 +1,6 @@
 package io.kq.broker;
 
+import io.kq.broker.config.RemoteKeys;
 import static io.kq.broker.config.StartRefusedException.config;
 
 import io.kq.broker.access.AccessConfig;
@@ -104,6 +105,7 @@ public record NodeConfig(
         if (!listeners.insecure()) {
             ExposedPorts.of(settings, access.listeners()).forEach(NodeConfig::refuseExposed);
         }
+        RemoteKeys.check(settings);
         Quorum quorum = quorum(settings, nodeId, listeners);
         Sessions sessions =
                 new Sessions(

@@ -74,6 +74,10 @@ public record ConfigKey<T>(
 
     /** The text of a value as it may be shown. */
     public String shown(String text) {
+        if (type.name().equals(ConfigType.URL)) {
+            // Where a secret ends is not certain in a URL that is wrong.
+            return text.replaceFirst("(?s)^(\\w+://)?.*[@?].*", "$1[hidden]");
+        }
         return isSecret() && !text.isEmpty() ? "[hidden]" : text;
     }
 

@@ -332,7 +332,7 @@ public final class ConfigSources {
                                 : type + (range.isEmpty() ? "" : " (" + range + ")");
                 refuse(
                         "INVALID_CONFIG",
-                        key.name() + "=" + text + " " + e.getMessage(),
+                        key.name() + "=" + key.shown(text) + " " + e.getMessage(),
                         next + place);
                 return Optional.empty();
             }

@@ -28,6 +28,9 @@ public record ConfigType<T>(String name, String range, Function<String, T> parse
     /** The name of {@link #secret}. */
     public static final String SECRET = "secret";
 
+    /** The name of a type whose values are hidden if they have user info or parameters. */
+    static final String URL = "URL";
+
     private static final Pattern NUMBER_AND_UNIT = Pattern.compile("(-?\\d+)\\s*([a-zA-Z%]*)");
 
     private static final Pattern BETWEEN_USERS = Pattern.compile("\\s*[;,]\\s*(?=User:)");

@@ -182,7 +182,7 @@ public final class SecurityKeys {
             Stream.concat(OF_TLS.stream(), Stream.of(SASL_MECHANISMS, MAX_REAUTH)).toList();
 
     private static final List<ConfigKey<?>> SECRETS =
-            Stream.concat(PER_LISTENER.stream(), Stream.of(BOOTSTRAP_USERS))
+            Stream.of(PER_LISTENER, RemoteKeys.ALL, List.of(BOOTSTRAP_USERS)).<ConfigKey<?>>flatMap(List::stream)
                     .filter(ConfigKey::isSecret)
                     .toList();
 
