@@ -1,6 +1,5 @@
 package io.kq.broker;
 
-import io.kq.broker.config.RemoteKeys;
 import static io.kq.broker.config.StartRefusedException.config;
 
 import io.kq.broker.access.AccessConfig;
@@ -9,6 +8,7 @@ import io.kq.broker.config.HostPort;
 import io.kq.broker.config.HostPort.Peer;
 import io.kq.broker.config.NamedListeners;
 import io.kq.broker.config.NodeKeys;
+import io.kq.broker.config.RemoteKeys;
 import io.kq.broker.config.SchemaKeys;
 import io.kq.broker.config.Settings;
 import java.nio.file.Path;

@@ -37,7 +37,15 @@ class ArchitectureTest {
     void allModulesAreSeen() {
         assertThat(KQ.size()).isGreaterThan(100);
         for (String room :
-                List.of("runtime", "protocol", "log", "metadata", "broker", "client", "cli", "remote")) {
+                List.of(
+                        "runtime",
+                        "protocol",
+                        "log",
+                        "metadata",
+                        "broker",
+                        "client",
+                        "cli",
+                        "remote")) {
             assertThat(KQ.stream().anyMatch(c -> c.getPackageName().startsWith("io.kq." + room)))
                     .as("classes of io.kq." + room)
                     .isTrue();

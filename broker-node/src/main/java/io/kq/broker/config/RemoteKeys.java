@@ -28,7 +28,8 @@ public final class RemoteKeys {
                     "remote.storage.endpoint",
                     new ConfigType<>(ConfigType.URL, "", RemoteKeys::endpoint),
                     "Amazon S3",
-                    "The address of an S3-compatible server, such as `https://s3.example.com:9000`.");
+                    "The address of an S3-compatible server, such as"
+                            + " `https://s3.example.com:9000`.");
 
     public static final ConfigKey<String> REGION =
             ConfigKey.absent(

@@ -182,7 +182,8 @@ public final class SecurityKeys {
             Stream.concat(OF_TLS.stream(), Stream.of(SASL_MECHANISMS, MAX_REAUTH)).toList();
 
     private static final List<ConfigKey<?>> SECRETS =
-            Stream.of(PER_LISTENER, RemoteKeys.ALL, List.of(BOOTSTRAP_USERS)).<ConfigKey<?>>flatMap(List::stream)
+            Stream.of(PER_LISTENER, RemoteKeys.ALL, List.of(BOOTSTRAP_USERS))
+                    .<ConfigKey<?>>flatMap(List::stream)
                     .filter(ConfigKey::isSecret)
                     .toList();
 

@@ -102,7 +102,11 @@ record S3Failures(StoreUrl.Bucket bucket, BucketAccess access) {
             String needed = action.equals("s3:GetObject") ? action + " and s3:ListBucket" : action;
             return new ObjectStoreException(
                     Kind.ACCESS_DENIED,
-                    "access to " + bucket + " is denied: the credentials need " + needed + response);
+                    "access to "
+                            + bucket
+                            + " is denied: the credentials need "
+                            + needed
+                            + response);
         }
         if (status >= 500 || status == 429 || code.equals("RequestTimeout")) {
             return new ObjectStoreException(

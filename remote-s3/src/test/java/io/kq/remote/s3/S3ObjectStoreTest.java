@@ -13,6 +13,7 @@ import io.kq.log.remote.ObjectStoreContract;
 import io.kq.log.remote.ObjectStoreException.Kind;
 import io.kq.log.remote.StoredObject;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -65,7 +66,8 @@ class S3ObjectStoreTest implements ObjectStoreContract {
 
     @Test
     void namesAWrongBucket() {
-        try (ObjectStore wrong = Buckets.open(server.endpoint(), "s3://buckte", KEYS, Buckets.TIMEOUT)) {
+        try (ObjectStore wrong =
+                Buckets.open(server.endpoint(), "s3://buckte", KEYS, Buckets.TIMEOUT)) {
             assertFails(Kind.NO_SUCH_BUCKET, () -> wrong.get("a"))
                     .hasMessageStartingWith("the bucket buckte does not exist at http://127.0.0.1");
             assertFails(Kind.NO_SUCH_BUCKET, () -> wrong.put("a", text("a")));
@@ -112,7 +114,7 @@ class S3ObjectStoreTest implements ObjectStoreContract {
     @Test
     void namesAnEndpointThatRefusesConnections() throws IOException {
         try (Socket notListening = new Socket()) {
-            notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+            notListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             URI endpoint = URI.create("http://127.0.0.1:" + notListening.getLocalPort());
             try (ObjectStore absent = Buckets.open(endpoint, URL, KEYS, Buckets.TIMEOUT)) {
                 assertFails(Kind.UNREACHABLE, () -> absent.get("a"))
@@ -151,7 +153,8 @@ class S3ObjectStoreTest implements ObjectStoreContract {
                 Buckets.open(server.endpoint(), URL, KEYS, Duration.ofMillis(200))) {
             assertFails(Kind.TIMEOUT, () -> stalled.get("a", 0, 1));
             assertFails(
-                    Kind.TIMEOUT, () -> stalled.put("a", ObjectContent.of(new byte[(1 << 20) - 1])));
+                    Kind.TIMEOUT,
+                    () -> stalled.put("a", ObjectContent.of(new byte[(1 << 20) - 1])));
         }
     }
 }

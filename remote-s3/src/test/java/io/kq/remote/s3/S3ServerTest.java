@@ -20,7 +20,8 @@ class S3ServerTest implements ObjectStoreContract {
 
     private final URI endpoint = URI.create(System.getenv("KQ_TEST_S3_ENDPOINT"));
     private final Keys keys =
-            new Keys(System.getenv("KQ_TEST_S3_ACCESS_KEY"), System.getenv("KQ_TEST_S3_SECRET_KEY"));
+            new Keys(
+                    System.getenv("KQ_TEST_S3_ACCESS_KEY"), System.getenv("KQ_TEST_S3_SECRET_KEY"));
     private final String url =
             "s3://" + System.getenv("KQ_TEST_S3_BUCKET") + "/" + RandomSource.secure().nextUuid();
     private final ObjectStore store = Buckets.open(endpoint, url, keys, Buckets.TIMEOUT);
@@ -44,7 +45,8 @@ class S3ServerTest implements ObjectStoreContract {
             try (ObjectStore wrong = Buckets.open(endpoint, url, wrongKeys, Buckets.TIMEOUT)) {
                 assertFails(Kind.CREDENTIALS, () -> wrong.get("a"));
                 assertFails(
-                        Kind.CREDENTIALS, () -> wrong.put("a", ObjectContent.of(new byte[8 << 20])));
+                        Kind.CREDENTIALS,
+                        () -> wrong.put("a", ObjectContent.of(new byte[8 << 20])));
             }
         }
     }
