@@ -47,7 +47,7 @@ if "%~1"=="--help" goto cli
 if "%~1"=="-h" goto cli
 if not "%~1"=="" goto node_or_help
 
-set _KQ_OPTIONS="@%_KQ_JVM%\server" %_KQ_OPTIONS% "-Djava.security.properties=%_KQ_JVM%\name-cache.security"
+set _KQ_OPTIONS="@%_KQ_JVM%\server" %_KQ_OPTIONS%
 rem The dot keeps a final backslash from escaping the quote.
 if defined KQ_LOG_DIR set _KQ_OPTIONS=%_KQ_OPTIONS% "-Dkq.log.dir=%KQ_LOG_DIR:"=%\."
 if defined KQ_STOP_WITH_STDIN set _KQ_OPTIONS=%_KQ_OPTIONS% -Dkq.stop.when.stdin.closes=true

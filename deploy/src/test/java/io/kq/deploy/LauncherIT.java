@@ -1,5 +1,6 @@
 package io.kq.deploy;
 
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.deploy.Distribution.Run;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -114,6 +116,34 @@ class LauncherIT {
                 assertThat(Distribution.home().resolve("lib").resolve(jar)).exists();
             }
         }
+    }
+
+    /** With the real Java. Bash gives & a meaning in a substitution, and Java % in a URL. */
+    @Test
+    void nodeReadsItsSettingsFromADistributionAtAnyPath() throws Exception {
+        Path home = temporary.resolve("R&D 100%");
+        Path launcher = Files.createDirectories(home.resolve("bin")).resolve("kq");
+        Files.copy(Distribution.home().resolve("bin/kq"), launcher, COPY_ATTRIBUTES);
+        Path lib = Distribution.home().resolve("lib");
+        try (Stream<Path> files = Files.walk(lib)) {
+            for (Path file : files.toList()) {
+                Path copy = home.resolve("lib").resolve(lib.relativize(file));
+                if (file.toString().matches(".*\\.(jar|jsa)")) {
+                    Files.createSymbolicLink(copy, file);
+                } else {
+                    Files.copy(file, copy);
+                }
+            }
+        }
+        String settings = Distribution.home().resolve("conf/kq.properties").toString();
+
+        Run run =
+                Distribution.run(
+                        Map.of("KQ_JAVA_HOME", System.getProperty("java.home")),
+                        List.of(launcher.toString(), "server", "show-config", settings));
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(run.out()).contains("node.id=0");
     }
 
     @Test

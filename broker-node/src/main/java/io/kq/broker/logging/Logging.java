@@ -9,7 +9,6 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
-import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.util.Duration;
@@ -164,25 +163,19 @@ public final class Logging {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        NumberedFiles numbered = new NumberedFiles(directory, name, files.olderMax());
         RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
         appender.setContext(context);
         appender.setName(name);
-        appender.setFile(directory.resolve(name + ".log").toString());
+        appender.setFile(numbered.getActiveFileName());
         appender.setEncoder(encoder);
 
-        FixedWindowRollingPolicy window = new FixedWindowRollingPolicy();
-        window.setContext(context);
-        window.setParent(appender);
-        window.setFileNamePattern(directory.resolve(name + ".%i.log").toString());
-        window.setMinIndex(1);
-        window.setMaxIndex(files.olderMax());
-        window.start();
         SizeBasedTriggeringPolicy<ILoggingEvent> size = new SizeBasedTriggeringPolicy<>();
         size.setContext(context);
         size.setMaxFileSize(new FileSize(files.bytesMax()));
         size.setCheckIncrement(SIZE_CHECK);
         size.start();
-        appender.setRollingPolicy(window);
+        appender.setRollingPolicy(numbered);
         appender.setTriggeringPolicy(size);
         appender.start();
         if (!appender.isStarted()) {

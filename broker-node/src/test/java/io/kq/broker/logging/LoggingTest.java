@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
 
 class LoggingTest {
@@ -109,8 +111,10 @@ class LoggingTest {
                 .newInstance(message);
     }
 
-    @Test
-    void keepsSoManyFilesOfSuchASize() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"logs", "100% (x86)", "%d %i", "a\\b"})
+    void keepsSoManyFilesOfSuchASize(String name) throws IOException {
+        directory = directory.resolve(name);
         Logger log = log(Format.TEXT, new Files(5_000, 2));
         AtomicInteger number = new AtomicInteger();
         Path oldest = directory.resolve("kq.2.log");
