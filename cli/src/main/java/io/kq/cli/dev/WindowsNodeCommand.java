@@ -29,7 +29,6 @@ record WindowsNodeCommand(Path home, Path javaHome, int javaFeature)
     @Override
     public List<String> line(List<String> arguments, Map<String, String> environment)
             throws IOException {
-        Path lib = home.resolve("lib");
         List<String> line = new ArrayList<>();
         line.add(javaHome.resolve("bin").resolve("java.exe").toString());
         line.addAll(options(environment));
@@ -39,9 +38,11 @@ record WindowsNodeCommand(Path home, Path javaHome, int javaFeature)
         if (environment.containsKey("KQ_STOP_WITH_STDIN")) {
             line.add("-Dkq.stop.when.stdin.closes=true");
         }
-        String classPath = Files.readString(lib.resolve("server.classpath")).strip();
-        line.addAll(List.of("-Dkq.home=" + home, "-cp"));
-        line.add(classPath.replace(':', ';').replace("@lib@", lib.toString()));
+        // Under a long path, the jars' full names would exceed a command's 32,767 characters. The
+        // wildcard includes two logging backends.
+        line.add("-Dslf4j.provider=ch.qos.logback.classic.spi.LogbackServiceProvider");
+        line.add("-Dslf4j.internal.verbosity=WARN");
+        line.addAll(List.of("-Dkq.home=" + home, "-cp", home.resolve("lib") + "\\*"));
         line.add("io.kq.broker.BrokerMain");
         // ProcessBuilder quotes an argument with spaces, but leaves the quotes in it unescaped.
         arguments.forEach(argument -> line.add(argument.replaceAll("(\\\\*)\"", "$1$1\\\\\"")));

@@ -20,7 +20,6 @@ class WindowsNodeCommandTest {
         Path jvm = Files.createDirectories(home.resolve("lib/jvm"));
         Files.writeString(jvm.resolve("server"), "# why\r\n-XX:+UseG1GC\r\n-Dfile=@home@/f\r\n");
         Files.writeString(jvm.resolve("java-24"), "--for-24\n");
-        Files.writeString(home.resolve("lib/server.classpath"), "@lib@/a.jar:@lib@/b.jar");
     }
 
     @Test
@@ -43,9 +42,11 @@ class WindowsNodeCommandTest {
                         "-Dd",
                         "-Dkq.log.dir=C:\\my logs",
                         "-Dkq.stop.when.stdin.closes=true",
+                        "-Dslf4j.provider=ch.qos.logback.classic.spi.LogbackServiceProvider",
+                        "-Dslf4j.internal.verbosity=WARN",
                         "-Dkq.home=" + home,
                         "-cp",
-                        lib + "/a.jar;" + lib + "/b.jar",
+                        lib + "\\*",
                         "io.kq.broker.BrokerMain",
                         "server",
                         "start");
