@@ -1,6 +1,6 @@
 {{/*
 A pod that runs commands against the cluster, with the certificate of node 0. Takes root and command, and optionally
-account (whose token it gets) and passwords (the users whose Secrets it mounts).
+account (whose token it gets), passwords (the users whose Secrets it mounts) and optionalTls (it starts without the certificate).
 */}}
 {{- define "kq.jobPodSpec" -}}
 {{- $root := .root -}}
@@ -60,6 +60,9 @@ volumes:
               - {key: {{ $key }}.crt, path: tls.crt}
               - {key: {{ $key }}.key, path: tls.key}
               - {key: ca.crt, path: ca.crt}
+            {{- if .optionalTls }}
+            optional: true
+            {{- end }}
   {{- end }}
   {{- with .passwords }}
   - name: passwords

@@ -39,6 +39,22 @@ record Change(
     }
 
     /**
+     * The volumes of deleted StatefulSets that would get no pod. They may hold replicas or votes,
+     * and there may be no cluster to ask. Those of controllers that have left a running cluster do
+     * not count, because their removal was checked.
+     */
+    List<VolumeClaim> abandoned(List<VolumeClaim> claims) {
+        return claims.stream()
+                .filter(claim -> live.isEmpty() || replicas.containsKey(claim.statefulSet()))
+                .filter(
+                        claim ->
+                                live.stream()
+                                        .noneMatch(set -> set.name().equals(claim.statefulSet())))
+                .filter(claim -> claim.ordinal() >= replicas.getOrDefault(claim.statefulSet(), 0))
+                .toList();
+    }
+
+    /**
      * Any other change must be possible while the cluster is down, because it may be the repair.
      */
     boolean altersMembership() {

@@ -20,7 +20,7 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code kq kubernetes check}: what the Helm chart runs before an upgrade or a rollback. */
+/** {@code kq kubernetes check}: what the Helm chart runs before it changes anything. */
 @Command(
         customSynopsis = "kq kubernetes check OPTIONS",
         description = {
@@ -52,6 +52,12 @@ public final class KubernetesCheckCommand implements Callable<Integer> {
             paramLabel = "LABELS",
             description = "Selects the cluster's present StatefulSets.")
     private String selector = "";
+
+    @Option(
+            names = "--volumes",
+            paramLabel = "LABELS",
+            description = "Selects its volume claims, which outlive the StatefulSets.")
+    private String volumes = "";
 
     @Option(
             names = "--replicas",
@@ -90,9 +96,10 @@ public final class KubernetesCheckCommand implements Callable<Integer> {
         if (replicas.values().stream().anyMatch(count -> count < 0)) {
             throw CommandFailure.usage("--replicas must not be negative, but got " + replicas);
         }
-        try (Session session = Session.open(shell, global, OutputFormat.TABLE)) {
+        // Before an install, the certificate for a connection may not exist yet.
+        try (Session session = Session.offline(shell, global, OutputFormat.TABLE)) {
             Map<String, String> environment = session.terminal().environment();
-            check(session, new Namespace(new ServiceAccountApi(serviceAccount, environment)));
+            check(new Namespace(new ServiceAccountApi(serviceAccount, environment)));
             session.terminal().println("The change drops no replica and no voter.");
         } catch (NotNowException e) {
             throw refusal("It cannot be checked: " + e.getMessage())
@@ -103,7 +110,7 @@ public final class KubernetesCheckCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private void check(Session session, Namespace namespace) throws NotNowException {
+    private void check(Namespace namespace) throws NotNowException {
         List<StatefulSet> live = namespace.statefulSets(selector);
         Change change = new Change(live, replicas, new TreeSet<>(voters), nodeTls);
         String kubectl = "kubectl -n " + namespace.name();
@@ -117,10 +124,16 @@ public final class KubernetesCheckCommand implements Callable<Integer> {
                     .next(REPEAT + ", with the same number of nodes")
                     .next(CANCEL);
         }
+        if (!volumes.isEmpty()) {
+            refuseToAbandon(change.abandoned(namespace.volumeClaims(volumes)), kubectl);
+        }
         if (!change.altersMembership()) {
             return;
         }
-        List<Obstacle> obstacles = change.obstacles(Membership.read(session));
+        List<Obstacle> obstacles;
+        try (Session session = Session.open(shell, global, OutputFormat.TABLE)) {
+            obstacles = change.obstacles(Membership.read(session));
+        }
         if (obstacles.isEmpty()) {
             return;
         }
@@ -129,6 +142,25 @@ public final class KubernetesCheckCommand implements Callable<Integer> {
         String exec = kubectl + " exec " + live.get(0).name() + "-0 -- kq ";
         obstacles.forEach(one -> one.commands().forEach(command -> refusal.next(exec + command)));
         throw refusal.next(REPEAT).next(CANCEL);
+    }
+
+    private static void refuseToAbandon(List<VolumeClaim> claims, String kubectl) {
+        if (claims.isEmpty()) {
+            return;
+        }
+        List<String> names = claims.stream().map(VolumeClaim::name).toList();
+        throw refusal(
+                        "These volumes of a deleted StatefulSet would have no pod, and may hold"
+                                + " replicas or votes: "
+                                + String.join(", ", names)
+                                + ".")
+                .next("run helm upgrade --install with the former names and sizes, then scale in")
+                .next(
+                        "only if their nodes were decommissioned, or you want to discard the data: "
+                                + kubectl
+                                + " delete pvc "
+                                + String.join(" ", names))
+                .next(CANCEL);
     }
 
     private static CommandFailure refusal(String reason) {

@@ -10,7 +10,7 @@ import io.kq.cli.shell.JsonText;
 import java.net.URLEncoder;
 import java.util.List;
 
-/** The StatefulSets and pods of one namespace. Blocking. */
+/** The StatefulSets, pods and volume claims of one namespace. Blocking. */
 final class Namespace {
 
     /** A request did not succeed, but a later one may. */
@@ -42,6 +42,13 @@ final class Namespace {
 
     List<StatefulSet> statefulSets(String selector) throws NotNowException {
         return list(sets, selector, "the StatefulSets").stream().map(StatefulSet::of).toList();
+    }
+
+    List<VolumeClaim> volumeClaims(String selector) throws NotNowException {
+        String path = "/api/v1/namespaces/" + name() + "/persistentvolumeclaims";
+        return list(path, selector, "the volume claims").stream()
+                .flatMap(claim -> VolumeClaim.of(claim).stream())
+                .toList();
     }
 
     List<Pod> pods(StatefulSet set) throws NotNowException {

@@ -116,6 +116,31 @@ class ChangeTest {
     }
 
     @Test
+    void everyVolumeOfADeletedStatefulSetNeedsAPod() {
+        VolumeClaim broker = new VolumeClaim("kq", 4);
+        VolumeClaim controller = new VolumeClaim("kq-controller", 0);
+        List<VolumeClaim> claims = List.of(new VolumeClaim("kq", 2), broker, controller);
+
+        assertThat(change(Map.of("kq", 4), BROKERS).abandoned(claims))
+                .containsExactly(broker, controller);
+        assertThat(change(Map.of("other", 5), BROKERS).abandoned(claims)).isEqualTo(claims);
+        assertThat(change(Map.of("kq", 5, "kq-controller", 1), BROKERS).abandoned(claims))
+                .isEmpty();
+        assertThat(
+                        change(Map.of("kq", 3, "kq-controller", 3), BROKERS, THREE_CONTROLLERS)
+                                .abandoned(claims))
+                .containsExactly(broker);
+    }
+
+    @Test
+    void volumesLeftByACheckedScaleDownBlockNoUpgrade() {
+        List<VolumeClaim> claims =
+                List.of(new VolumeClaim("kq", 5), new VolumeClaim("kq-controller", 0));
+
+        assertThat(change(Map.of("kq", 5), BROKERS, FIVE_BROKERS).abandoned(claims)).isEmpty();
+    }
+
+    @Test
     void tlsBetweenNodesCanBeChosenOnlyWhileNoStatefulSetExists() {
         TreeSet<Integer> voters = new TreeSet<>(BROKERS);
 

@@ -111,6 +111,23 @@ class HelmSuite {
     }
 
     @Test
+    void installMustGiveEveryRemainingVolumeAPod() throws Exception {
+        values = List.of("--set=replicaCount=2,quorum.size=1");
+        upgrade();
+        release.helm(0, "uninstall", "kq");
+        release.namespace().await("the pods are deleted", () -> kubelet.stopped().size() == 2);
+
+        // With TLS, whose Secrets do not exist: the check must start without them.
+        assertThat(
+                        refused(
+                                () ->
+                                        release.startUpgrade(
+                                                values, "--set=replicaCount=1,tls.enabled=true")))
+                .contains("would have no pod", "delete pvc data-kq-1");
+        upgrade();
+    }
+
+    @Test
     void securedReleaseIsProvisionedAndScalesWithoutLosingReplicas() throws Exception {
         installSecured();
         release.kq(release.user(ODD_NAME, FIRST_PASSWORD), "produce", "orders");

@@ -120,8 +120,12 @@ final class LocalContainer {
             if (source.getServiceAccountToken() != null) {
                 writeServiceAccount(files);
             } else if (source.getSecret() != null) {
-                JsonObject secret =
-                        plane.json("GET", path("secrets", source.getSecret().getName()), "");
+                String path = path("secrets", source.getSecret().getName());
+                if (Boolean.TRUE.equals(source.getSecret().getOptional())
+                        && plane.call("GET", path, "").statusCode() == 404) {
+                    continue;
+                }
+                JsonObject secret = plane.json("GET", path, "");
                 for (V1KeyToPath item : source.getSecret().getItems()) {
                     String value = secret.getAsJsonObject("data").get(item.getKey()).getAsString();
                     Path file = files.resolve(item.getPath());
