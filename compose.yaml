@@ -37,6 +37,8 @@ x-settings: &settings
   KQ_CONF_METADATA_PEERS: 0@kq-0:9094,1@kq-1:9094,2@kq-2:9094
   KQ_CONF_ADMIN_LISTENER: 0.0.0.0:8080
   KQ_CONF_SCHEMA_REGISTRY_LISTENER: 0.0.0.0:8081
+  # Besides IP addresses and names without a dot. Any other name could be that of a web page (DNS rebinding).
+  KQ_CONF_HTTP_ALLOWED_HOSTS: host.docker.internal,host.containers.internal
   KQ_CONF_REFLECTION_ENABLED: "true"
 
 services:

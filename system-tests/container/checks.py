@@ -34,6 +34,13 @@ def request(port: int, path: str, body: object = None, origin: str | None = None
     return response.status, response.read().decode()
 
 
+def status_by_name(port: int, path: str, name: str) -> int:
+    """The status of a request to localhost that has another name in its Host header."""
+    connection = http.client.HTTPConnection("localhost", port, timeout=60)
+    connection.request("GET", path, headers={"Host": f"{name}:{port}"})
+    return connection.getresponse().status
+
+
 def succeeds(port: int, path: str, body: object = None) -> str:
     status, text = request(port, path, body)
     assert status == 200, f"{path}: {status} {text}"
@@ -66,6 +73,10 @@ def write_from_host(client: int, console: int, registry: int) -> None:
     assert request(console, "/api/v1/topics", {"name": "other"}, "http://example.org")[0] == 403
     succeeds(console, "/api/v1/topics", {"name": "orders", "partitionCount": len(CODECS)})
     succeeds(registry, "/subjects/customers-value/versions", SCHEMA)
+    for name, status in (("kq", 200), ("host.docker.internal", 200), ("example.org", 421)):
+        for path in ("/api/v1/topics", "/metrics", "/subjects"):
+            assert status_by_name(console, path, name) == status, (name, path)
+        assert status_by_name(registry, "/subjects", name) == status, name
     for partition, (codec, record) in enumerate(zip(CODECS, RECORDS, strict=True)):
         run("kcat", "-P", "-b", f"localhost:{client}", "-t", "orders", "-p", str(partition), "-z", codec, text=record)
 

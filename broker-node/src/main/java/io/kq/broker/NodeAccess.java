@@ -5,7 +5,6 @@ import io.kq.broker.access.AccessConfig;
 import io.kq.broker.access.AuditLog;
 import io.kq.broker.access.Authorizer;
 import io.kq.broker.access.TokenVerifier;
-import io.kq.broker.config.HostPort;
 import io.kq.broker.kafka.security.sasl.KafkaAuthenticator;
 import io.kq.broker.listener.ListenerSecurity;
 import io.kq.broker.listener.SecuredListeners;
@@ -21,6 +20,7 @@ import io.kq.broker.request.RequestPolicy;
 import io.kq.broker.rest.RestGate;
 import io.kq.broker.rpc.access.Authentication;
 import io.kq.broker.rpc.access.ClientAccess;
+import io.kq.broker.rpc.http.AllowedHosts;
 import io.kq.broker.rpc.quota.QuotaGate;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.record.DecoySecret;
@@ -132,25 +132,25 @@ final class NodeAccess {
     }
 
     /** For the schema registry on the admin port. */
-    RestGate adminGate(HostPort address, boolean readOnly) {
-        return restGate(listeners.admin(), tls::nodeTrusts, address, readOnly);
+    RestGate adminGate(AllowedHosts hosts, boolean readOnly) {
+        return restGate(listeners.admin(), tls::nodeTrusts, hosts, readOnly);
     }
 
     /** For {@code schema.registry.listener}, which must be set. */
-    RestGate registryGate(HostPort address) {
-        return restGate(listeners.registry().orElseThrow(), trust(tls.registry()), address, false);
+    RestGate registryGate(AllowedHosts hosts) {
+        return restGate(listeners.registry().orElseThrow(), trust(tls.registry()), hosts, false);
     }
 
     private RestGate restGate(
             ListenerSecurity listener,
             Predicate<SSLSession> trust,
-            HostPort address,
+            AllowedHosts hosts,
             boolean readOnly) {
         boolean certificatesRequired = listener.logins().certificates().areRequired();
         return new RestGate(
                 authenticator(listener, trust),
                 policy,
-                new RestGate.Rules(address.isLoopback(), certificatesRequired, readOnly, trust));
+                new RestGate.Rules(hosts, certificatesRequired, readOnly, trust));
     }
 
     QuotaGate grpcQuotas() {

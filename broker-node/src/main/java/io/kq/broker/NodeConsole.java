@@ -8,6 +8,7 @@ import io.kq.broker.console.rpc.ConsoleSettings;
 import io.kq.broker.console.rpc.JsonApi;
 import io.kq.broker.history.rpc.HistoryReader;
 import io.kq.broker.listener.LoginRules;
+import io.kq.broker.rpc.http.AllowedHosts;
 import io.kq.runtime.Clock;
 import java.util.Locale;
 import java.util.Optional;
@@ -36,7 +37,9 @@ final class NodeConsole {
         Console console =
                 new Console(
                         api,
-                        settings.get(NodeKeys.ADMIN_LISTENER).isLoopback(),
+                        new AllowedHosts(
+                                settings.get(NodeKeys.ADMIN_LISTENER).isLoopback(),
+                                settings.get(NodeKeys.HTTP_ALLOWED_HOSTS)),
                         node.born().sockets().ports()::nodeTrusts,
                         clock);
         stop.add(Stage.REST, "console", console);

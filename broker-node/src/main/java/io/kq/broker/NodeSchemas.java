@@ -19,9 +19,11 @@ import io.kq.broker.request.schema.SchemaOperations;
 import io.kq.broker.rest.RestApi;
 import io.kq.broker.rest.RestGate;
 import io.kq.broker.rpc.forward.Forwarder;
+import io.kq.broker.rpc.http.AllowedHosts;
 import io.kq.broker.rpc.schema.GrpcRemoteRegistry;
 import io.kq.runtime.Usage;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
@@ -120,20 +122,19 @@ final class NodeSchemas {
     void serveRest(StopSequence stop) {
         Settings settings = node.config().settings();
         NodeHttp http = node.born().http();
+        Set<String> domains = settings.get(NodeKeys.HTTP_ALLOWED_HOSTS);
         if (settings.get(SchemaKeys.ON_ADMIN_LISTENER) && http.admin().isPresent()) {
             boolean readOnly = settings.get(NodeKeys.CONSOLE_READONLY);
-            http.registryOnAdmin()
-                    .serve(
-                            api(
-                                    access.adminGate(
-                                            settings.get(NodeKeys.ADMIN_LISTENER), readOnly),
-                                    stop));
+            AllowedHosts hosts =
+                    new AllowedHosts(settings.get(NodeKeys.ADMIN_LISTENER).isLoopback(), domains);
+            http.registryOnAdmin().serve(api(access.adminGate(hosts, readOnly), stop));
         }
         settings.find(SchemaKeys.LISTENER)
+                .map(address -> new AllowedHosts(address.isLoopback(), domains))
                 .ifPresent(
-                        address ->
+                        hosts ->
                                 http.registryListener()
-                                        .serve(api(access.registryGate(address), stop)));
+                                        .serve(api(access.registryGate(hosts), stop)));
     }
 
     private RestApi api(RestGate gate, StopSequence stop) {

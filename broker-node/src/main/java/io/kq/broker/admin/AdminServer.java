@@ -8,6 +8,7 @@ import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.Settings;
 import io.kq.broker.config.Settings.Origin;
 import io.kq.broker.config.Settings.Setting;
+import io.kq.broker.rpc.http.AllowedHosts;
 import io.kq.broker.rpc.http.HttpCall;
 import io.kq.broker.rpc.http.HttpLimits;
 import io.kq.broker.rpc.http.HttpPort;
@@ -16,6 +17,7 @@ import io.kq.runtime.Threads;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
@@ -62,15 +64,9 @@ public final class AdminServer implements AutoCloseable {
                     TEXT,
                     "/metrics requires the token in this node's metrics.token.file: Authorization:"
                             + " Bearer TOKEN\n");
-    private static final Answer OTHER_NAME =
-            new Answer(
-                    421,
-                    TEXT,
-                    "this port accepts only the host names 127.0.0.1 and localhost. For remote"
-                            + " access set admin.listener\n");
 
     private final HttpPort port;
-    private final boolean onLoopback;
+    private final AllowedHosts hosts;
 
     /** Empty: anybody may read the metrics. */
     private final Optional<ScrapeToken> token;
@@ -88,6 +84,7 @@ public final class AdminServer implements AutoCloseable {
 
     private AdminServer(
             Listener listener,
+            Set<String> domains,
             Optional<Supplier<SSLEngine>> tls,
             Optional<ScrapeToken> token,
             HttpLimits limits,
@@ -95,7 +92,7 @@ public final class AdminServer implements AutoCloseable {
             throws IOException {
         this.token = token;
         this.sites = sites;
-        this.onLoopback = listener.address().isLoopback();
+        this.hosts = new AllowedHosts(listener.address().isLoopback(), domains);
         this.port = HttpPort.open(listener.socketAddress(), tls, limits, this::serve);
     }
 
@@ -140,8 +137,9 @@ public final class AdminServer implements AutoCloseable {
         Optional<Supplier<SSLEngine>> engines =
                 tls.filter(context -> !address.isLoopback())
                         .map(context -> () -> engine(context, asksForCertificate));
+        Set<String> domains = settings.get(NodeKeys.HTTP_ALLOWED_HOSTS);
         try {
-            return Optional.of(new AdminServer(listener, engines, token, limits, sites));
+            return Optional.of(new AdminServer(listener, domains, engines, token, limits, sites));
         } catch (IOException e) {
             Setting setting = settings.all().get(NodeKeys.ADMIN_LISTENER);
             if (setting == null || setting.origin() != Origin.DEFAULT) {
@@ -171,7 +169,12 @@ public final class AdminServer implements AutoCloseable {
             Predicate<HttpCall> sites)
             throws IOException {
         return new AdminServer(
-                listener, tls.map(context -> () -> engine(context, false)), token, limits, sites);
+                listener,
+                Set.of("*"),
+                tls.map(context -> () -> engine(context, false)),
+                token,
+                limits,
+                sites);
     }
 
     /**
@@ -216,8 +219,10 @@ public final class AdminServer implements AutoCloseable {
     /** Meters name topics and groups: pages of strangers must not get at them either. */
     private void metrics(HttpCall call) {
         Optional<View> seen = view;
-        if (onLoopback && !HttpCall.isLoopback(call.headers().getOrDefault("host", ""))) {
-            answer(call, () -> OTHER_NAME);
+        Optional<String> otherHost =
+                hosts.objection(call.headers().getOrDefault("host", ""), "admin.listener");
+        if (otherHost.isPresent()) {
+            answer(call, () -> new Answer(421, TEXT, otherHost.get() + "\n"));
         } else if (seen.isEmpty() || !reads(call)) {
             answer(call, () -> STARTING);
         } else {

@@ -165,6 +165,23 @@ public record ConfigType<T>(String name, String range, Function<String, T> parse
         return new ConfigType<>("host:port", "", HostPort::parse);
     }
 
+    /** {@code a.example.org,b.example.org} or {@code *}, answered in lower case. */
+    static ConfigType<Set<String>> hostNames() {
+        return new ConfigType<>(
+                "host, ...",
+                "",
+                text -> {
+                    Set<String> names = new TreeSet<>();
+                    for (String part : text.toLowerCase(Locale.ROOT).split(",", -1)) {
+                        if (!part.strip().matches("\\*|[a-z0-9_][a-z0-9_.-]*")) {
+                            throw wrong("is neither * nor a list of host names without ports");
+                        }
+                        names.add(part.strip());
+                    }
+                    return Collections.unmodifiableSet(names);
+                });
+    }
+
     /** {@code id@host:port,...}. */
     public static ConfigType<List<Peer>> peers() {
         return new ConfigType<>(

@@ -49,6 +49,7 @@ public final class KeyCatalog {
                     TransactionKeys.ID_EXPIRATION,
                     TransactionKeys.VERSION,
                     NodeKeys.ADMIN_LISTENER,
+                    NodeKeys.HTTP_ALLOWED_HOSTS,
                     NodeKeys.CONSOLE_ENABLED,
                     NodeKeys.CONSOLE_READONLY,
                     SchemaKeys.ON_ADMIN_LISTENER,

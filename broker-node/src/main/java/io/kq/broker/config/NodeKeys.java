@@ -4,6 +4,7 @@ import io.kq.broker.config.HostPort.Peer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Every setting of a node. Nothing else in kq has defaults for these. */
 public final class NodeKeys {
@@ -139,6 +140,15 @@ public final class NodeKeys {
                     "127.0.0.1:8080",
                     "The HTTP listener for `/metrics`, `/livez`, `/readyz` and the console. If"
                             + " unset and the port is in use, the node starts without it.");
+
+    public static final ConfigKey<Set<String>> HTTP_ALLOWED_HOSTS =
+            ConfigKey.of(
+                    "http.allowed.hosts",
+                    ConfigType.hostNames(),
+                    "*",
+                    "The names by which clients may reach the console, `/metrics` and the schema"
+                            + " registry beyond loopback; `*` is any. IP addresses and names"
+                            + " without a dot always work. A list prevents DNS rebinding.");
 
     public static final ConfigKey<Boolean> CONSOLE_ENABLED =
             ConfigKey.of(

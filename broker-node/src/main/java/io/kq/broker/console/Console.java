@@ -5,6 +5,7 @@ import io.kq.broker.console.RequestGuard.Objection;
 import io.kq.broker.console.rpc.ApiAnswer;
 import io.kq.broker.console.rpc.ApiCall;
 import io.kq.broker.console.rpc.JsonApi;
+import io.kq.broker.rpc.http.AllowedHosts;
 import io.kq.broker.rpc.http.HttpCall;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -48,12 +49,11 @@ public final class Console implements Consumer<HttpCall>, AutoCloseable {
     /**
      * Not served yet: the admin port does that.
      *
-     * @param onLoopback whether the port can be reached from this machine only
      * @param trusted whether a session's client certificate is still trusted
      */
-    public Console(JsonApi api, boolean onLoopback, Predicate<SSLSession> trusted, Clock clock) {
+    public Console(JsonApi api, AllowedHosts hosts, Predicate<SSLSession> trusted, Clock clock) {
         this.api = api;
-        this.guard = new RequestGuard(onLoopback);
+        this.guard = new RequestGuard(hosts);
         this.credentials =
                 new Credentials(
                         api.settings().requiresCertificates(),

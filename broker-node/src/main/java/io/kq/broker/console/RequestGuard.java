@@ -1,5 +1,6 @@
 package io.kq.broker.console;
 
+import io.kq.broker.rpc.http.AllowedHosts;
 import io.kq.broker.rpc.http.HttpCall;
 import java.util.Locale;
 import java.util.Map;
@@ -9,10 +10,8 @@ import java.util.Optional;
  * Whom the console answers. A browser also sends what pages of strangers tell it to: they must not
  * change anything, nor find out anything by a name of their own that leads to this machine (DNS
  * rebinding). Pure.
- *
- * @param onLoopback whether the port can be reached from this machine only
  */
-record RequestGuard(boolean onLoopback) {
+record RequestGuard(AllowedHosts hosts) {
 
     /** Why a request is refused, and with which status of HTTP. */
     record Objection(int status, String why) {}
@@ -24,13 +23,9 @@ record RequestGuard(boolean onLoopback) {
      */
     Optional<Objection> objection(String method, Map<String, String> headers) {
         String host = headers.getOrDefault("host", "");
-        if (onLoopback && !HttpCall.isLoopback(host)) {
-            return Optional.of(
-                    new Objection(
-                            421,
-                            "this port accepts only the host names 127.0.0.1 and localhost, not '"
-                                    + host
-                                    + "'. For remote access set admin.listener"));
+        Optional<String> otherHost = hosts.objection(host, "admin.listener");
+        if (otherHost.isPresent()) {
+            return Optional.of(new Objection(421, otherHost.get()));
         }
         if (!HttpCall.isSameOrigin(headers, host)) {
             return Optional.of(new Objection(403, "cross-site requests are not allowed"));

@@ -11,6 +11,7 @@ import io.kq.broker.request.ListenerRole;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.RequestOrigin;
 import io.kq.broker.request.RequestPolicy;
+import io.kq.broker.rpc.http.AllowedHosts;
 import io.kq.broker.rpc.http.HttpCall;
 import io.kq.protocol.acl.Principal;
 import io.kq.protocol.rpc.tls.PeerCertificate;
@@ -33,12 +34,11 @@ public final class RestGate {
     /**
      * What a port demands.
      *
-     * @param onLoopback whether it can be reached from this machine only
      * @param readOnly whether it rejects all changes
      * @param trusted whether a session's certificate is still trusted; a resumed one may not be
      */
     public record Rules(
-            boolean onLoopback,
+            AllowedHosts hosts,
             boolean certificatesRequired,
             boolean readOnly,
             Predicate<SSLSession> trusted) {}
@@ -53,11 +53,9 @@ public final class RestGate {
     RequestContext admit(HttpCall call, Map<String, String> headers, RestRoute route) {
         String method = "rest/" + route.method() + " " + route.pattern();
         String host = headers.getOrDefault("host", "");
-        if (rules.onLoopback() && !HttpCall.isLoopback(host)) {
-            throw new HttpError(
-                    421,
-                    "This port accepts only the host names 127.0.0.1 and localhost. For remote"
-                            + " access set schema.registry.listener.");
+        Optional<String> otherHost = rules.hosts().objection(host, "schema.registry.listener");
+        if (otherHost.isPresent()) {
+            throw new HttpError(421, otherHost.get());
         }
         if (!HttpCall.isSameOrigin(headers, host)) {
             throw new HttpError(403, "Cross-site requests are not allowed.");

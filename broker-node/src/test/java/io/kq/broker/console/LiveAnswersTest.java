@@ -9,6 +9,7 @@ import io.kq.broker.doubles.AnsweringChannel;
 import io.kq.broker.doubles.HandMadeMetadata;
 import io.kq.broker.history.ClusterHistory;
 import io.kq.broker.history.rpc.HistoryReader;
+import io.kq.broker.rpc.http.AllowedHosts;
 import io.kq.broker.rpc.http.HttpLimits;
 import io.kq.broker.rpc.http.HttpPort;
 import io.kq.broker.rpc.http.RawHttpClient;
@@ -21,6 +22,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +56,7 @@ class LiveAnswersTest {
                         HeapBudget.unlimited(),
                         new ConsoleSettings("0.0.0", false, false, false, "none"),
                         clock);
-        console = new Console(api, true, session -> true, clock);
+        console = new Console(api, new AllowedHosts(true, Set.of()), session -> true, clock);
         port =
                 HttpPort.open(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),

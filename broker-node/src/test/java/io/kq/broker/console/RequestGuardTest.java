@@ -3,17 +3,20 @@ package io.kq.broker.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.broker.console.RequestGuard.Objection;
+import io.kq.broker.rpc.http.AllowedHosts;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestGuardTest {
 
     private static final String HOST = "127.0.0.1:8080";
 
-    private final RequestGuard guard = new RequestGuard(true);
+    private final RequestGuard guard = new RequestGuard(new AllowedHosts(true, Set.of("*")));
 
     private int status(String method, String... headers) {
         Map<String, String> all = new HashMap<>(Map.of("host", HOST));
@@ -41,7 +44,33 @@ class RequestGuardTest {
             })
     void aStrangersNameForThisMachineIsRefused(String host) {
         assertThat(status("GET", "host", host)).isEqualTo(421);
-        assertThat(new RequestGuard(false).objection("GET", Map.of("host", host))).isEmpty();
+        assertThat(beyondLoopback("*", host)).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "localhost:28080, 200",
+        "10.0.0.7:8080, 200",
+        "[fd00::7]:8080, 200",
+        "kq_1:8081, 200",
+        "KQ.example.org:8080, 200",
+        "kq.example.org, 200",
+        "other.example.org, 421",
+        "kq.example.org.other.example, 421",
+        "10.0.0.7.other.example, 421",
+        "other.:8080, 421",
+        "kq@other.example, 421",
+        "'', 421"
+    })
+    void beyondLoopbackADomainMustBeListed(String host, int status) {
+        assertThat(beyondLoopback("kq.example.org", host)).isEqualTo(status);
+    }
+
+    private static int beyondLoopback(String allowed, String host) {
+        return new RequestGuard(new AllowedHosts(false, Set.of(allowed)))
+                .objection("GET", Map.of("host", host))
+                .map(Objection::status)
+                .orElse(200);
     }
 
     @Test

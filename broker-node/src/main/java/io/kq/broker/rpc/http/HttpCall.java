@@ -20,7 +20,6 @@ import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -108,22 +107,6 @@ public final class HttpCall implements AutoCloseable {
         return connection.remoteAddress() instanceof InetSocketAddress from
                 ? from.getAddress().getHostAddress()
                 : "unknown";
-    }
-
-    /**
-     * Whether a {@code Host} header names this machine by a name that cannot be another's: a page
-     * of strangers may be at a name of theirs that leads here (DNS rebinding).
-     */
-    public static boolean isLoopback(String hostHeader) {
-        try {
-            String name = URI.create("http://" + hostHeader).getHost();
-            return name != null
-                    && (name.equalsIgnoreCase("localhost")
-                            || name.equals("[::1]")
-                            || name.matches("127(\\.\\d{1,3}){3}"));
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
     }
 
     /**
