@@ -72,6 +72,10 @@ for library in rocksdbjni zstd-jni snappy-java lz4-java jna ratis-thirdparty-mis
   )
 done
 
+# BoringSSL has a jar for each platform. It is unpacked so that ldd finds the system libraries that it needs.
+boringssl=("$application"/opt/kq/lib/netty-tcnative-boringssl-static-*-linux-"$(uname -m | sed s/aarch64/aarch_64/)".jar)
+(cd "$work/jars" && jar --extract --file "${boringssl[0]}" META-INF/native)
+
 jlink --add-modules "$modules" --strip-debug --no-header-files --no-man-pages --output "$system/opt/java"
 "$system/opt/java/bin/java" -Xshare:dump >/dev/null # its own classes, ready to be mapped: every start is shorter
 

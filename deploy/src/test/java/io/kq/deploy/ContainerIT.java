@@ -126,6 +126,7 @@ class ContainerIT {
                 "snappy-java",
                 "jna",
                 "netty-transport-native-epoll",
+                "netty-tcnative-boringssl-static",
                 "ratis-thirdparty-misc"
             })
     void nodeHasNativeLibrariesForAmd64AndArm64(String library) throws IOException {
