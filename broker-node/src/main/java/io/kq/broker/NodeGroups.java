@@ -5,6 +5,8 @@ import io.kq.broker.config.GroupConfig;
 import io.kq.broker.config.GroupKeys;
 import io.kq.broker.config.LiveSettings;
 import io.kq.broker.config.Settings;
+import io.kq.broker.config.ShareGroupConfig;
+import io.kq.broker.config.ShareGroupKeys;
 import io.kq.broker.offsets.OffsetsExport;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.request.group.Coordinators;
@@ -14,11 +16,13 @@ import io.kq.broker.request.group.LocalShards;
 import io.kq.broker.rpc.NodeChannels;
 import io.kq.broker.rpc.group.GrpcLogStarts;
 import io.kq.broker.rpc.group.GrpcRemoteCoordinator;
+import io.kq.broker.rpc.group.ShareCoordinatorService;
 import io.kq.broker.rpc.log.GrpcOffsetsLog;
 import io.kq.broker.rpc.log.OffsetsTopicService;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.classic.JoinRequest;
 import io.kq.metadata.heartbeat.MemberTiming;
+import io.kq.metadata.sharegroup.ShareHeartbeat;
 import io.kq.runtime.EventLoop;
 import java.time.Duration;
 import java.util.Map;
@@ -33,13 +37,16 @@ final class NodeGroups {
     /** The node's group operations. Also starts the export of their offsets. */
     static GroupRequests start(NodeServices node, PartitionRegistry partitions, StopSequence stop) {
         exportOffsets(node, partitions, stop);
-        return requests(
-                node.config(),
-                node.settings(),
-                node.environment(),
-                node.knowledge(),
-                node.channels(),
-                node.born().control());
+        GroupRequests requests =
+                requests(
+                        node.config(),
+                        node.settings(),
+                        node.environment(),
+                        node.knowledge(),
+                        node.channels(),
+                        node.born().control());
+        node.born().server().serveNodesEarly(new ShareCoordinatorService(requests.share()));
+        return requests;
     }
 
     /**
@@ -86,7 +93,17 @@ final class NodeGroups {
                         timing(
                                 metadata.image().groupConfigs().of(groupId),
                                 live.now(),
-                                intervalIsTimeout));
+                                intervalIsTimeout),
+                groupId -> shareSettings(metadata.image().groupConfigs().of(groupId), live.now()));
+    }
+
+    private static ShareHeartbeat.Settings shareSettings(
+            Map<String, String> configs, Settings settings) {
+        ShareGroupConfig config = ShareGroupConfig.of(configs, settings);
+        return new ShareHeartbeat.Settings(
+                config.sessionTimeoutMillis(),
+                config.heartbeatIntervalMillis(),
+                settings.get(ShareGroupKeys.MAX_SIZE));
     }
 
     static MemberTiming timing(

@@ -10,6 +10,7 @@ import io.kq.metadata.group.GroupMember;
 import io.kq.metadata.group.MemberInfo;
 import io.kq.metadata.group.MemberInfo.Timeouts;
 import io.kq.metadata.group.OpaqueBytes;
+import io.kq.metadata.group.ShareGroup;
 import io.kq.metadata.shard.CommittedOffset;
 import io.kq.metadata.shard.GroupImage;
 import io.kq.protocol.TopicPartition;
@@ -72,7 +73,8 @@ final class OffsetsFormat {
      * The group's members and assignments. A group of any protocol is written as a classic one,
      * which is the only kind that lag monitors read.
      *
-     * @return empty during a rebalance, and for a group that has never had a member
+     * @return empty during a rebalance, for a group that has never had a member, and for a share
+     *     group
      */
     static Optional<byte[]> groupValue(
             GroupImage image, Function<UUID, Optional<String>> topicNames) {
@@ -88,6 +90,11 @@ final class OffsetsFormat {
                                     @Override
                                     public Optional<Generation> onClassic(ClassicGroup group) {
                                         return generation(group);
+                                    }
+
+                                    @Override
+                                    public Optional<Generation> onShare(ShareGroup group) {
+                                        return Optional.empty();
                                     }
                                 });
         return settled.filter(generation -> image.group().epoch() > 0)

@@ -71,6 +71,8 @@ public enum Operation {
     /** The permission with which a Kafka client can make any member leave. */
     REMOVE_MEMBERS(Audit.EACH, named(READ, GROUP)),
     COMMIT_OFFSETS(Audit.SUMMED, named(READ, GROUP), named(READ, TOPIC)),
+    /** Unlike commits, these are an operator's changes. */
+    RESET_SHARE_OFFSETS(Audit.EACH, named(READ, GROUP), named(READ, TOPIC)),
     FETCH_OFFSETS(Audit.NONE, named(DESCRIBE, GROUP), named(DESCRIBE, TOPIC)),
     /** Describe on the cluster lists all groups. */
     LIST_GROUPS(Audit.NONE, filter(GROUP)),

@@ -91,6 +91,15 @@ final class ShardFromProto {
                             TransactionCodec.decode(
                                     proto.getPendingOffsetsResolved().getTransaction()),
                             proto.getPendingOffsetsResolved().getCommit());
+            case SHARE_GROUP_CHANGED -> ShareGroupCodec.decode(group, proto.getShareGroupChanged());
+            case SHARE_GROUP_MEMBER_CHANGED ->
+                    ShareGroupCodec.decode(group, proto.getShareGroupMemberChanged());
+            case SHARE_GROUP_ASSIGNMENT_CHANGED ->
+                    ShareGroupCodec.decode(group, proto.getShareGroupAssignmentChanged());
+            case SHARE_GROUP_TOPICS_CHANGED ->
+                    ShareGroupCodec.decode(group, proto.getShareGroupTopicsChanged());
+            case SHARE_GROUP_STARTS_CHANGED ->
+                    ShareGroupCodec.decode(group, proto.getShareGroupStartsChanged());
             case RECORD_NOT_SET ->
                     throw new UnknownRecordException(
                             "a record of a coordination shard that this version does not know");

@@ -33,6 +33,7 @@ import io.kq.metadata.shard.ShardRecord.PendingOffsetsResolved;
 import io.kq.metadata.shard.ShardRecord.ShareChanged;
 import io.kq.metadata.shard.ShardRecord.ShareRemoved;
 import io.kq.metadata.shard.ShardRecord.TopicsKnown;
+import io.kq.metadata.shard.ShareGroupRecord;
 import io.kq.metadata.shard.TransactionRecord;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.rpc.AclClientCodec;
@@ -52,52 +53,11 @@ final class ShardToProto {
     private ShardToProto() {}
 
     static io.kq.internal.v1.ShardRecord record(ShardRecord record) {
-        io.kq.internal.v1.ShardRecord.Builder proto =
-                io.kq.internal.v1.ShardRecord.newBuilder().setGroupId(record.groupId());
-        if (record instanceof GroupChanged changed) {
-            proto.setGroupChanged(group(changed));
-        } else if (record instanceof GroupRemoved) {
-            proto.setGroupRemoved(GroupRemovedRecord.getDefaultInstance());
-        } else if (record instanceof MemberChanged changed) {
-            proto.setMemberChanged(member(changed.member()));
-        } else if (record instanceof MemberRemoved removed) {
-            proto.setMemberRemoved(
-                    MemberRemovedRecord.newBuilder().setMemberId(removed.memberId()));
-        } else if (record instanceof ShareChanged changed) {
-            proto.setShareChanged(
-                    ShareChangedRecord.newBuilder()
-                            .setMemberId(changed.memberId())
-                            .addAllPartitions(partitions(changed.share())));
-        } else if (record instanceof ShareRemoved removed) {
-            proto.setShareRemoved(ShareRemovedRecord.newBuilder().setMemberId(removed.memberId()));
-        } else if (record instanceof TopicsKnown known) {
-            proto.setTopicsKnown(topics(known.topics()));
-        } else if (record instanceof OffsetsCommitted committed) {
-            proto.setOffsetsCommitted(offsets(committed.offsets()));
-        } else if (record instanceof OffsetsRemoved removed) {
-            proto.setOffsetsRemoved(
-                    OffsetsRemovedRecord.newBuilder()
-                            .addAllPartitions(partitions(removed.partitions())));
-        } else if (record instanceof ClassicGroupChanged changed) {
-            proto.setClassicGroupChanged(ClassicCodec.encode(changed));
-        } else if (record instanceof ClassicMemberChanged changed) {
-            proto.setClassicMemberChanged(ClassicCodec.encode(changed));
-        } else if (record instanceof ClassicAssignmentsChanged changed) {
-            proto.setClassicAssignmentsChanged(ClassicCodec.encode(changed));
-        } else if (record instanceof TransactionRecord change) {
-            TransactionCodec.encode(change, proto);
-        } else if (record instanceof PendingOffsetsAdded added) {
-            proto.setPendingOffsetsAdded(
-                    PendingOffsetsAddedRecord.newBuilder()
-                            .setTransaction(TransactionCodec.encode(added.transaction()))
-                            .setOffsets(offsets(added.offsets())));
-        } else if (record instanceof PendingOffsetsResolved resolved) {
-            proto.setPendingOffsetsResolved(
-                    PendingOffsetsResolvedRecord.newBuilder()
-                            .setTransaction(TransactionCodec.encode(resolved.transaction()))
-                            .setCommit(resolved.commit()));
-        }
-        return proto.build();
+        return record.accept(
+                        new Encoder(
+                                io.kq.internal.v1.ShardRecord.newBuilder()
+                                        .setGroupId(record.groupId())))
+                .build();
     }
 
     private static GroupChangedRecord group(GroupChanged changed) {
@@ -200,5 +160,107 @@ final class ShardToProto {
                                                 .setMetadata(committed.getValue().metadata())
                                                 .setAtMs(committed.getValue().atMillis())));
         return proto.build();
+    }
+
+    /** Sets a record's field of the message. */
+    private record Encoder(io.kq.internal.v1.ShardRecord.Builder proto)
+            implements ShardRecord.Visitor<io.kq.internal.v1.ShardRecord.Builder> {
+        @Override
+        public io.kq.internal.v1.ShardRecord.Builder onGroupChanged(GroupChanged record) {
+            return proto.setGroupChanged(group(record));
+        }
+
+        @Override
+        public io.kq.internal.v1.ShardRecord.Builder onGroupRemoved(GroupRemoved record) {
+            return proto.setGroupRemoved(GroupRemovedRecord.getDefaultInstance());
+        }
+
+        @Override
+        public io.kq.internal.v1.ShardRecord.Builder onMemberChanged(MemberChanged record) {
+            return proto.setMemberChanged(member(record.member()));
+        }
+
+        @Override
+        public io.kq.internal.v1.ShardRecord.Builder onMemberRemoved(MemberRemoved record) {
+            return proto.setMemberRemoved(
+                    MemberRemovedRecord.newBuilder().setMemberId(record.memberId()));
+        }
+
+        @Override
+        public io.kq.internal.v1.ShardRecord.Builder onShareChanged(ShareChanged record) {
+            return proto.setShareChanged(
+                    ShareChangedRecord.newBuilder()
+                            .setMemberId(record.memberId())
+                            .addAllPartitions(partitions(record.share())));
+        }
+
+        @Override
+        public io.kq.internal.v1.ShardRecord.Builder onShareRemoved(ShareRemoved record) {
+            return proto.setShareRemoved(
+                    ShareRemovedRecord.newBuilder().setMemberId(record.memberId()));
+        }
+
+        @Override
+        public io.kq.internal.v1.ShardRecord.Builder onTopicsKnown(TopicsKnown record) {
+            return proto.setTopicsKnown(topics(record.topics()));
+        }
+
+        @Override
+        public io.kq.internal.v1.ShardRecord.Builder onOffsetsCommitted(OffsetsCommitted record) {
+            return proto.setOffsetsCommitted(offsets(record.offsets()));
+        }
+
+        @Override
+        public io.kq.internal.v1.ShardRecord.Builder onOffsetsRemoved(OffsetsRemoved record) {
+            return proto.setOffsetsRemoved(
+                    OffsetsRemovedRecord.newBuilder()
+                            .addAllPartitions(partitions(record.partitions())));
+        }
+
+        @Override
+        public io.kq.internal.v1.ShardRecord.Builder onClassicGroupChanged(
+                ClassicGroupChanged record) {
+            return proto.setClassicGroupChanged(ClassicCodec.encode(record));
+        }
+
+        @Override
+        public io.kq.internal.v1.ShardRecord.Builder onClassicMemberChanged(
+                ClassicMemberChanged record) {
+            return proto.setClassicMemberChanged(ClassicCodec.encode(record));
+        }
+
+        @Override
+        public io.kq.internal.v1.ShardRecord.Builder onClassicAssignmentsChanged(
+                ClassicAssignmentsChanged record) {
+            return proto.setClassicAssignmentsChanged(ClassicCodec.encode(record));
+        }
+
+        @Override
+        public io.kq.internal.v1.ShardRecord.Builder onPendingOffsetsAdded(
+                PendingOffsetsAdded record) {
+            return proto.setPendingOffsetsAdded(
+                    PendingOffsetsAddedRecord.newBuilder()
+                            .setTransaction(TransactionCodec.encode(record.transaction()))
+                            .setOffsets(offsets(record.offsets())));
+        }
+
+        @Override
+        public io.kq.internal.v1.ShardRecord.Builder onPendingOffsetsResolved(
+                PendingOffsetsResolved record) {
+            return proto.setPendingOffsetsResolved(
+                    PendingOffsetsResolvedRecord.newBuilder()
+                            .setTransaction(TransactionCodec.encode(record.transaction()))
+                            .setCommit(record.commit()));
+        }
+
+        @Override
+        public io.kq.internal.v1.ShardRecord.Builder onTransaction(TransactionRecord record) {
+            return record.match(new TransactionCodec.Encoder(proto));
+        }
+
+        @Override
+        public io.kq.internal.v1.ShardRecord.Builder onShareGroup(ShareGroupRecord record) {
+            return record.match(new ShareGroupCodec.Encoder(proto));
+        }
     }
 }

@@ -3,12 +3,16 @@ package io.kq.metadata.codec;
 import io.kq.internal.v1.EpochBumpCause;
 import io.kq.internal.v1.ParticipantsAddedRecord;
 import io.kq.internal.v1.ParticipantsRecord;
+import io.kq.internal.v1.ShardRecord;
 import io.kq.internal.v1.StoredTransactionState;
 import io.kq.internal.v1.TransactionChangedRecord;
 import io.kq.internal.v1.TransactionKeyRecord;
 import io.kq.internal.v1.TransactionRemovedRecord;
 import io.kq.internal.v1.TransactionStatusRecord;
 import io.kq.metadata.shard.TransactionRecord;
+import io.kq.metadata.shard.TransactionRecord.ParticipantsAdded;
+import io.kq.metadata.shard.TransactionRecord.TransactionChanged;
+import io.kq.metadata.shard.TransactionRecord.TransactionRemoved;
 import io.kq.metadata.transaction.Participants;
 import io.kq.metadata.transaction.ProducerEpoch;
 import io.kq.metadata.transaction.TransactionKey;
@@ -24,21 +28,30 @@ public final class TransactionCodec {
 
     private TransactionCodec() {}
 
-    static void encode(TransactionRecord record, io.kq.internal.v1.ShardRecord.Builder proto) {
-        String id = record.transactionalId();
-        if (record instanceof TransactionRecord.TransactionChanged changed) {
-            proto.setTransactionChanged(
+    /** Sets a record's field of the message. */
+    record Encoder(ShardRecord.Builder proto)
+            implements TransactionRecord.TransactionVisitor<ShardRecord.Builder> {
+        @Override
+        public ShardRecord.Builder onTransactionChanged(TransactionChanged record) {
+            return proto.setTransactionChanged(
                     TransactionChangedRecord.newBuilder()
-                            .setTransactionalId(id)
-                            .setStatus(encode(changed.status())));
-        } else if (record instanceof TransactionRecord.ParticipantsAdded added) {
-            proto.setParticipantsAdded(
+                            .setTransactionalId(record.transactionalId())
+                            .setStatus(encode(record.status())));
+        }
+
+        @Override
+        public ShardRecord.Builder onParticipantsAdded(ParticipantsAdded record) {
+            return proto.setParticipantsAdded(
                     ParticipantsAddedRecord.newBuilder()
-                            .setTransactionalId(id)
-                            .setParticipants(encode(added.participants())));
-        } else {
-            proto.setTransactionRemoved(
-                    TransactionRemovedRecord.newBuilder().setTransactionalId(id));
+                            .setTransactionalId(record.transactionalId())
+                            .setParticipants(encode(record.participants())));
+        }
+
+        @Override
+        public ShardRecord.Builder onTransactionRemoved(TransactionRemoved record) {
+            return proto.setTransactionRemoved(
+                    TransactionRemovedRecord.newBuilder()
+                            .setTransactionalId(record.transactionalId()));
         }
     }
 

@@ -72,7 +72,7 @@ final class AssignmentPacing {
 
     /** A change of the group is committed. */
     void onChanged(String groupId, ShardImage image) {
-        if (image.groupOrEmpty(groupId).consumerGroup().isAssignmentDelayed()) {
+        if (ifDelayed(groupId, image).isPresent()) {
             delayed.add(groupId);
         }
     }
@@ -83,14 +83,18 @@ final class AssignmentPacing {
         assignedNanos.values().removeIf(assigned -> now - assigned >= REMEMBERED.toNanos());
         List<String> due = new ArrayList<>();
         for (String groupId : List.copyOf(delayed)) {
-            ConsumerGroup group = image.groupOrEmpty(groupId).consumerGroup();
-            if (!group.isAssignmentDelayed()) {
+            Optional<ConsumerGroup> group = ifDelayed(groupId, image);
+            if (group.isEmpty()) {
                 delayed.remove(groupId);
-            } else if (!isTooEarly(groupId, group.members().keySet())) {
+            } else if (!isTooEarly(groupId, group.get().members().keySet())) {
                 due.add(groupId);
             }
         }
         return due;
+    }
+
+    private static Optional<ConsumerGroup> ifDelayed(String groupId, ShardImage image) {
+        return image.groupOrEmpty(groupId).ifConsumer().filter(ConsumerGroup::isAssignmentDelayed);
     }
 
     private boolean isTooEarly(String groupId, Set<String> memberIds) {

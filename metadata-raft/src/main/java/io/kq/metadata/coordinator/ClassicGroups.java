@@ -17,6 +17,7 @@ import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.Group;
 import io.kq.metadata.group.GroupError;
 import io.kq.metadata.group.GroupMember;
+import io.kq.metadata.group.ShareGroup;
 import io.kq.metadata.shard.GroupImage;
 import io.kq.metadata.shard.ShardImage;
 import io.kq.protocol.RejectedException;
@@ -36,7 +37,7 @@ import java.util.function.Predicate;
  * transition as a {@link ShardOperation}, and sends the responses after the commit. Loop thread
  * only.
  */
-final class ClassicGroups {
+final class ClassicGroups implements ShardService {
 
     /** Member ids that a shard has handed out and that have not joined yet. */
     static final int PENDING_MAX = 10_000;
@@ -86,9 +87,9 @@ final class ClassicGroups {
         }
     }
 
-    /** Whether no timer is running. */
-    boolean isEmpty() {
-        return sessions.isEmpty();
+    @Override
+    public boolean needsFastTicks() {
+        return !sessions.isEmpty();
     }
 
     void join(JoinRequest request, CompletableFuture<JoinResponse> reply) {
@@ -126,7 +127,8 @@ final class ClassicGroups {
     /** The last sync after the last member of another protocol has gone starts the downgrade. */
     private void synced(String groupId, GroupMember member) {
         consumers.of(groupId, member.id()).ifPresent(session -> session.synced(member.version()));
-        if (ClassicDecision.canDowngrade(committed(groupId).asConsumer(), hasSynced(groupId))) {
+        if (committed(groupId) instanceof ConsumerGroup group
+                && ClassicDecision.canDowngrade(group, hasSynced(groupId))) {
             var unused = enqueue(groupId, decision -> decision.downgrade(hasSynced(groupId)));
         }
     }
@@ -145,12 +147,26 @@ final class ClassicGroups {
     GroupError heartbeat(String groupId, MemberIdentity member, int generation) {
         Group group = committed(groupId);
         GroupError error =
-                group instanceof ConsumerGroup mixed
-                        ? new MixedGroup(mixed, ports.decisions().topics())
-                                .checkHeartbeat(member, generation, hasSynced(groupId))
-                        : ports.decisions()
-                                .classic()
-                                .checkHeartbeat(group.asClassic(), member, generation);
+                group.accept(
+                        new Group.Visitor<GroupError>() {
+                            @Override
+                            public GroupError onConsumer(ConsumerGroup mixed) {
+                                return new MixedGroup(mixed, ports.decisions().topics())
+                                        .checkHeartbeat(member, generation, hasSynced(groupId));
+                            }
+
+                            @Override
+                            public GroupError onClassic(ClassicGroup classic) {
+                                return ports.decisions()
+                                        .classic()
+                                        .checkHeartbeat(classic, member, generation);
+                            }
+
+                            @Override
+                            public GroupError onShare(ShareGroup share) {
+                                return GroupError.UNKNOWN_MEMBER_ID;
+                            }
+                        });
         if (error == GroupError.NONE || error == GroupError.REBALANCE_IN_PROGRESS) {
             heard(group, member.memberId());
         }
@@ -165,7 +181,9 @@ final class ClassicGroups {
         consumers
                 .of(group.id(), memberId)
                 .ifPresent(session -> consumers.heard(session, ports.clock().nanoTime()));
-        group.asClassic().member(memberId).ifPresent(member -> heard(group.id(), member));
+        if (group instanceof ClassicGroup classic) {
+            classic.member(memberId).ifPresent(member -> heard(group.id(), member));
+        }
     }
 
     private void heard(String groupId, ClassicMember member) {
@@ -175,8 +193,8 @@ final class ClassicGroups {
         }
     }
 
-    /** The coordinator was paused for this long, and could not hear its members. */
-    void forgive(long nanos) {
+    @Override
+    public void forgive(long nanos) {
         originNanos += nanos;
     }
 
@@ -188,7 +206,8 @@ final class ClassicGroups {
      * Queues an expiry for each group with a timer that has run out. The expiry judges by the time
      * of this tick: a request that arrives later is queued behind it, and cannot count as late.
      */
-    void tick() {
+    @Override
+    public void tick() {
         long dueMillis = nowMillis();
         for (String groupId : deadlines.takeDue(dueMillis)) {
             sessions.getOrDefault(groupId, ClassicSessions.NONE)
@@ -199,6 +218,11 @@ final class ClassicGroups {
 
     /** A group whose timer has run out stays due until an expiry has succeeded. */
     private void check(String groupId, long timerMillis, long dueMillis) {
+        if (committed(groupId) instanceof ShareGroup) {
+            // It took the id while classic members had only been given their ids.
+            store(groupId, ClassicSessions.NONE);
+            return;
+        }
         deadlines.checkBy(groupId, timerMillis);
         if (timerMillis <= dueMillis && expiring.add(groupId)) {
             var unused =
@@ -213,7 +237,8 @@ final class ClassicGroups {
     }
 
     /** The term is over: waiting members must find the next coordinator. */
-    void end(RejectedException why) {
+    @Override
+    public void end(RejectedException why) {
         List.copyOf(unanswered.values()).forEach(reply -> reply.completeExceptionally(why));
     }
 

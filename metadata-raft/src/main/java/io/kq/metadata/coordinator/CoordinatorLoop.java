@@ -5,6 +5,7 @@ import io.kq.metadata.group.GroupMember;
 import io.kq.metadata.group.TopicIndex;
 import io.kq.metadata.shard.ShardBatch;
 import io.kq.metadata.shard.ShardImage;
+import io.kq.metadata.sharegroup.ShareGroupCoordinator;
 import io.kq.protocol.rpc.RejectionCodec;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -259,6 +260,11 @@ public final class CoordinatorLoop implements AutoCloseable {
     /** The requests of Kafka's classic group protocol, and Kafka clients' commits. */
     public ClassicCoordinator classic() {
         return new ClassicCoordinator(this);
+    }
+
+    /** The requests about share groups. */
+    public ShareGroupCoordinator shareGroups() {
+        return new LocalShareGroups(this);
     }
 
     /** The requests about transactions. */

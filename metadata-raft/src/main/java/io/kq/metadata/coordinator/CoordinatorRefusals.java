@@ -7,6 +7,8 @@ import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.Group;
 import io.kq.metadata.group.GroupMember;
 import io.kq.metadata.group.MemberInfo;
+import io.kq.metadata.group.ShareGroup;
+import io.kq.metadata.group.ShareGroupMember;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 
@@ -93,6 +95,13 @@ final class CoordinatorRefusals {
                             @Override
                             public String onClassic(ClassicGroup classic) {
                                 ClassicMember one = classic.members().values().iterator().next();
+                                return one.clientId() + " on " + one.clientHost();
+                            }
+
+                            @Override
+                            public String onShare(ShareGroup share) {
+                                ShareGroupMember.Profile one =
+                                        share.members().values().iterator().next().profile();
                                 return one.clientId() + " on " + one.clientHost();
                             }
                         });

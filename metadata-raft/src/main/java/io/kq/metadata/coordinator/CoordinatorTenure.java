@@ -54,11 +54,12 @@ final class CoordinatorTenure
     private final CoordinatorPorts ports;
     private final Runnable onLost;
     private final BatchQueue<Waiting> queue;
-    private final MemberSessions sessions;
-    private final AssignmentPacing pacing;
+    private final ConsumerGroups consumers;
     private final ClassicGroups classic;
     private final ShardTransactions transactions;
     private final PendingOffsetCommits pendingOffsets;
+    private final ShareGroups shareGroups;
+    private final List<ShardService> services;
 
     /** Of the last batch that the soft state reflects. */
     private long sequence;
@@ -106,11 +107,12 @@ final class CoordinatorTenure
                         this);
         ShardImage image = ports.committed().get();
         this.sequence = image.lastBatchSequence();
-        this.sessions = new MemberSessions(image, ports.clock().nanoTime());
-        this.pacing = new AssignmentPacing(image, sessions, ports.clock());
-        this.classic = new ClassicGroups(ports, image, sessions, this::enqueue);
+        this.consumers = new ConsumerGroups(ports, image, this::enqueue);
+        this.classic = new ClassicGroups(ports, image, consumers.sessions(), this::enqueue);
+        this.shareGroups = new ShareGroups(ports, image, this);
         this.transactions = new ShardTransactions(ports, environment, image, this);
         this.pendingOffsets = new PendingOffsetCommits(ports, this);
+        this.services = List.of(consumers, classic, shareGroups, transactions);
         this.review = new GroupReview(ports, queue::add);
         this.sweptNanos = ports.clock().nanoTime();
         this.tickNanos = sweptNanos + TICK.toNanos();
@@ -118,15 +120,19 @@ final class CoordinatorTenure
     }
 
     MemberSessions sessions() {
-        return sessions;
+        return consumers.sessions();
     }
 
     AssignmentPacing pacing() {
-        return pacing;
+        return consumers.pacing();
     }
 
     ClassicGroups classic() {
         return classic;
+    }
+
+    ShareGroups shareGroups() {
+        return shareGroups;
     }
 
     ShardTransactions transactions() {
@@ -153,8 +159,7 @@ final class CoordinatorTenure
     private void forgive(long now) {
         long late = now - tickNanos;
         if (late >= TICK.toNanos()) {
-            sessions.forgive(late);
-            classic.forgive(late);
+            services.forEach(service -> service.forgive(late));
         }
     }
 
@@ -188,38 +193,13 @@ final class CoordinatorTenure
         }
     }
 
-    private void remove(MemberSessions.Death death) {
-        CompletableFuture<Boolean> removed = new CompletableFuture<>();
-        var unused =
-                removed.whenComplete(
-                        (done, failure) -> {
-                            if (failure != null) {
-                                sessions.spare(death);
-                            }
-                        });
-        enqueue(
-                ports.decisions().leave(death.groupId(), Set.of(death.memberId()), death.cause()),
-                removed);
-    }
-
-    /** Takes for dead who was silent for too long, and says so to the group. */
     private void tick() {
         if (queue.isClosed() || restartIfOvertaken(ports.committed().get())) {
             return;
         }
         long now = ports.clock().nanoTime();
         forgive(now);
-        for (MemberSessions.Death death : sessions.deaths(now)) {
-            LOG.info(
-                    "Removing group member group={} member={} it={}",
-                    death.groupId(),
-                    death.memberId(),
-                    death.cause());
-            remove(death);
-        }
-        assignDelayedGroups();
-        classic.tick();
-        transactions.tick();
+        services.forEach(ShardService::tick);
         followAcls();
         review.tick();
         if (now - sweptNanos >= SWEEP.toNanos()) {
@@ -235,19 +215,17 @@ final class CoordinatorTenure
             paceNanos = 0;
             submit(newBatch(ports.committed().get()));
         }
-        scheduleTick(now, sessions.isEmpty() && classic.isEmpty() ? IDLE_TICK : TICK);
+        scheduleTick(now, needsFastTicks() ? TICK : IDLE_TICK);
     }
 
-    private void assignDelayedGroups() {
-        for (String groupId : pacing.due(ports.committed().get())) {
-            enqueue(ports.decisions().assign(groupId), new CompletableFuture<>());
-        }
+    private boolean needsFastTicks() {
+        return services.stream().anyMatch(ShardService::needsFastTicks);
     }
 
     /** The first member of an idle shard may start a timer that is shorter than the idle tick. */
     private void tickSooner() {
         long now = ports.clock().nanoTime();
-        if (!classic.isEmpty() && tickNanos - now > TICK.toNanos()) {
+        if (tickNanos - now > TICK.toNanos() && needsFastTicks()) {
             ticks.cancel();
             scheduleTick(now, TICK);
         }
@@ -307,10 +285,9 @@ final class CoordinatorTenure
             return;
         }
         ticks.cancel();
-        sessions.end(notCoordinator(shard));
+        services.forEach(service -> service.onEnding(notCoordinator(shard)));
         queue.close();
-        classic.end(notCoordinator(shard).indefinite());
-        transactions.end(notCoordinator(shard).indefinite());
+        services.forEach(service -> service.end(notCoordinator(shard).indefinite()));
     }
 
     @Override
@@ -339,7 +316,7 @@ final class CoordinatorTenure
     }
 
     private TurnBatch newBatch(ShardImage image) {
-        return new TurnBatch(image, ports.decisions(), pacing, ports.clock(), nowMillis);
+        return new TurnBatch(image, ports.decisions(), pacing(), ports.clock(), nowMillis);
     }
 
     private void decideAll(TurnBatch batch) {
@@ -384,12 +361,9 @@ final class CoordinatorTenure
         sequence++;
         lastCommitNanos = ports.clock().nanoTime() - queue.submittedNanos();
         ShardImage image = ports.committed().get();
-        transactions.onCommitted(batch.records(), image);
+        services.forEach(service -> service.onCommitted(batch.records(), image));
         batch.answer();
-        long now = ports.clock().nanoTime();
-        for (String groupId : batch.changedGroups()) {
-            sessions.tell(groupId, image, now);
-            pacing.onChanged(groupId, image);
-        }
+        Set<String> changed = batch.changedGroups();
+        services.forEach(service -> service.onAnswered(changed, image));
     }
 }

@@ -412,8 +412,8 @@ public final class GroupDecisions {
             String groupId, Map<TopicIdPartition, Commit> offsets, boolean validateOnly) {
         return (image, nowMillis) -> {
             requireRoom(image, groupId);
-            requireEmpty(image.groupOrEmpty(groupId).group());
             OffsetRoom room = room(image, groupId);
+            requireEmpty(image.groupOrEmpty(groupId).group());
             Map<TopicIdPartition, CommittedOffset> set = new HashMap<>();
             Set<UUID> ids = new HashSet<>();
             offsets.forEach(
@@ -448,6 +448,7 @@ public final class GroupDecisions {
             String groupId, Set<TopicIdPartition> partitions) {
         return (image, nowMillis) -> {
             GroupImage known = existing(image, groupId);
+            known.requireCommittedOffsets();
             requireEmpty(known.group());
             Set<TopicIdPartition> there =
                     Set.copyOf(partitions.stream().filter(known.offsets()::containsKey).toList());
@@ -476,7 +477,7 @@ public final class GroupDecisions {
         };
     }
 
-    private static void requireEmpty(Group group) {
+    static void requireEmpty(Group group) {
         if (!group.isEmpty()) {
             throw CoordinatorRefusals.notEmpty(group);
         }

@@ -72,7 +72,7 @@ final class GroupReview {
 
     private boolean isBehind(String groupId) {
         GroupImage known = ports.committed().get().groupOrEmpty(groupId);
-        ConsumerGroup group = known.consumerGroup();
+        ConsumerGroup group = known.ifConsumer().orElseGet(() -> ConsumerGroup.empty(groupId));
         TopicIndex topics = ports.decisions().topics();
         return known.topics().isBehind(topics)
                 || (!group.isEmpty()
@@ -89,7 +89,12 @@ final class GroupReview {
                                 defer(group);
                             }
                         });
-        batch.add(ports.decisions().topicsChanged(group.groupId(), group.gone()), changed);
+        if (ports.committed().get().groupOrEmpty(group.groupId()).ifShare().isPresent()) {
+            // Its heartbeats notice new partitions.
+            batch.add(ShareDecisions.topicsDeleted(group.groupId(), group.gone()), changed);
+        } else {
+            batch.add(ports.decisions().topicsChanged(group.groupId(), group.gone()), changed);
+        }
     }
 
     private void defer(Concerned group) {

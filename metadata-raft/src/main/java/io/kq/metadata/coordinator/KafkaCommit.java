@@ -9,6 +9,7 @@ import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.Group;
 import io.kq.metadata.group.GroupError;
 import io.kq.metadata.group.GroupMember;
+import io.kq.metadata.group.ShareGroup;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.shard.CommittedOffset;
 import io.kq.metadata.shard.GroupImage;
@@ -104,6 +105,12 @@ final class KafkaCommit implements ShardOperation<CommitOutcome>, Group.Visitor<
     @Override
     public GroupError onClassic(ClassicGroup group) {
         return decisions.classic().checkCommit(group, member, generation);
+    }
+
+    @Override
+    public GroupError onShare(ShareGroup group) {
+        // No objection to the member: the offsets are rejected for the group's type.
+        return GroupError.NONE;
     }
 
     /** In its current epoch a member may commit any partition; in an older one, only its own. */

@@ -30,20 +30,20 @@ final class MemberSessions {
 
     /** All members that are written, none of them heard yet. */
     MemberSessions(ShardImage image, long nowNanos) {
-        image.groups()
-                .values()
-                .forEach(
-                        group ->
-                                group.consumerGroup()
-                                        .members()
-                                        .values()
-                                        .forEach(
-                                                member ->
-                                                        put(
-                                                                new MemberSession(
-                                                                        group.group().id(),
-                                                                        member,
-                                                                        nowNanos))));
+        for (GroupImage known : image.groups().values()) {
+            known.ifConsumer()
+                    .ifPresent(
+                            group ->
+                                    group.members()
+                                            .values()
+                                            .forEach(
+                                                    member ->
+                                                            put(
+                                                                    new MemberSession(
+                                                                            group.id(),
+                                                                            member,
+                                                                            nowNanos))));
+        }
     }
 
     private void put(MemberSession session) {
@@ -150,8 +150,10 @@ final class MemberSessions {
 
     /** Tells members of {@code groupId} what is new to them: what is written is the truth. */
     void tell(String groupId, ShardImage image, long nowNanos) {
+        GroupImage known = image.groupOrEmpty(groupId);
+        ConsumerGroup group = known.ifConsumer().orElseGet(() -> ConsumerGroup.empty(groupId));
         // A classic member has no stream to attach, so its session starts with its record.
-        for (GroupMember member : image.groupOrEmpty(groupId).consumerGroup().members().values()) {
+        for (GroupMember member : group.members().values()) {
             if (member.info().isClassic() && get(groupId, member.id()) == null) {
                 put(new MemberSession(groupId, member, nowNanos));
             }
@@ -160,12 +162,11 @@ final class MemberSessions {
         if (members == null) {
             return;
         }
-        Optional<GroupImage> group = image.group(groupId);
+
         for (MemberSession session : List.copyOf(members.values())) {
-            Optional<GroupMember> member =
-                    group.flatMap(known -> known.consumerGroup().member(session.memberId));
+            Optional<GroupMember> member = group.member(session.memberId);
             if (member.isPresent()) {
-                session.tell(group.get(), member.get(), nowNanos);
+                session.tell(known, member.get(), nowNanos);
                 watch(session);
             } else {
                 members.remove(session.memberId);
@@ -176,13 +177,7 @@ final class MemberSessions {
                                     byStream.remove(stream);
                                     stream.fenced(
                                             CoordinatorRefusals.gone(
-                                                    group.map(GroupImage::consumerGroup)
-                                                            .orElseGet(
-                                                                    () ->
-                                                                            ConsumerGroup.empty(
-                                                                                    groupId)),
-                                                    session.memberId,
-                                                    session.instanceId()));
+                                                    group, session.memberId, session.instanceId()));
                                 });
             }
         }

@@ -29,6 +29,8 @@ final class OffsetRoom {
     /** Commits of the same turn are not in {@code image} yet: they are bounded by its entry. */
     OffsetRoom(ShardImage image, String groupId, ShardLimits limits) {
         this.group = image.groupOrEmpty(groupId);
+        // Every path that stores an offset asks for room first.
+        group.requireCommittedOffsets();
         this.limits = limits;
         this.usage = limits.offsets(image);
     }

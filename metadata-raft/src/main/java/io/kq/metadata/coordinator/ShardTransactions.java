@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * The transaction coordinator of one shard during one term: runs requests to their response, aborts
  * transactions that time out, and removes ids that expire. Loop thread only.
  */
-final class ShardTransactions {
+final class ShardTransactions implements ShardService {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShardTransactions.class);
 
@@ -71,8 +71,8 @@ final class ShardTransactions {
         image.transactions().byId().values().forEach(this::follow);
     }
 
-    /** The records are committed. Called before their requests are answered. */
-    void onCommitted(List<ShardRecord> records, ShardImage image) {
+    @Override
+    public void onCommitted(List<ShardRecord> records, ShardImage image) {
         for (ShardRecord record : records) {
             if (record instanceof TransactionChanged changed) {
                 count(changed.status().state());
@@ -193,8 +193,8 @@ final class ShardTransactions {
                 status.timeoutMillis());
     }
 
-    /** Runs the timers. */
-    void tick() {
+    @Override
+    public void tick() {
         completions.flush();
         deadlines
                 .takeExpired()
@@ -260,8 +260,8 @@ final class ShardTransactions {
         };
     }
 
-    /** The term has ended. */
-    void end(RejectedException why) {
+    @Override
+    public void end(RejectedException why) {
         completions.end(why);
     }
 }

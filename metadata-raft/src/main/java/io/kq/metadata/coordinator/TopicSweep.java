@@ -1,5 +1,6 @@
 package io.kq.metadata.coordinator;
 
+import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.TopicIndex;
 import io.kq.metadata.shard.GroupImage;
 import io.kq.metadata.shard.ShardImage;
@@ -86,9 +87,7 @@ final class TopicSweep {
         return concerned(
                 image,
                 removed,
-                known ->
-                        !Collections.disjoint(
-                                known.consumerGroup().partitionCounts().keySet(), removed),
+                consumer(group -> !Collections.disjoint(group.partitionCounts().keySet(), removed)),
                 known -> !changed.byName().isEmpty() && mayWant(known, changed));
     }
 
@@ -96,7 +95,8 @@ final class TopicSweep {
         Predicate<String> isChanged = changed.byName()::containsKey;
         return !known.topics().patterns().isEmpty()
                 || known.topics().names().stream().anyMatch(isChanged)
-                || known.consumerGroup().subscriptions().stream()
+                || known.ifConsumer().stream()
+                        .flatMap(group -> group.subscriptions().stream())
                         .anyMatch(
                                 one ->
                                         !one.topicPattern().isEmpty()
@@ -105,8 +105,7 @@ final class TopicSweep {
 
     /** After a change of ACLs. */
     static List<Concerned> aclsChanged(ShardImage image) {
-        return concerned(
-                image, Set.of(), known -> known.consumerGroup().dependsOnAcls(), known -> false);
+        return concerned(image, Set.of(), consumer(ConsumerGroup::dependsOnAcls), known -> false);
     }
 
     /** From time to time: whatever was missed. */
@@ -122,8 +121,11 @@ final class TopicSweep {
         missing = new HashSet<>(created);
         missing.removeAll(existing);
         gone.retainAll(missing);
-        return concerned(
-                image, gone, known -> false, known -> !known.consumerGroup().members().isEmpty());
+        return concerned(image, gone, known -> false, consumer(group -> !group.isEmpty()));
+    }
+
+    private static Predicate<GroupImage> consumer(Predicate<ConsumerGroup> condition) {
+        return known -> known.ifConsumer().filter(condition).isPresent();
     }
 
     private static List<Concerned> concerned(
@@ -154,6 +156,12 @@ final class TopicSweep {
         for (TopicIdPartition partition : group.partitionsWithOffsets()) {
             topics.add(partition.topicId());
         }
+        group.ifShare()
+                .ifPresent(
+                        share ->
+                                share.starts()
+                                        .keySet()
+                                        .forEach(partition -> topics.add(partition.topicId())));
         return topics;
     }
 }

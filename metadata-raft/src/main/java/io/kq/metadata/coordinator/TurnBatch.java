@@ -136,14 +136,9 @@ final class TurnBatch {
     /** An answer about a member rests on the coordinator being one: it waits for an entry. */
     <R> void add(GroupOperation<R> operation, CompletableFuture<R> reply) {
         waiting.add(reply);
-        Pending pending = changes.get(operation.groupId());
-        if (pending == null) {
-            catchUp();
-            pending = new Pending(scratch.groupOrEmpty(operation.groupId()));
-            changes.put(operation.groupId(), pending);
-        }
         confirmed = true;
         try {
+            Pending pending = pending(operation.groupId());
             GroupDecisions.requireRoom(scratch, operation.groupId());
             operation.requireCompatible(pending.known.group());
             if (operation.mayGrow(pending.known.consumerGroup())) {
@@ -156,6 +151,17 @@ final class TurnBatch {
         } catch (RejectedException refusal) {
             answers.add(() -> reply.completeExceptionally(refusal));
         }
+    }
+
+    /** Throws GROUP_NOT_FOUND for a group that cannot become a consumer group. */
+    private Pending pending(String groupId) {
+        Pending pending = changes.get(groupId);
+        if (pending == null) {
+            catchUp();
+            pending = new Pending(scratch.groupOrEmpty(groupId));
+            changes.put(groupId, pending);
+        }
+        return pending;
     }
 
     /** What came later in the same turn may have undone it. */

@@ -100,6 +100,21 @@ public record ClassicGroup(
     }
 
     @Override
+    public ConsumerGroup asConsumer() {
+        return ConsumerGroup.empty(id, epoch());
+    }
+
+    @Override
+    public ClassicGroup asClassic() {
+        return this;
+    }
+
+    @Override
+    public ShareGroup asShare() {
+        throw GroupTypes.mismatch(id, "classic", "share");
+    }
+
+    @Override
     public <R> R accept(Visitor<R> visitor) {
         return visitor.onClassic(this);
     }

@@ -58,6 +58,21 @@ public record ConsumerGroup(
     }
 
     @Override
+    public ConsumerGroup asConsumer() {
+        return this;
+    }
+
+    @Override
+    public ClassicGroup asClassic() {
+        return ClassicGroup.empty(id, epoch);
+    }
+
+    @Override
+    public ShareGroup asShare() {
+        throw GroupTypes.mismatch(id, "consumer", "share");
+    }
+
+    @Override
     public <R> R accept(Visitor<R> visitor) {
         return visitor.onConsumer(this);
     }

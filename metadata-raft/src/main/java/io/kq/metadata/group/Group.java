@@ -2,9 +2,10 @@ package io.kq.metadata.group;
 
 /**
  * The membership of a group, under one of the group protocols. Committed offsets are stored beside
- * it, so a group without members can change its type and keep them. Immutable.
+ * it, so a consumer or classic group without members can become the other and keep them. A share
+ * group keeps its type. Immutable.
  */
-public sealed interface Group permits ConsumerGroup, ClassicGroup {
+public sealed interface Group permits ConsumerGroup, ClassicGroup, ShareGroup {
 
     /** The group id. */
     String id();
@@ -23,15 +24,18 @@ public sealed interface Group permits ConsumerGroup, ClassicGroup {
         return memberCount() == 0;
     }
 
-    /** This group if it is a consumer group; otherwise an empty one with its id and epoch. */
-    default ConsumerGroup asConsumer() {
-        return this instanceof ConsumerGroup group ? group : ConsumerGroup.empty(id(), epoch());
-    }
+    /**
+     * The group as a consumer group's members see it: a classic group is an empty one.
+     *
+     * @throws io.kq.protocol.RejectedException GROUP_NOT_FOUND: it cannot become one
+     */
+    ConsumerGroup asConsumer();
 
-    /** This group if it is a classic group; otherwise an empty one with its id and epoch. */
-    default ClassicGroup asClassic() {
-        return this instanceof ClassicGroup group ? group : ClassicGroup.empty(id(), epoch());
-    }
+    /** The same for the members of a classic group. */
+    ClassicGroup asClassic();
+
+    /** The same for the members of a share group. */
+    ShareGroup asShare();
 
     /** Calls the visitor's method for this group's type. */
     <R> R accept(Visitor<R> visitor);
@@ -41,5 +45,7 @@ public sealed interface Group permits ConsumerGroup, ClassicGroup {
         R onConsumer(ConsumerGroup group);
 
         R onClassic(ClassicGroup group);
+
+        R onShare(ShareGroup group);
     }
 }

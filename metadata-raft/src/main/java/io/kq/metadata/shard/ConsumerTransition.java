@@ -37,23 +37,27 @@ final class ConsumerTransition {
         this.partitionCounts = before.partitionCounts();
     }
 
-    void apply(ShardRecord record) {
-        if (record instanceof GroupChanged changed) {
-            epoch = changed.epoch();
-            reason = changed.reason();
-            partitionCounts = changed.partitionCounts();
-            members.replaceAll((id, member) -> member.inEpoch(changed.epoch()));
-        } else if (record instanceof MemberChanged changed) {
-            members.put(changed.member().id(), changed.member());
-        } else if (record instanceof MemberRemoved removed) {
-            members.remove(removed.memberId());
-        } else if (record instanceof ShareChanged changed) {
-            target.put(changed.memberId(), changed.share());
-        } else if (record instanceof ShareRemoved removed) {
-            target.remove(removed.memberId());
-        } else {
-            throw new IllegalStateException("no rule for " + record);
-        }
+    void apply(GroupChanged changed) {
+        epoch = changed.epoch();
+        reason = changed.reason();
+        partitionCounts = changed.partitionCounts();
+        members.replaceAll((id, member) -> member.inEpoch(changed.epoch()));
+    }
+
+    void apply(MemberChanged changed) {
+        members.put(changed.member().id(), changed.member());
+    }
+
+    void apply(MemberRemoved removed) {
+        members.remove(removed.memberId());
+    }
+
+    void apply(ShareChanged changed) {
+        target.put(changed.memberId(), changed.share());
+    }
+
+    void apply(ShareRemoved removed) {
+        target.remove(removed.memberId());
     }
 
     ConsumerGroup done() {

@@ -3,9 +3,11 @@ package io.kq.metadata.shard;
 import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.Group;
 import io.kq.metadata.group.KnownTopics;
+import io.kq.metadata.group.ShareGroup;
 import io.kq.protocol.TopicIdPartition;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
@@ -37,14 +39,37 @@ public record GroupImage(
                 0);
     }
 
-    /** The consumer group, which is empty if the group is of another type. */
+    /** See {@link Group#asConsumer}. */
     public ConsumerGroup consumerGroup() {
         return group.asConsumer();
     }
 
-    /** Whether it has had neither members nor commits for {@code retention} (rule 14). */
+    /** The group if it is a consumer group, for code that passes over those of other types. */
+    public Optional<ConsumerGroup> ifConsumer() {
+        return group instanceof ConsumerGroup consumer ? Optional.of(consumer) : Optional.empty();
+    }
+
+    /** The same for a share group. */
+    public Optional<ShareGroup> ifShare() {
+        return group instanceof ShareGroup share ? Optional.of(share) : Optional.empty();
+    }
+
+    /**
+     * Checks that offsets can be committed to the group.
+     *
+     * @throws io.kq.protocol.RejectedException GROUP_NOT_FOUND
+     */
+    public void requireCommittedOffsets() {
+        var unused = group.asConsumer();
+    }
+
+    /**
+     * Whether it has had neither members nor commits for {@code retention} (rule 14). As in Kafka,
+     * a share group never is: a queue would skip the records that arrived while it was stopped.
+     */
     public boolean isAbandoned(Duration retention, long nowMillis) {
         return group.isEmpty()
+                && ifShare().isEmpty()
                 && pending.isEmpty()
                 && nowMillis - lastUsedMillis() >= retention.toMillis();
     }

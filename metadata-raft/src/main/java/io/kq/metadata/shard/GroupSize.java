@@ -7,6 +7,8 @@ import io.kq.metadata.group.Group;
 import io.kq.metadata.group.GroupMember;
 import io.kq.metadata.group.MemberInfo;
 import io.kq.metadata.group.OpaqueBytes;
+import io.kq.metadata.group.ShareGroup;
+import io.kq.metadata.group.ShareGroupMember;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,11 @@ public final class GroupSize {
 
                 @Override
                 public Long onClassic(ClassicGroup group) {
+                    return of(group);
+                }
+
+                @Override
+                public Long onShare(ShareGroup group) {
                     return of(group);
                 }
             };
@@ -97,6 +104,19 @@ public final class GroupSize {
                                     info.clientId(),
                                     info.subscription().topicPattern()));
             bytes += (long) PARTITION_BYTES * (member.assigned().size() + member.revoking().size());
+        }
+        return bytes;
+    }
+
+    /** The heap that a share group's members, topics and start offsets take. */
+    public static long of(ShareGroup group) {
+        long bytes = of(group.topics().keySet()) + (long) ELEMENT_BYTES * group.topics().size();
+        bytes += (long) PARTITION_BYTES * group.starts().size();
+        for (ShareGroupMember member : group.members().values()) {
+            ShareGroupMember.Profile profile = member.profile();
+            bytes += MEMBER_BYTES + of(profile.topicNames());
+            bytes += of(List.of(member.id(), profile.rackId(), profile.clientId()));
+            bytes += (long) PARTITION_BYTES * member.assigned().size();
         }
         return bytes;
     }

@@ -1,18 +1,24 @@
 package io.kq.metadata.shard;
 
 import io.kq.metadata.group.ClassicGroup;
+import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.Group;
 import io.kq.metadata.group.KnownTopics;
 import io.kq.metadata.group.OpaqueBytes;
+import io.kq.metadata.group.ShareGroup;
 import io.kq.metadata.shard.ShardRecord.ClassicAssignmentsChanged;
 import io.kq.metadata.shard.ShardRecord.ClassicGroupChanged;
 import io.kq.metadata.shard.ShardRecord.ClassicMemberChanged;
 import io.kq.metadata.shard.ShardRecord.GroupChanged;
+import io.kq.metadata.shard.ShardRecord.GroupRemoved;
+import io.kq.metadata.shard.ShardRecord.MemberChanged;
 import io.kq.metadata.shard.ShardRecord.MemberRemoved;
 import io.kq.metadata.shard.ShardRecord.OffsetsCommitted;
 import io.kq.metadata.shard.ShardRecord.OffsetsRemoved;
 import io.kq.metadata.shard.ShardRecord.PendingOffsetsAdded;
 import io.kq.metadata.shard.ShardRecord.PendingOffsetsResolved;
+import io.kq.metadata.shard.ShardRecord.ShareChanged;
+import io.kq.metadata.shard.ShardRecord.ShareRemoved;
 import io.kq.metadata.shard.ShardRecord.TopicsKnown;
 import io.kq.protocol.TopicIdPartition;
 import java.util.Map;
@@ -21,9 +27,10 @@ import org.pcollections.PMap;
 
 /**
  * One group while the facts of a batch are applied to it: what many of them change is copied once.
+ * A record of another type replaces the members; the coordinator decides whether it may write one.
  * Single thread, single use.
  */
-final class GroupTransition {
+final class GroupTransition implements ShardRecord.Visitor<GroupTransition> {
 
     /** Out of date while {@link #consumer} is set. */
     private Group group;
@@ -51,54 +58,125 @@ final class GroupTransition {
         this.changedAtMillis = before.changedAtMillis();
     }
 
-    void apply(ShardRecord record) {
-        if (record instanceof TopicsKnown known) {
-            topics = known.topics();
-        } else if (record instanceof OffsetsCommitted committed) {
-            commit(committed.offsets());
-            pending = pending.minus(committed.offsets().keySet());
-        } else if (record instanceof OffsetsRemoved removed) {
-            removed.partitions().forEach(at -> addedBytes -= held(at));
-            offsets = offsets.minusAll(removed.partitions());
-            pending = pending.minus(removed.partitions());
-        } else if (record instanceof PendingOffsetsAdded added) {
-            pending = pending.plus(added.transaction(), added.offsets());
-        } else if (record instanceof PendingOffsetsResolved resolved) {
-            if (resolved.commit()) {
-                commit(pending.of(resolved.transaction()));
-            }
-            pending = pending.resolve(resolved.transaction(), resolved.commit());
+    @Override
+    public GroupTransition onGroupChanged(GroupChanged record) {
+        changedAtMillis = record.atMillis();
+        consumer().apply(record);
+        return this;
+    }
+
+    @Override
+    public GroupTransition onGroupRemoved(GroupRemoved record) {
+        throw new IllegalStateException("the shard removes a group: " + record);
+    }
+
+    @Override
+    public GroupTransition onMemberChanged(MemberChanged record) {
+        consumer().apply(record);
+        return this;
+    }
+
+    @Override
+    public GroupTransition onMemberRemoved(MemberRemoved record) {
+        if (consumer == null && group instanceof ClassicGroup classic) {
+            group = classic.without(record.memberId());
+        } else if (consumer == null && group instanceof ShareGroup share) {
+            group = share.without(record.memberId());
         } else {
-            applyMembership(record);
+            consumer().apply(record);
         }
+        return this;
+    }
+
+    @Override
+    public GroupTransition onShareChanged(ShareChanged record) {
+        consumer().apply(record);
+        return this;
+    }
+
+    @Override
+    public GroupTransition onShareRemoved(ShareRemoved record) {
+        consumer().apply(record);
+        return this;
+    }
+
+    @Override
+    public GroupTransition onTopicsKnown(TopicsKnown record) {
+        topics = record.topics();
+        return this;
+    }
+
+    @Override
+    public GroupTransition onOffsetsCommitted(OffsetsCommitted record) {
+        commit(record.offsets());
+        pending = pending.minus(record.offsets().keySet());
+        return this;
+    }
+
+    @Override
+    public GroupTransition onOffsetsRemoved(OffsetsRemoved record) {
+        record.partitions().forEach(at -> addedBytes -= held(at));
+        offsets = offsets.minusAll(record.partitions());
+        pending = pending.minus(record.partitions());
+        return this;
+    }
+
+    @Override
+    public GroupTransition onClassicGroupChanged(ClassicGroupChanged record) {
+        group = classic().with(record.status());
+        topics = KnownTopics.NONE;
+        changedAtMillis = record.atMillis();
+        return this;
+    }
+
+    @Override
+    public GroupTransition onClassicMemberChanged(ClassicMemberChanged record) {
+        group = classic().with(record.member());
+        return this;
+    }
+
+    @Override
+    public GroupTransition onClassicAssignmentsChanged(ClassicAssignmentsChanged record) {
+        for (Map.Entry<String, OpaqueBytes> one : record.assignments().entrySet()) {
+            group = classic().withAssignment(one.getKey(), one.getValue());
+        }
+        return this;
+    }
+
+    @Override
+    public GroupTransition onPendingOffsetsAdded(PendingOffsetsAdded record) {
+        pending = pending.plus(record.transaction(), record.offsets());
+        return this;
+    }
+
+    @Override
+    public GroupTransition onPendingOffsetsResolved(PendingOffsetsResolved record) {
+        if (record.commit()) {
+            commit(pending.of(record.transaction()));
+        }
+        pending = pending.resolve(record.transaction(), record.commit());
+        return this;
+    }
+
+    @Override
+    public GroupTransition onTransaction(TransactionRecord record) {
+        throw new IllegalStateException("not about a group: " + record);
+    }
+
+    @Override
+    public GroupTransition onShareGroup(ShareGroupRecord record) {
+        if (record instanceof ShareGroupRecord.ShareGroupChanged changed) {
+            changedAtMillis = changed.atMillis();
+        }
+        ShareGroup before =
+                current() instanceof ShareGroup share ? share : ShareGroup.empty(group.id());
+        group = record.match(new ShareGroupTransition(before));
+        return this;
     }
 
     private void commit(Map<TopicIdPartition, CommittedOffset> committed) {
         committed.forEach((at, offset) -> addedBytes += offset.heldBytes() - held(at));
         offsets = offsets.plusAll(committed);
-    }
-
-    private void applyMembership(ShardRecord record) {
-        if (record instanceof ClassicGroupChanged changed) {
-            group = classic().with(changed.status());
-            topics = KnownTopics.NONE;
-            changedAtMillis = changed.atMillis();
-        } else if (record instanceof ClassicMemberChanged changed) {
-            group = classic().with(changed.member());
-        } else if (record instanceof ClassicAssignmentsChanged changed) {
-            for (Map.Entry<String, OpaqueBytes> one : changed.assignments().entrySet()) {
-                group = classic().withAssignment(one.getKey(), one.getValue());
-            }
-        } else if (record instanceof MemberRemoved removed
-                && consumer == null
-                && group instanceof ClassicGroup classic) {
-            group = classic.without(removed.memberId());
-        } else {
-            if (record instanceof GroupChanged changed) {
-                changedAtMillis = changed.atMillis();
-            }
-            consumer().apply(record);
-        }
     }
 
     private long held(TopicIdPartition partition) {
@@ -112,13 +190,19 @@ final class GroupTransition {
 
     private ConsumerTransition consumer() {
         if (consumer == null) {
-            consumer = new ConsumerTransition(group.asConsumer());
+            consumer =
+                    new ConsumerTransition(
+                            group instanceof ConsumerGroup same
+                                    ? same
+                                    : ConsumerGroup.empty(group.id(), group.epoch()));
         }
         return consumer;
     }
 
     private ClassicGroup classic() {
-        return current().asClassic();
+        return current() instanceof ClassicGroup same
+                ? same
+                : ClassicGroup.empty(group.id(), group.epoch());
     }
 
     private Group current() {

@@ -4,6 +4,7 @@ import io.kq.metadata.group.ClassicGroup;
 import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.Group;
 import io.kq.metadata.group.KnownTopics;
+import io.kq.metadata.group.ShareGroup;
 import io.kq.metadata.shard.ShardRecord.GroupRemoved;
 import io.kq.metadata.shard.ShardRecord.OffsetsCommitted;
 import io.kq.metadata.shard.ShardRecord.TopicsKnown;
@@ -79,6 +80,17 @@ public record ShardImage(
         return group(id).orElseGet(() -> GroupImage.empty(id));
     }
 
+    /**
+     * The share group with this id; an empty one if there is no group.
+     *
+     * @throws io.kq.protocol.RejectedException GROUP_NOT_FOUND: it is of another type
+     */
+    public ShareGroup shareGroupOrEmpty(String id) {
+        return group(id)
+                .map(known -> known.group().asShare())
+                .orElseGet(() -> ShareGroup.empty(id));
+    }
+
     /** The image after these facts. Total: what is said of a group that is not there makes one. */
     public ShardImage with(Iterable<ShardRecord> records) {
         Map<String, GroupTransition> open = new LinkedHashMap<>();
@@ -104,7 +116,7 @@ public record ShardImage(
                             new GroupTransition(before == null ? GroupImage.empty(id) : before);
                     open.put(id, transition);
                 }
-                transition.apply(record);
+                var unused = record.accept(transition);
             }
         }
         for (Map.Entry<String, GroupTransition> group : open.entrySet()) {
@@ -155,6 +167,11 @@ public record ShardImage(
                     @Override
                     public List<ShardRecord> onClassic(ClassicGroup classic) {
                         return ClassicRecords.snapshot(classic, atMillis);
+                    }
+
+                    @Override
+                    public List<ShardRecord> onShare(ShareGroup share) {
+                        return ShareGroupRecords.snapshot(share, atMillis);
                     }
                 });
     }

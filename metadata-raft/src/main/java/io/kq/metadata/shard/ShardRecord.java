@@ -18,6 +18,7 @@ import java.util.UUID;
  */
 public sealed interface ShardRecord
         permits TransactionRecord,
+                ShareGroupRecord,
                 ShardRecord.GroupChanged,
                 ShardRecord.GroupRemoved,
                 ShardRecord.MemberChanged,
@@ -34,6 +35,44 @@ public sealed interface ShardRecord
                 ShardRecord.PendingOffsetsResolved {
 
     String groupId();
+
+    /** Calls the visitor's method for this record's type. */
+    <R> R accept(Visitor<R> visitor);
+
+    /** One method per type, so that a new type breaks the build wherever it must be handled. */
+    interface Visitor<R> {
+        R onGroupChanged(GroupChanged record);
+
+        R onGroupRemoved(GroupRemoved record);
+
+        R onMemberChanged(MemberChanged record);
+
+        R onMemberRemoved(MemberRemoved record);
+
+        R onShareChanged(ShareChanged record);
+
+        R onShareRemoved(ShareRemoved record);
+
+        R onTopicsKnown(TopicsKnown record);
+
+        R onOffsetsCommitted(OffsetsCommitted record);
+
+        R onOffsetsRemoved(OffsetsRemoved record);
+
+        R onClassicGroupChanged(ClassicGroupChanged record);
+
+        R onClassicMemberChanged(ClassicMemberChanged record);
+
+        R onClassicAssignmentsChanged(ClassicAssignmentsChanged record);
+
+        R onPendingOffsetsAdded(PendingOffsetsAdded record);
+
+        R onPendingOffsetsResolved(PendingOffsetsResolved record);
+
+        R onTransaction(TransactionRecord record);
+
+        R onShareGroup(ShareGroupRecord record);
+    }
 
     /** The lowest {@code metadata.version} at which this record may be written. */
     default int readableFrom() {
@@ -56,10 +95,21 @@ public sealed interface ShardRecord
         public GroupChanged {
             partitionCounts = Map.copyOf(partitionCounts);
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onGroupChanged(this);
+        }
     }
 
     /** A group is gone, with its offsets. */
-    record GroupRemoved(String groupId) implements ShardRecord {}
+    record GroupRemoved(String groupId) implements ShardRecord {
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onGroupRemoved(this);
+        }
+    }
 
     /** A member has come, or is another than it was. */
     record MemberChanged(String groupId, GroupMember member) implements ShardRecord {
@@ -72,10 +122,21 @@ public sealed interface ShardRecord
                     ? FeatureLevel.METADATA_KAFKA
                     : FeatureLevel.METADATA_FIRST;
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onMemberChanged(this);
+        }
     }
 
     /** A member of a group of any type is gone. */
-    record MemberRemoved(String groupId, String memberId) implements ShardRecord {}
+    record MemberRemoved(String groupId, String memberId) implements ShardRecord {
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onMemberRemoved(this);
+        }
+    }
 
     /** A member should have other partitions than before. */
     record ShareChanged(String groupId, String memberId, Set<TopicIdPartition> share)
@@ -83,10 +144,21 @@ public sealed interface ShardRecord
         public ShareChanged {
             share = Set.copyOf(share);
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onShareChanged(this);
+        }
     }
 
     /** A member has no share any more: it is gone. */
-    record ShareRemoved(String groupId, String memberId) implements ShardRecord {}
+    record ShareRemoved(String groupId, String memberId) implements ShardRecord {
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onShareRemoved(this);
+        }
+    }
 
     /** A group has looked at its topics. */
     record TopicsKnown(String groupId, KnownTopics topics) implements ShardRecord {
@@ -96,6 +168,11 @@ public sealed interface ShardRecord
                     ? FeatureLevel.METADATA_FIRST
                     : FeatureLevel.METADATA_0_3;
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onTopicsKnown(this);
+        }
     }
 
     /** The group has come to other offsets. */
@@ -104,12 +181,22 @@ public sealed interface ShardRecord
         public OffsetsCommitted {
             offsets = Map.copyOf(offsets);
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onOffsetsCommitted(this);
+        }
     }
 
     /** Offsets that are not kept any more. */
     record OffsetsRemoved(String groupId, Set<TopicIdPartition> partitions) implements ShardRecord {
         public OffsetsRemoved {
             partitions = Set.copyOf(partitions);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onOffsetsRemoved(this);
         }
     }
 
@@ -125,6 +212,11 @@ public sealed interface ShardRecord
         public int readableFrom() {
             return FeatureLevel.METADATA_KAFKA;
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onClassicGroupChanged(this);
+        }
     }
 
     /** A member of a classic group is new or changed. It keeps its assignment. */
@@ -132,6 +224,11 @@ public sealed interface ShardRecord
         @Override
         public int readableFrom() {
             return FeatureLevel.METADATA_KAFKA;
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onClassicMemberChanged(this);
         }
     }
 
@@ -145,6 +242,11 @@ public sealed interface ShardRecord
         @Override
         public int readableFrom() {
             return FeatureLevel.METADATA_KAFKA;
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onClassicAssignmentsChanged(this);
         }
     }
 
@@ -163,6 +265,11 @@ public sealed interface ShardRecord
         public int readableFrom() {
             return FeatureLevel.METADATA_TRANSACTIONS;
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onPendingOffsetsAdded(this);
+        }
     }
 
     /** The transaction's pending offsets are committed or dropped. */
@@ -172,6 +279,11 @@ public sealed interface ShardRecord
         @Override
         public int readableFrom() {
             return FeatureLevel.METADATA_TRANSACTIONS;
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onPendingOffsetsResolved(this);
         }
     }
 }

@@ -6,21 +6,33 @@ import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.GroupMember;
 import io.kq.metadata.group.MemberInfo;
 import io.kq.metadata.group.OpaqueBytes;
+import io.kq.metadata.group.ShareGroupMember;
 import io.kq.metadata.shard.ShardRecord.ClassicAssignmentsChanged;
 import io.kq.metadata.shard.ShardRecord.ClassicGroupChanged;
 import io.kq.metadata.shard.ShardRecord.ClassicMemberChanged;
 import io.kq.metadata.shard.ShardRecord.GroupChanged;
+import io.kq.metadata.shard.ShardRecord.GroupRemoved;
 import io.kq.metadata.shard.ShardRecord.MemberChanged;
 import io.kq.metadata.shard.ShardRecord.MemberRemoved;
 import io.kq.metadata.shard.ShardRecord.OffsetsCommitted;
 import io.kq.metadata.shard.ShardRecord.OffsetsRemoved;
+import io.kq.metadata.shard.ShardRecord.PendingOffsetsAdded;
+import io.kq.metadata.shard.ShardRecord.PendingOffsetsResolved;
 import io.kq.metadata.shard.ShardRecord.ShareChanged;
+import io.kq.metadata.shard.ShardRecord.ShareRemoved;
 import io.kq.metadata.shard.ShardRecord.TopicsKnown;
+import io.kq.metadata.shard.ShareGroupRecord.ShareGroupAssignmentChanged;
+import io.kq.metadata.shard.ShareGroupRecord.ShareGroupChanged;
+import io.kq.metadata.shard.ShareGroupRecord.ShareGroupMemberChanged;
+import io.kq.metadata.shard.ShareGroupRecord.ShareGroupStartsChanged;
+import io.kq.metadata.shard.ShareGroupRecord.ShareGroupTopicsChanged;
+import io.kq.metadata.shard.TransactionRecord.ParticipantsAdded;
+import io.kq.metadata.shard.TransactionRecord.TransactionChanged;
+import io.kq.metadata.shard.TransactionRecord.TransactionRemoved;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.acl.AclClient;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 
 /**
  * How many bytes records take in a shard's log, at most: known before they are encoded, so that no
@@ -37,8 +49,13 @@ public final class ShardRecordSize {
     /** The numbers of a partition and an epoch. */
     private static final int PARTITION = 10;
 
+    /** A state epoch and an offset, with their tags. */
+    private static final int SHARE_START = 24;
+
     /** The tags and lengths around a name and its opaque bytes. */
     private static final int NAMED_BYTES = 12;
+
+    private static final Body BODY = new Body();
 
     private ShardRecordSize() {}
 
@@ -53,8 +70,7 @@ public final class ShardRecordSize {
 
     /** Of one of them. */
     public static long bound(ShardRecord record) {
-        return frame(record)
-                + (record instanceof TransactionRecord change ? transaction(change) : body(record));
+        return frame(record) + record.accept(BODY);
     }
 
     /** Of the change that gives {@code group} its next target, whichever partitions move. */
@@ -77,69 +93,10 @@ public final class ShardRecordSize {
         return TOPIC + FRAME + text(offset.metadata());
     }
 
-    private static long body(ShardRecord record) {
-        if (record instanceof GroupChanged changed) {
-            return text(changed.reason()) + (long) TOPIC * changed.partitionCounts().size();
-        }
-        if (record instanceof TopicsKnown known) {
-            return texts(known.topics().names())
-                    + texts(known.topics().patterns())
-                    + texts(known.topics().restrictedPatterns())
-                    + (long) TOPIC * known.topics().partitionCounts().size();
-        }
-        if (record instanceof MemberChanged changed) {
-            return member(changed.member());
-        }
-        if (record instanceof ShareChanged changed) {
-            return partitions(changed.share());
-        }
-        if (record instanceof OffsetsRemoved removed) {
-            return partitions(removed.partitions());
-        }
-        if (record instanceof OffsetsCommitted committed) {
-            return offsets(committed.offsets().values());
-        }
-        if (record instanceof ShardRecord.PendingOffsetsAdded added) {
-            return offsets(added.offsets().values());
-        }
-        if (record instanceof MemberRemoved removed) {
-            return text(removed.memberId());
-        }
-        if (record instanceof ClassicGroupChanged changed) {
-            ClassicGroup.Status status = changed.status();
-            return texts(
-                    List.of(
-                            status.protocolType(),
-                            status.protocolName(),
-                            status.leaderId(),
-                            status.reason()));
-        }
-        if (record instanceof ClassicMemberChanged changed) {
-            return member(changed.member());
-        }
-        if (record instanceof ClassicAssignmentsChanged changed) {
-            long bytes = 0;
-            for (Map.Entry<String, OpaqueBytes> one : changed.assignments().entrySet()) {
-                bytes += named(one.getKey(), one.getValue());
-            }
-            return bytes;
-        }
-        return FRAME;
-    }
-
     private static long offsets(Collection<CommittedOffset> offsets) {
         long bytes = 0;
         for (CommittedOffset offset : offsets) {
             bytes += bound(offset);
-        }
-        return bytes;
-    }
-
-    private static long transaction(TransactionRecord record) {
-        long bytes = 2L * FRAME + text(record.transactionalId());
-        if (record instanceof TransactionRecord.ParticipantsAdded added) {
-            bytes += partitions(added.participants().partitions());
-            bytes += texts(added.participants().groups());
         }
         return bytes;
     }
@@ -214,5 +171,156 @@ public final class ShardRecordSize {
 
     private static boolean isHalf(char character) {
         return Character.isSurrogate(character);
+    }
+
+    /** What a record takes besides its frame. */
+    private static final class Body
+            implements ShardRecord.Visitor<Long>,
+                    TransactionRecord.TransactionVisitor<Long>,
+                    ShareGroupRecord.ShareGroupVisitor<Long> {
+        @Override
+        public Long onGroupChanged(GroupChanged record) {
+            return text(record.reason()) + (long) TOPIC * record.partitionCounts().size();
+        }
+
+        @Override
+        public Long onGroupRemoved(GroupRemoved record) {
+            return (long) FRAME;
+        }
+
+        @Override
+        public Long onMemberChanged(MemberChanged record) {
+            return member(record.member());
+        }
+
+        @Override
+        public Long onMemberRemoved(MemberRemoved record) {
+            return text(record.memberId());
+        }
+
+        @Override
+        public Long onShareChanged(ShareChanged record) {
+            return text(record.memberId()) + partitions(record.share());
+        }
+
+        @Override
+        public Long onShareRemoved(ShareRemoved record) {
+            return text(record.memberId());
+        }
+
+        @Override
+        public Long onTopicsKnown(TopicsKnown record) {
+            return texts(record.topics().names())
+                    + texts(record.topics().patterns())
+                    + texts(record.topics().restrictedPatterns())
+                    + (long) TOPIC * record.topics().partitionCounts().size();
+        }
+
+        @Override
+        public Long onOffsetsCommitted(OffsetsCommitted record) {
+            return offsets(record.offsets().values());
+        }
+
+        @Override
+        public Long onOffsetsRemoved(OffsetsRemoved record) {
+            return partitions(record.partitions());
+        }
+
+        @Override
+        public Long onClassicGroupChanged(ClassicGroupChanged record) {
+            ClassicGroup.Status status = record.status();
+            return texts(
+                    List.of(
+                            status.protocolType(),
+                            status.protocolName(),
+                            status.leaderId(),
+                            status.reason()));
+        }
+
+        @Override
+        public Long onClassicMemberChanged(ClassicMemberChanged record) {
+            return member(record.member());
+        }
+
+        @Override
+        public Long onClassicAssignmentsChanged(ClassicAssignmentsChanged record) {
+            return record.assignments().entrySet().stream()
+                    .mapToLong(one -> named(one.getKey(), one.getValue()))
+                    .sum();
+        }
+
+        @Override
+        public Long onPendingOffsetsAdded(PendingOffsetsAdded record) {
+            return offsets(record.offsets().values());
+        }
+
+        @Override
+        public Long onPendingOffsetsResolved(PendingOffsetsResolved record) {
+            return (long) FRAME;
+        }
+
+        @Override
+        public Long onTransaction(TransactionRecord record) {
+            return 2L * FRAME + text(record.transactionalId()) + record.match(this);
+        }
+
+        @Override
+        public Long onTransactionChanged(TransactionChanged record) {
+            return 0L;
+        }
+
+        @Override
+        public Long onParticipantsAdded(ParticipantsAdded record) {
+            return partitions(record.participants().partitions())
+                    + texts(record.participants().groups());
+        }
+
+        @Override
+        public Long onTransactionRemoved(TransactionRemoved record) {
+            return 0L;
+        }
+
+        @Override
+        public Long onShareGroup(ShareGroupRecord record) {
+            return record.match(this);
+        }
+
+        @Override
+        public Long onShareGroupChanged(ShareGroupChanged record) {
+            return text(record.reason());
+        }
+
+        @Override
+        public Long onShareGroupMemberChanged(ShareGroupMemberChanged record) {
+            ShareGroupMember.Profile profile = record.profile();
+            return texts(
+                            List.of(
+                                    record.memberId(),
+                                    profile.rackId(),
+                                    profile.clientId(),
+                                    profile.clientHost()))
+                    + texts(profile.topicNames());
+        }
+
+        @Override
+        public Long onShareGroupAssignmentChanged(ShareGroupAssignmentChanged record) {
+            return text(record.memberId())
+                    + partitions(record.added())
+                    + partitions(record.removed());
+        }
+
+        @Override
+        public Long onShareGroupTopicsChanged(ShareGroupTopicsChanged record) {
+            return texts(record.changed().keySet())
+                    + (long) TOPIC * record.changed().size()
+                    + texts(record.removed());
+        }
+
+        @Override
+        public Long onShareGroupStartsChanged(ShareGroupStartsChanged record) {
+            return partitions(record.changed().keySet())
+                    + (long) SHARE_START * record.changed().size()
+                    + partitions(record.removed());
+        }
     }
 }

@@ -20,14 +20,49 @@ public sealed interface TransactionRecord extends ShardRecord {
         return FeatureLevel.METADATA_TRANSACTIONS;
     }
 
+    @Override
+    default <R> R accept(ShardRecord.Visitor<R> visitor) {
+        return visitor.onTransaction(this);
+    }
+
+    /** Calls the visitor's method for this record's type. */
+    <R> R match(TransactionVisitor<R> visitor);
+
+    /** One method per type. */
+    interface TransactionVisitor<R> {
+        R onTransactionChanged(TransactionChanged record);
+
+        R onParticipantsAdded(ParticipantsAdded record);
+
+        R onTransactionRemoved(TransactionRemoved record);
+    }
+
     /** The id is new or has a new status. An idle status drops the participants. */
     record TransactionChanged(String transactionalId, TransactionStatus status)
-            implements TransactionRecord {}
+            implements TransactionRecord {
+
+        @Override
+        public <R> R match(TransactionVisitor<R> visitor) {
+            return visitor.onTransactionChanged(this);
+        }
+    }
 
     /** The open transaction has more participants. */
     record ParticipantsAdded(String transactionalId, Participants participants)
-            implements TransactionRecord {}
+            implements TransactionRecord {
+
+        @Override
+        public <R> R match(TransactionVisitor<R> visitor) {
+            return visitor.onParticipantsAdded(this);
+        }
+    }
 
     /** The id has expired. */
-    record TransactionRemoved(String transactionalId) implements TransactionRecord {}
+    record TransactionRemoved(String transactionalId) implements TransactionRecord {
+
+        @Override
+        public <R> R match(TransactionVisitor<R> visitor) {
+            return visitor.onTransactionRemoved(this);
+        }
+    }
 }

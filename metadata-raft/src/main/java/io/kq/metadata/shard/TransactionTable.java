@@ -2,6 +2,7 @@ package io.kq.metadata.shard;
 
 import io.kq.metadata.shard.TransactionRecord.ParticipantsAdded;
 import io.kq.metadata.shard.TransactionRecord.TransactionChanged;
+import io.kq.metadata.shard.TransactionRecord.TransactionRemoved;
 import io.kq.metadata.transaction.Participants;
 import io.kq.metadata.transaction.Transaction;
 import java.util.ArrayList;
@@ -28,15 +29,7 @@ public record TransactionTable(PSortedMap<String, Transaction> byId, long heldBy
     TransactionTable with(TransactionRecord record) {
         String id = record.transactionalId();
         Transaction before = byId.get(id);
-        Transaction after = null;
-        if (record instanceof TransactionChanged changed) {
-            after =
-                    before == null
-                            ? new Transaction(id, changed.status(), Participants.NONE)
-                            : before.with(changed.status());
-        } else if (record instanceof ParticipantsAdded added && before != null) {
-            after = before.plus(added.participants());
-        }
+        Transaction after = record.match(new Change(before)).orElse(null);
         return new TransactionTable(
                 after == null ? byId.minus(id) : byId.plus(id, after),
                 heldBytes + bytesOf(after) - bytesOf(before));
@@ -56,5 +49,28 @@ public record TransactionTable(PSortedMap<String, Transaction> byId, long heldBy
             }
         }
         return records;
+    }
+
+    /** The transaction after a record; empty if there is none. */
+    private record Change(@Nullable Transaction before)
+            implements TransactionRecord.TransactionVisitor<Optional<Transaction>> {
+        @Override
+        public Optional<Transaction> onTransactionChanged(TransactionChanged record) {
+            return Optional.of(
+                    before == null
+                            ? new Transaction(
+                                    record.transactionalId(), record.status(), Participants.NONE)
+                            : before.with(record.status()));
+        }
+
+        @Override
+        public Optional<Transaction> onParticipantsAdded(ParticipantsAdded record) {
+            return Optional.ofNullable(before).map(known -> known.plus(record.participants()));
+        }
+
+        @Override
+        public Optional<Transaction> onTransactionRemoved(TransactionRemoved record) {
+            return Optional.empty();
+        }
     }
 }

@@ -1,7 +1,7 @@
 /**
- * The membership, assignment and start offsets of share groups (KIP-932), as pure decisions. The
- * records of a partition are tracked by its leader, not here. Any thread. Imports {@code group} and
- * {@code shard}.
+ * The membership, assignment and start offsets of share groups (KIP-932), as pure decisions. Start
+ * at {@link io.kq.metadata.sharegroup.ShareMembership}; docs/internals/share-membership.md has the
+ * rules. A partition's records are tracked by its leader, not here. Imports {@code group}.
  */
 @NullMarked
 package io.kq.metadata.sharegroup;

@@ -17,6 +17,10 @@ import io.kq.metadata.group.MemberInfo.Subscription;
 import io.kq.metadata.group.MemberInfo.Timeouts;
 import io.kq.metadata.group.OpaqueBytes;
 import io.kq.metadata.group.SampleMembers;
+import io.kq.metadata.group.ShareGroup;
+import io.kq.metadata.group.ShareGroupMember;
+import io.kq.metadata.group.ShareStart;
+import io.kq.metadata.group.TopicIndex;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.shard.CommittedOffset;
 import io.kq.metadata.shard.ShardBatch;
@@ -34,6 +38,7 @@ import io.kq.metadata.shard.ShardRecord.ShareChanged;
 import io.kq.metadata.shard.ShardRecord.ShareRemoved;
 import io.kq.metadata.shard.ShardRecord.TopicsKnown;
 import io.kq.metadata.shard.ShardRecordSize;
+import io.kq.metadata.shard.ShareGroupRecord;
 import io.kq.metadata.shard.TransactionRecord;
 import io.kq.metadata.transaction.Participants;
 import io.kq.metadata.transaction.ProducerEpoch;
@@ -151,6 +156,28 @@ class ShardCodecTest {
                                     PENDING,
                                     new CommittedOffset(Long.MAX_VALUE, -1, LONG, Long.MAX_VALUE))),
                     new ShardRecord.PendingOffsetsResolved("g", KEY, true),
+                    new ShareGroupRecord.ShareGroupChanged(
+                            "s", Integer.MAX_VALUE, LONG, Long.MAX_VALUE),
+                    new ShareGroupRecord.ShareGroupMemberChanged(
+                            "s",
+                            LONG,
+                            3,
+                            new ShareGroupMember.Profile(
+                                    LONG, "client", "host", 45_000, Set.of("b", "a"))),
+                    new ShareGroupRecord.ShareGroupAssignmentChanged(
+                            "s", LONG, 4, Set.of(A0, PENDING), Set.of(A1)),
+                    new ShareGroupRecord.ShareGroupTopicsChanged(
+                            "s",
+                            Map.of("a", new TopicIndex.Topic(A, 2), "b", ShareGroup.AWAITED),
+                            Set.of("c")),
+                    new ShareGroupRecord.ShareGroupStartsChanged(
+                            "s",
+                            Map.of(
+                                    A0,
+                                    new ShareStart(Long.MAX_VALUE, Long.MAX_VALUE),
+                                    PENDING,
+                                    new ShareStart(1, ShareStart.BY_CONFIG)),
+                            Set.of(A1)),
                     new GroupRemoved("ü"));
 
     private static ShardBatch decode(byte[] bytes) {
@@ -165,7 +192,8 @@ class ShardCodecTest {
                 .as("each kind is tried")
                 .hasSize(
                         ShardRecord.class.getPermittedSubclasses().length
-                                - 1
+                                - 2
+                                + ShareGroupRecord.class.getPermittedSubclasses().length
                                 + TransactionRecord.class.getPermittedSubclasses().length);
     }
 
@@ -202,6 +230,14 @@ class ShardCodecTest {
                     .isEqualTo(
                             ShardToProto.record(record).getRecordCase().getNumber() >= firstField);
         }
+    }
+
+    @Test
+    void recordsOfShareGroupsNeedLevelSeven() {
+        assertThat(ALL)
+                .filteredOn(record -> record instanceof ShareGroupRecord)
+                .isNotEmpty()
+                .allMatch(record -> record.readableFrom() == FeatureLevel.METADATA_0_3);
     }
 
     @Test

@@ -35,11 +35,15 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData> {
      */
     private static final String TRANSACTION_FEATURE = "transaction.version";
 
+    /** Level 1 enables share groups (KIP-932), and level 2 their dead letters (KIP-1191). */
+    private static final String SHARE_FEATURE = "share.version";
+
     private static final short VERSION_MAX = 4;
 
     private final List<ServedApi<?>> served;
     private final boolean servesConsumerGroups;
     private final boolean servesTransactions;
+    private final boolean servesShareGroups;
     private final Features features;
 
     ApiVersionsHandler(List<ServedApi<?>> others, Features features) {
@@ -50,6 +54,8 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData> {
         this.servesConsumerGroups =
                 others.stream().anyMatch(api -> api.key() == ApiKeys.CONSUMER_GROUP_HEARTBEAT);
         this.servesTransactions = others.stream().anyMatch(api -> api.key() == ApiKeys.END_TXN);
+        this.servesShareGroups =
+                others.stream().anyMatch(api -> api.key() == ApiKeys.SHARE_GROUP_HEARTBEAT);
         this.features = features;
     }
 
@@ -85,6 +91,9 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData> {
         addFeature(response, "metadata.version", release, release, release);
         if (servesConsumerGroups) {
             addFeature(response, GROUP_FEATURE, 1, 1, 1);
+        }
+        if (servesShareGroups && level >= FeatureLevel.METADATA_0_3) {
+            addFeature(response, SHARE_FEATURE, 1, 2, 2);
         }
         if (servesTransactions && level >= FeatureLevel.METADATA_TRANSACTIONS) {
             addFeature(response, TRANSACTION_FEATURE, 1, 2, features.transactionVersion());

@@ -70,7 +70,8 @@ final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequestDat
         ListedGroup listing = group.listing();
         String id = listing.id();
         boolean classic = Fields.groupType(listing).equals(ListedGroup.CLASSIC);
-        if (!classic && request.version() >= FIRST_VERSION_WITH_NOT_FOUND) {
+        if (listing.type().equals(ListedGroup.SHARE)
+                || (!classic && request.version() >= FIRST_VERSION_WITH_NOT_FOUND)) {
             return failed(
                     request,
                     id,

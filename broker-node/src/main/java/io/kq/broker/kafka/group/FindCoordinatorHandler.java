@@ -64,11 +64,13 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
 
     private Coordinator find(KafkaRequest<FindCoordinatorRequestData> request, String key) {
         byte keyType = request.body().keyType();
+        // Share groups use the group key. The share key is for Kafka's brokers, which find their
+        // state with it.
         if (keyType != GROUP_KEY && keyType != TRANSACTION_KEY) {
             return failed(
                     key,
                     Errors.INVALID_REQUEST,
-                    "This cluster has coordinators for consumer groups and transactions only.");
+                    "This cluster has coordinators for groups and transactions only.");
         }
         BrokerImage broker;
         try {

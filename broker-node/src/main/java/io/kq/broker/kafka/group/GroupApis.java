@@ -32,6 +32,11 @@ public final class GroupApis {
                 new LeaveGroupHandler(groups.classic()),
                 new ConsumerGroupHeartbeatHandler(groups.membership()),
                 new ConsumerGroupDescribeHandler(groups.admin(), groups.partitions()),
+                new ShareGroupHeartbeatHandler(groups.share().membership()),
+                new ShareGroupDescribeHandler(groups.share().membership(), groups.partitions()),
+                new DescribeShareGroupOffsetsHandler(groups.share().offsets()),
+                new AlterShareGroupOffsetsHandler(groups.share().offsets(), groups.partitions()),
+                new DeleteShareGroupOffsetsHandler(groups.share().offsets(), groups.partitions()),
                 new DescribeGroupsHandler(groups.admin()),
                 new ListGroupsHandler(groups.lists()),
                 new DeleteGroupsHandler(groups.admin()));

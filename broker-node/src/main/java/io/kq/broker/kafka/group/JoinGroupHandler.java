@@ -10,11 +10,13 @@ import io.kq.kafka.shaded.common.message.JoinGroupRequestData;
 import io.kq.kafka.shaded.common.message.JoinGroupResponseData;
 import io.kq.kafka.shaded.common.message.JoinGroupResponseData.JoinGroupResponseMember;
 import io.kq.kafka.shaded.common.protocol.ApiKeys;
+import io.kq.kafka.shaded.common.protocol.Errors;
 import io.kq.metadata.classic.JoinResponse;
 import io.kq.metadata.group.ClassicMember;
 import io.kq.metadata.group.GroupError;
 import io.kq.metadata.group.MemberInfo.Timeouts;
 import io.kq.metadata.group.OpaqueBytes;
+import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -90,6 +92,9 @@ final class JoinGroupHandler implements ApiHandler<JoinGroupRequestData> {
 
     @Override
     public Reply rejected(KafkaRequest<JoinGroupRequestData> request, RejectedException rejection) {
-        return GroupErrors.reply(request, rejection);
+        // The id is that of a share group.
+        return rejection.code() == ErrorCode.GROUP_NOT_FOUND
+                ? request.errorReply(Errors.INCONSISTENT_GROUP_PROTOCOL, rejection.getMessage())
+                : GroupErrors.reply(request, rejection);
     }
 }

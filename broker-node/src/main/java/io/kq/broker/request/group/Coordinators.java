@@ -157,6 +157,12 @@ public final class Coordinators {
                 .toList();
     }
 
+    /** The node that coordinates a group, as far as this one knows; -1 if it knows none. */
+    int coordinatorId(String groupId) {
+        int shard = shardOf(groupId);
+        return local(shard).isPresent() ? nodeId : leaderOf(shard).orElse(-1);
+    }
+
     /** The shard's coordinator, if it is active on this node. */
     Optional<CoordinatorLoop> local(int shard) {
         return shards.coordinator(shard).filter(CoordinatorLoop::isActive);

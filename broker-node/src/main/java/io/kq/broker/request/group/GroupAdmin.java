@@ -16,9 +16,12 @@ import io.kq.metadata.group.GroupMember;
 import io.kq.metadata.group.MemberInfo;
 import io.kq.metadata.group.MemberInfo.Subscription;
 import io.kq.metadata.group.OpaqueBytes;
+import io.kq.metadata.group.ShareGroup;
+import io.kq.metadata.group.ShareGroupMember;
 import io.kq.metadata.heartbeat.MemberHeartbeat;
 import io.kq.metadata.shard.GroupImage;
 import io.kq.metadata.shard.ShardImage;
+import io.kq.metadata.sharegroup.ShareAssignor;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
@@ -194,6 +197,14 @@ public final class GroupAdmin {
                                         .map(member -> member(classic, member)));
                     }
 
+                    @Override
+                    public DescribedGroup onShare(ShareGroup share) {
+                        return with(
+                                ShareAssignor.NAME,
+                                share.members().values().stream()
+                                        .map(member -> member(share, member)));
+                    }
+
                     private DescribedGroup with(
                             String assignor, Stream<DescribedGroup.Member> members) {
                         return new DescribedGroup(
@@ -220,6 +231,20 @@ public final class GroupAdmin {
                         partitions.named(member.assigned().keySet()),
                         partitions.named(member.revoking().keySet()),
                         partitions.named(group.target().of(member.id()))),
+                DescribedGroup.Payloads.NONE);
+    }
+
+    private DescribedGroup.Member member(ShareGroup group, ShareGroupMember member) {
+        ShareGroupMember.Profile profile = member.profile();
+        List<NamedPartition> assigned = partitions.named(member.assigned());
+        return new DescribedGroup.Member(
+                member.id(),
+                "",
+                new MemberHeartbeat.Client(profile.clientId(), profile.clientHost()),
+                group.epoch(),
+                false,
+                new Subscription(profile.topicNames(), ""),
+                new DescribedGroup.Partitions(assigned, List.of(), assigned),
                 DescribedGroup.Payloads.NONE);
     }
 

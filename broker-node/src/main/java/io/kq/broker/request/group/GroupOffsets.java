@@ -247,7 +247,10 @@ public final class GroupOffsets {
                 .submit(ShardOperation.read(image -> image.groupOrEmpty(groupId)))
                 .thenApply(
                         group -> {
-                            GroupError error = checkReader(group.consumerGroup(), requester);
+                            GroupError error =
+                                    group.ifConsumer()
+                                            .map(consumers -> checkReader(consumers, requester))
+                                            .orElse(GroupError.NONE);
                             if (error != GroupError.NONE) {
                                 return new Outcome(error, denied, List.of());
                             }

@@ -45,6 +45,11 @@ public final class GroupPartitions {
         return leaderEpoch <= leaderEpoch(partition);
     }
 
+    /** Zero if the topic is deleted. */
+    int partitionCount(UUID topicId) {
+        return image.get().topic(topicId).map(topic -> topic.partitions().size()).orElse(0);
+    }
+
     /** Empty if the partition has no leader, or is deleted. */
     Optional<Integer> leader(TopicIdPartition partition) {
         return image.get()

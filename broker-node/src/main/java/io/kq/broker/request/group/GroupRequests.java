@@ -12,7 +12,8 @@ public record GroupRequests(
         ClassicMembership classic,
         GroupOffsets offsets,
         GroupAdmin admin,
-        GroupLists lists) {
+        GroupLists lists,
+        ShareGroupRequests share) {
 
     /** Builds the operations over a node's coordinators. */
     public static GroupRequests of(
@@ -32,6 +33,7 @@ public record GroupRequests(
                 new ClassicMembership(coordinators, memberIds, settings, clock),
                 new GroupOffsets(coordinators, partitions, negatives),
                 new GroupAdmin(coordinators, partitions, negatives),
-                new GroupLists(coordinators));
+                new GroupLists(coordinators),
+                ShareGroupRequests.of(coordinators, partitions, memberIds, settings, clock));
     }
 }

@@ -2,7 +2,9 @@ package io.kq.broker.request.group;
 
 import io.kq.metadata.classic.JoinRequest;
 import io.kq.metadata.heartbeat.MemberTiming;
+import io.kq.metadata.sharegroup.ShareHeartbeat;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * The node's settings for Kafka group members.
@@ -12,13 +14,15 @@ import java.util.function.BooleanSupplier;
  * @param sessionMillisMax the longest
  * @param consumersEnabled whether KIP-848 members are served at this moment
  * @param consumerTiming that of the KIP-848 members of a group at this moment
+ * @param ofShareGroup the timing and size limit of a share group at this moment
  */
 public record GroupSettings(
         JoinRequest.Settings classic,
         int sessionMillisMin,
         int sessionMillisMax,
         BooleanSupplier consumersEnabled,
-        ConsumerTiming consumerTiming) {
+        ConsumerTiming consumerTiming,
+        Function<String, ShareHeartbeat.Settings> ofShareGroup) {
 
     /** Looks up the timing of a KIP-848 member. */
     @FunctionalInterface

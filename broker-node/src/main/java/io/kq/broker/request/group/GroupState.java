@@ -3,6 +3,7 @@ package io.kq.broker.request.group;
 import io.kq.metadata.group.ClassicGroup;
 import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.Group;
+import io.kq.metadata.group.ShareGroup;
 
 /** The state of a group of any type. */
 public enum GroupState {
@@ -49,6 +50,11 @@ public enum GroupState {
                             case COMPLETING_REBALANCE -> COMPLETING_REBALANCE;
                             case STABLE -> STABLE;
                         };
+                    }
+
+                    @Override
+                    public GroupState onShare(ShareGroup share) {
+                        return share.isEmpty() ? EMPTY : STABLE;
                     }
                 });
     }

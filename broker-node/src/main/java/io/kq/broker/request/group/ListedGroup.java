@@ -3,11 +3,12 @@ package io.kq.broker.request.group;
 import io.kq.metadata.group.ClassicGroup;
 import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.Group;
+import io.kq.metadata.group.ShareGroup;
 
 /**
  * A group in a list.
  *
- * @param type {@link #CONSUMER} or {@link #CLASSIC}
+ * @param type {@link #CONSUMER}, {@link #CLASSIC} or {@link #SHARE}
  * @param protocolType what the members share, such as "consumer" or "connect"; empty if the group
  *     has offsets but has never had a member
  */
@@ -25,6 +26,9 @@ public record ListedGroup(
     /** One of the members computes the assignment. */
     public static final String CLASSIC = "classic";
 
+    /** Members consume the same partitions, record by record. */
+    public static final String SHARE = "share";
+
     static ListedGroup of(Group group, int coordinatorId) {
         return group.accept(
                 new Group.Visitor<>() {
@@ -37,6 +41,11 @@ public record ListedGroup(
                     @Override
                     public ListedGroup onClassic(ClassicGroup classic) {
                         return as(CLASSIC, classic.status().protocolType());
+                    }
+
+                    @Override
+                    public ListedGroup onShare(ShareGroup share) {
+                        return as(SHARE, SHARE);
                     }
 
                     private ListedGroup as(String type, String protocolType) {

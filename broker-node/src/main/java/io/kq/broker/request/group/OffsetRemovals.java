@@ -6,6 +6,7 @@ import io.kq.metadata.group.ClassicGroup;
 import io.kq.metadata.group.ClassicMember;
 import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.Group;
+import io.kq.metadata.group.ShareGroup;
 import io.kq.metadata.shard.GroupImage;
 import io.kq.metadata.shard.ShardRecord;
 import io.kq.metadata.shard.ShardRecord.OffsetsRemoved;
@@ -97,6 +98,11 @@ final class OffsetRemovals {
                     @Override
                     public BiPredicate<String, UUID> onClassic(ClassicGroup classic) {
                         return subscriptionsOf(classic);
+                    }
+
+                    @Override
+                    public BiPredicate<String, UUID> onShare(ShareGroup share) {
+                        return onConsumer(share.asConsumer()); // rejects it
                     }
                 });
     }

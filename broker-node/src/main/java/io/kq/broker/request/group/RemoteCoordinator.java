@@ -1,6 +1,7 @@
 package io.kq.broker.request.group;
 
 import io.kq.broker.request.RequestContext;
+import io.kq.metadata.sharegroup.ShareGroupCoordinator;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -46,4 +47,7 @@ public interface RemoteCoordinator {
 
     /** One page of one shard. */
     CompletableFuture<GroupLists.Page> list(Target target, int shard, GroupLists.Query query);
+
+    /** The target's share groups. Needs {@code metadata.version} 7. */
+    ShareGroupCoordinator shareGroups(Target target);
 }

@@ -9,6 +9,7 @@ import io.kq.broker.request.group.RemoteCoordinator;
 import io.kq.broker.rpc.NodeChannels;
 import io.kq.broker.rpc.PageToken;
 import io.kq.broker.rpc.forward.Forwarder;
+import io.kq.metadata.sharegroup.ShareGroupCoordinator;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.v1.CommitOffsetsRequest;
@@ -24,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Forwards group requests to another node's port as calls of the public {@code GroupService}, which
- * nodes of every version serve. Any thread.
+ * nodes of every version serve. Share groups have a service of their own. Any thread.
  */
 public final class GrpcRemoteCoordinator implements RemoteCoordinator {
 
@@ -132,8 +133,12 @@ public final class GrpcRemoteCoordinator implements RemoteCoordinator {
                 .thenApply(GroupCodec::fromProto);
     }
 
-    private <Q, A> CompletableFuture<A> send(
-            Target target, MethodDescriptor<Q, A> method, Q request) {
+    @Override
+    public ShareGroupCoordinator shareGroups(Target target) {
+        return new GrpcShareCoordinator(this, target);
+    }
+
+    <Q, A> CompletableFuture<A> send(Target target, MethodDescriptor<Q, A> method, Q request) {
         return forwarder
                 .send(target.nodeId(), method, request, target.timeout(), target.context())
                 .orElseGet(() -> CompletableFuture.failedFuture(unknownAddress(target.nodeId())));

@@ -9,6 +9,7 @@ import static io.kq.protocol.acl.AclOperation.DELETE;
 import static io.kq.protocol.acl.AclOperation.DESCRIBE;
 import static io.kq.protocol.acl.AclOperation.READ;
 
+import io.kq.broker.kafka.group.ShareGroupMessages;
 import io.kq.kafka.shaded.common.Uuid;
 import io.kq.kafka.shaded.common.message.ConsumerGroupDescribeRequestData;
 import io.kq.kafka.shaded.common.message.ConsumerGroupHeartbeatRequestData;
@@ -29,6 +30,9 @@ import java.util.List;
 
 /** The ACLs of the group APIs. Members use an unknown id, so that no request waits. */
 final class GroupRows {
+
+    /** A share group, which the row of AlterShareGroupOffsets creates. */
+    private static final String QUEUE = "queue";
 
     private GroupRows() {}
 
@@ -55,6 +59,30 @@ final class GroupRows {
                         ApiKeys.CONSUMER_GROUP_DESCRIBE,
                         version -> consumerDescribe(),
                         group(DESCRIBE)),
+                row(
+                        ApiKeys.SHARE_GROUP_HEARTBEAT,
+                        version -> ShareGroupMessages.join(GROUP, "m", TOPIC),
+                        group(READ),
+                        topic(READ)),
+                row(
+                        ApiKeys.SHARE_GROUP_DESCRIBE,
+                        version -> ShareGroupMessages.describe(GROUP),
+                        group(DESCRIBE)),
+                row(
+                        ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS,
+                        version -> ShareGroupMessages.describeOffsets(GROUP, TOPIC),
+                        group(DESCRIBE),
+                        topic(DESCRIBE)),
+                row(
+                        ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
+                        version -> ShareGroupMessages.alterOffsets(QUEUE, 0, TOPIC),
+                        group(READ, QUEUE),
+                        topic(READ)),
+                row(
+                        ApiKeys.DELETE_SHARE_GROUP_OFFSETS,
+                        version -> ShareGroupMessages.deleteOffsets(QUEUE, TOPIC),
+                        group(DELETE, QUEUE),
+                        topic(READ)),
                 row(ApiKeys.DESCRIBE_GROUPS, version -> describe(), group(DESCRIBE)),
                 row(ApiKeys.LIST_GROUPS, version -> list(), group(DESCRIBE)).filtering(GROUP),
                 row(ApiKeys.DELETE_GROUPS, version -> delete(), group(DELETE, "absent")));

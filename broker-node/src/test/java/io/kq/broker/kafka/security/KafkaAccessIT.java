@@ -48,6 +48,8 @@ class KafkaAccessIT {
                     ApiKeys.WRITE_TXN_MARKERS,
                     ApiKeys.OFFSET_DELETE,
                     ApiKeys.DELETE_GROUPS,
+                    ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
+                    ApiKeys.DELETE_SHARE_GROUP_OFFSETS,
                     ApiKeys.CREATE_TOPICS,
                     ApiKeys.DELETE_TOPICS,
                     ApiKeys.CREATE_PARTITIONS,

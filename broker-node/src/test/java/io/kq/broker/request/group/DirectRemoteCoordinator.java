@@ -1,6 +1,7 @@
 package io.kq.broker.request.group;
 
 import io.kq.broker.request.RequestContext;
+import io.kq.metadata.sharegroup.ShareGroupCoordinator;
 import io.kq.runtime.Clock;
 import java.util.List;
 import java.util.Set;
@@ -66,5 +67,11 @@ final class DirectRemoteCoordinator implements RemoteCoordinator {
     public CompletableFuture<List<String>> removeMembers(
             Target target, String groupId, List<String> instanceIds) {
         return node.get().admin().removeMembers(trusted, groupId, instanceIds);
+    }
+
+    @Override
+    public ShareGroupCoordinator shareGroups(Target target) {
+        // There is only one shard.
+        return node.get().share().local().apply("any");
     }
 }

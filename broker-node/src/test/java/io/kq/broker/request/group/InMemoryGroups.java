@@ -20,6 +20,7 @@ import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.PartitionState;
 import io.kq.metadata.shard.ShardBatch;
 import io.kq.metadata.shard.ShardImage;
+import io.kq.metadata.sharegroup.ShareHeartbeat;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.Eventually;
@@ -42,6 +43,8 @@ public final class InMemoryGroups implements LocalShards, AutoCloseable {
 
     public static final UUID A = new UUID(1, 1);
     public static final UUID B = new UUID(1, 2);
+
+    public static final int SHARE_MEMBERS_MAX = 3;
 
     private static final long TERM = 1;
     private static final int BROKERS = 3;
@@ -219,7 +222,8 @@ public final class InMemoryGroups implements LocalShards, AutoCloseable {
                         (groupId, intervalIsTimeout) ->
                                 intervalIsTimeout
                                         ? new MemberTiming(600_000, 5_000, 5_000, 0)
-                                        : new MemberTiming(600_000, 100, 1_000, 0)),
+                                        : new MemberTiming(600_000, 100, 1_000, 0),
+                        groupId -> new ShareHeartbeat.Settings(600_000, 5_000, SHARE_MEMBERS_MAX)),
                 RandomSource.secure(),
                 clock);
     }

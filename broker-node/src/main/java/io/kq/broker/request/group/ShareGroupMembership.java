@@ -1,0 +1,122 @@
+package io.kq.broker.request.group;
+
+import io.kq.broker.request.Operation;
+import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.Resource;
+import io.kq.metadata.group.ShareGroup;
+import io.kq.metadata.group.ShareGroupMember;
+import io.kq.metadata.heartbeat.MemberHeartbeat;
+import io.kq.metadata.sharegroup.ShareHeartbeat;
+import io.kq.metadata.sharegroup.ShareHeartbeatReply;
+import io.kq.protocol.SortedCopy;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/**
+ * Membership in share groups. A method may throw a {@link RejectedException} instead of failing its
+ * future. Any thread.
+ */
+public final class ShareGroupMembership {
+    private final ShareGroupRouter router;
+    private final GroupPartitions partitions;
+    private final MemberIds memberIds;
+    private final GroupSettings settings;
+
+    ShareGroupMembership(
+            ShareGroupRouter router,
+            GroupPartitions partitions,
+            MemberIds memberIds,
+            GroupSettings settings) {
+        this.router = router;
+        this.partitions = partitions;
+        this.memberIds = memberIds;
+        this.settings = settings;
+    }
+
+    /**
+     * Joins, leaves, changes the subscription or keeps the session alive.
+     *
+     * @param memberId may be empty in a join, which then gets one
+     * @param epoch from the last response, {@link ShareHeartbeat#JOIN} or {@link
+     *     ShareHeartbeat#LEAVE}
+     * @param rackId empty if it has not changed
+     * @param topicNames the same; required in a join
+     * @return see {@link ShareGroupCoordinator#heartbeat}
+     */
+    public CompletableFuture<ShareHeartbeatReply> heartbeat(
+            RequestContext context,
+            String groupId,
+            String memberId,
+            int epoch,
+            Optional<String> rackId,
+            Optional<Set<String>> topicNames) {
+        GroupMembership.authorize(context, groupId, topicNames.orElse(Set.of()), "");
+        if (epoch < ShareHeartbeat.LEAVE) {
+            throw GroupLimits.invalid(
+                    "member_epoch", "member_epoch is " + epoch + "; it must be -1 or more.");
+        }
+        if (epoch == ShareHeartbeat.JOIN && topicNames.orElse(Set.of()).isEmpty()) {
+            throw GroupLimits.invalid("topics", "A member must name its topics to join.");
+        }
+        if (epoch != ShareHeartbeat.JOIN && memberId.isEmpty()) {
+            throw GroupLimits.invalid("member_id", "member_id is required after joining.");
+        }
+        MemberHeartbeat.Client client = GroupMembership.client(context);
+        ShareHeartbeat heartbeat =
+                new ShareHeartbeat(
+                        groupId,
+                        memberId.isEmpty()
+                                ? memberIds.next(client.id())
+                                : GroupLimits.memberId(memberId),
+                        epoch,
+                        rackId.map(rack -> GroupLimits.name("rack_id", rack)),
+                        topicNames.map(GroupLimits::possibleTopicNames),
+                        client.id(),
+                        client.host(),
+                        settings.ofShareGroup().apply(groupId));
+        return router.call(context, groupId, coordinator -> coordinator.heartbeat(heartbeat));
+    }
+
+    /**
+     * The group, without the topics that the caller may not describe; fails with GROUP_NOT_FOUND.
+     */
+    public CompletableFuture<DescribedShareGroup> describe(RequestContext context, String groupId) {
+        context.require(Operation.DESCRIBE_GROUPS, Resource.group(groupId));
+        return router.call(context, groupId, coordinator -> coordinator.read(groupId))
+                .thenApply(group -> described(context, group));
+    }
+
+    private DescribedShareGroup described(RequestContext context, ShareGroup group) {
+        Set<String> subscribed = group.subscribedNames();
+        Set<String> visible =
+                subscribed.stream()
+                        .filter(topic -> context.mayDescribe(Resource.topic(topic)))
+                        .collect(Collectors.toSet());
+        return new DescribedShareGroup(
+                group.id(),
+                GroupState.of(group),
+                group.epoch(),
+                router.coordinators().coordinatorId(group.id()),
+                group.members().values().stream()
+                        .map(member -> described(member, group.epoch(), visible))
+                        .toList(),
+                visible.size() < subscribed.size());
+    }
+
+    private DescribedShareGroup.Member described(
+            ShareGroupMember member, int epoch, Set<String> visible) {
+        ShareGroupMember.Profile profile = member.profile();
+        return new DescribedShareGroup.Member(
+                member.id(),
+                profile.rackId(),
+                epoch,
+                profile.clientId(),
+                profile.clientHost(),
+                SortedCopy.setOf(profile.topicNames().stream().filter(visible::contains).toList()),
+                partitions.named(member.assigned()).stream()
+                        .filter(partition -> visible.contains(partition.topic()))
+                        .toList());
+    }
+}

@@ -1,0 +1,285 @@
+package io.kq.broker.request.group;
+
+import io.kq.broker.request.Change;
+import io.kq.broker.request.Operation;
+import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.Resource;
+import io.kq.broker.request.Retries;
+import io.kq.metadata.group.ShareGroup;
+import io.kq.metadata.group.ShareStart;
+import io.kq.metadata.group.TopicIndex.Topic;
+import io.kq.metadata.sharegroup.ShareReset;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes, resets and deletes the start offsets of share groups. The methods whose names end in
+ * {@code Each} follow Kafka, where partitions and topics fail separately. Any method may throw a
+ * {@link RejectedException} instead of failing its future. Any thread.
+ */
+public final class ShareGroupOffsets {
+    private final ShareGroupRouter router;
+    private final GroupPartitions partitions;
+
+    /** Until the node's partitions are served, no leader responds. */
+    private volatile ShareProgress progress =
+            (groupId, starts) -> CompletableFuture.completedFuture(Map.of());
+
+    ShareGroupOffsets(ShareGroupRouter router, GroupPartitions partitions) {
+        this.router = router;
+        this.partitions = partitions;
+    }
+
+    /** Connects the partition leaders, which themselves depend on {@link ShareStarts}. */
+    public void useProgress(ShareProgress leaders) {
+        progress = leaders;
+    }
+
+    /**
+     * The offsets of an existing share group, in order.
+     *
+     * @param wanted empty for all of the group's partitions whose topic the caller may describe
+     */
+    public CompletableFuture<List<ShareOffset>> describe(
+            RequestContext context, String groupId, Optional<Set<NamedPartition>> wanted) {
+        TopicChecks topics = TopicChecks.afterGroup(context, Operation.FETCH_OFFSETS, groupId);
+        return read(context, groupId).thenCompose(group -> offsets(context, topics, group, wanted));
+    }
+
+    /** The same, but a group that does not exist has no offsets. */
+    public CompletableFuture<List<ShareOffset>> describeEach(
+            RequestContext context, String groupId, Optional<Set<NamedPartition>> wanted) {
+        TopicChecks topics = TopicChecks.afterGroup(context, Operation.FETCH_OFFSETS, groupId);
+        return read(context, groupId)
+                .exceptionallyCompose(
+                        failure ->
+                                Retries.rejection(failure)
+                                                .filter(
+                                                        error ->
+                                                                error.code()
+                                                                        == ErrorCode
+                                                                                .GROUP_NOT_FOUND)
+                                                .isPresent()
+                                        ? CompletableFuture.completedFuture(
+                                                ShareGroup.empty(groupId))
+                                        : CompletableFuture.failedFuture(failure))
+                .thenCompose(group -> offsets(context, topics, group, wanted));
+    }
+
+    private CompletableFuture<ShareGroup> read(RequestContext context, String groupId) {
+        return router.call(context, groupId, coordinator -> coordinator.read(groupId));
+    }
+
+    private CompletableFuture<List<ShareOffset>> offsets(
+            RequestContext context,
+            TopicChecks topics,
+            ShareGroup group,
+            Optional<Set<NamedPartition>> wanted) {
+        List<NamedPartition> named =
+                wanted.map(some -> some.stream().sorted().toList())
+                        .orElseGet(
+                                () ->
+                                        partitions.named(group.starts().keySet()).stream()
+                                                .filter(
+                                                        one ->
+                                                                context.mayDescribe(
+                                                                        Resource.topic(
+                                                                                one.topic())))
+                                                .toList());
+        Map<NamedPartition, ShareOffset> offsets = new TreeMap<>();
+        Map<TopicIdPartition, NamedPartition> started = new HashMap<>();
+        Map<TopicIdPartition, ShareStart> starts = new HashMap<>();
+        for (NamedPartition name : named) {
+            Optional<RejectedException> denial = topics.check(name);
+            Optional<UUID> topicId =
+                    denial.isEmpty() ? partitions.topicId(name.topic()) : Optional.empty();
+            offsets.put(name, ShareOffset.none(name, topicId, denial));
+            if (topicId.isPresent() && name.partition() >= 0) {
+                TopicIdPartition partition = new TopicIdPartition(topicId.get(), name.partition());
+                ShareStart start = group.starts().get(partition);
+                if (start != null) {
+                    started.put(partition, name);
+                    starts.put(partition, start);
+                }
+            }
+        }
+        if (starts.isEmpty()) {
+            return CompletableFuture.completedFuture(List.copyOf(offsets.values()));
+        }
+        return progress.find(group.id(), starts)
+                .thenApply(
+                        positions -> {
+                            started.forEach(
+                                    (partition, name) ->
+                                            offsets.put(
+                                                    name,
+                                                    offset(
+                                                            name,
+                                                            partition.topicId(),
+                                                            positions.get(partition))));
+                            return List.copyOf(offsets.values());
+                        });
+    }
+
+    private static ShareOffset offset(
+            NamedPartition name, UUID topicId, ShareProgress.@Nullable Position position) {
+        if (position == null) {
+            RejectedException error =
+                    new RejectedException(
+                            ErrorCode.NO_LEADER,
+                            "The leader of partition "
+                                    + name
+                                    + " did not report the group's offset.");
+            return ShareOffset.none(name, Optional.of(topicId), Optional.of(error));
+        }
+        return new ShareOffset(
+                name,
+                Optional.of(topicId),
+                position.startOffset(),
+                position.leaderEpoch(),
+                position.lag(),
+                Optional.empty());
+    }
+
+    /**
+     * Sets start offsets of a group without members, all or none, and creates the group if
+     * necessary. The group forgets which later records it has finished.
+     */
+    public CompletableFuture<Void> reset(
+            RequestContext context,
+            String groupId,
+            Map<NamedPartition, Long> offsets,
+            boolean validateOnly) {
+        TopicChecks topics =
+                TopicChecks.afterGroup(context, Operation.RESET_SHARE_OFFSETS, groupId);
+        offsets.keySet().forEach(topics::require);
+        ShareReset reset = new ShareReset(groupId, new HashMap<>(), new HashMap<>(), validateOnly);
+        offsets.forEach((partition, offset) -> add(partition, offset, reset));
+        return context.audited(
+                topics.change(offsets::toString, validateOnly),
+                () -> router.call(context, groupId, coordinator -> coordinator.reset(reset)));
+    }
+
+    /** The same for the valid partitions. Completes with the errors of the others. */
+    public CompletableFuture<Map<NamedPartition, RejectedException>> resetEach(
+            RequestContext context, String groupId, Map<NamedPartition, Long> offsets) {
+        TopicChecks topics =
+                TopicChecks.afterGroup(context, Operation.RESET_SHARE_OFFSETS, groupId);
+        ShareReset reset = new ShareReset(groupId, new HashMap<>(), new HashMap<>(), false);
+        Map<NamedPartition, RejectedException> rejected = new HashMap<>();
+        offsets.forEach(
+                (partition, offset) -> {
+                    try {
+                        topics.require(partition);
+                        add(partition, offset, reset);
+                    } catch (RejectedException error) {
+                        rejected.put(partition, error);
+                    }
+                });
+        return context.audited(
+                topics.change(offsets::toString, false),
+                () ->
+                        router.call(context, groupId, coordinator -> coordinator.reset(reset))
+                                .thenApply(done -> rejected),
+                ShareGroupOffsets::auditResults);
+    }
+
+    private void add(NamedPartition name, long offset, ShareReset reset) {
+        TopicIdPartition partition = partitions.resolve(name);
+        if (offset < 0) {
+            throw GroupLimits.invalid(
+                    "offset",
+                    "The offset for " + name + " is " + offset + "; it must be 0 or more.");
+        }
+        reset.topics()
+                .put(
+                        name.topic(),
+                        new Topic(
+                                partition.topicId(),
+                                partitions.partitionCount(partition.topicId())));
+        reset.offsets().put(partition, offset);
+    }
+
+    /** Makes a group without members forget topics, all or none. */
+    public CompletableFuture<Void> delete(
+            RequestContext context, String groupId, Set<String> topicNames) {
+        TopicChecks topics = TopicChecks.afterGroup(context, Operation.DELETE_OFFSETS, groupId);
+        topicNames.forEach(topic -> requireDeletable(topics, topic));
+        return context.audited(
+                topics.change(topicNames::toString, false),
+                () ->
+                        router.call(
+                                        context,
+                                        groupId,
+                                        coordinator ->
+                                                coordinator.deleteOffsets(groupId, topicNames))
+                                .thenAccept(deleted -> {}));
+    }
+
+    /**
+     * The same for the valid topics. Completes with the errors of the others, and of those without
+     * offsets.
+     */
+    public CompletableFuture<Map<String, RejectedException>> deleteEach(
+            RequestContext context, String groupId, Set<String> topicNames) {
+        TopicChecks topics = TopicChecks.afterGroup(context, Operation.DELETE_OFFSETS, groupId);
+        Map<String, RejectedException> rejected = new HashMap<>();
+        Set<String> valid = new TreeSet<>();
+        for (String topic : topicNames) {
+            try {
+                requireDeletable(topics, topic);
+                valid.add(topic);
+            } catch (RejectedException error) {
+                rejected.put(topic, error);
+            }
+        }
+        return context.audited(
+                topics.change(topicNames::toString, false),
+                () ->
+                        router.call(
+                                        context,
+                                        groupId,
+                                        coordinator -> coordinator.deleteOffsets(groupId, valid))
+                                .thenApply(
+                                        deleted -> {
+                                            valid.stream()
+                                                    .filter(topic -> !deleted.contains(topic))
+                                                    .forEach(
+                                                            topic ->
+                                                                    rejected.put(
+                                                                            topic,
+                                                                            noOffsets(
+                                                                                    groupId,
+                                                                                    topic)));
+                                            return rejected;
+                                        }),
+                ShareGroupOffsets::auditResults);
+    }
+
+    private void requireDeletable(TopicChecks topics, String topic) {
+        NamedPartition first = new NamedPartition(topic, 0);
+        topics.require(first);
+        var unused = partitions.resolve(first);
+    }
+
+    private static RejectedException noOffsets(String groupId, String topic) {
+        return new RejectedException(
+                ErrorCode.TOPIC_NOT_FOUND,
+                "Share group '" + groupId + "' has no offsets of topic '" + topic + "'.");
+    }
+
+    private static List<String> auditResults(Map<?, RejectedException> rejected) {
+        return rejected.values().stream().map(Change::result).distinct().toList();
+    }
+}

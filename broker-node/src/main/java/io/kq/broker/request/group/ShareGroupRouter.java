@@ -1,0 +1,44 @@
+package io.kq.broker.request.group;
+
+import io.kq.broker.request.RequestContext;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.sharegroup.ShareGroupCoordinator;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** Runs requests about a share group at its coordinator. Any thread. */
+record ShareGroupRouter(Coordinators coordinators) {
+
+    /** See {@link Coordinators#call}. */
+    <A> CompletableFuture<A> call(
+            RequestContext context,
+            String groupId,
+            Function<ShareGroupCoordinator, CompletableFuture<A>> request) {
+        return coordinators.call(
+                context,
+                shardOf(groupId),
+                loop -> request.apply(loop.shareGroups()),
+                (remote, target) -> request.apply(remote.shareGroups(target)));
+    }
+
+    /** The same for the node's own work, which is forwarded even if clients' requests are not. */
+    <A> CompletableFuture<A> callAnywhere(
+            RequestContext context,
+            String groupId,
+            Function<ShareGroupCoordinator, CompletableFuture<A>> request) {
+        return coordinators.callAnywhere(
+                context,
+                shardOf(groupId),
+                loop -> request.apply(loop.shareGroups()),
+                (remote, target) -> request.apply(remote.shareGroups(target)));
+    }
+
+    private int shardOf(String groupId) {
+        int shard = coordinators.shardOf(GroupLimits.groupId(groupId));
+        FeatureLevel.require(
+                FeatureLevel.METADATA_0_3,
+                coordinators.image().cluster().metadataVersion(),
+                "A share group");
+        return shard;
+    }
+}

@@ -1,0 +1,88 @@
+package io.kq.metadata.coordinator;
+
+import io.kq.metadata.shard.ShardImage;
+import io.kq.protocol.RejectedException;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The sessions and delayed assignments of a shard's consumer groups. Loop thread only. */
+final class ConsumerGroups implements ShardService {
+    private static final Logger LOG = LoggerFactory.getLogger(ConsumerGroups.class);
+
+    private final CoordinatorPorts ports;
+    private final BiConsumer<GroupOperation<Boolean>, CompletableFuture<Boolean>> queue;
+    private final MemberSessions sessions;
+    private final AssignmentPacing pacing;
+
+    ConsumerGroups(
+            CoordinatorPorts ports,
+            ShardImage image,
+            BiConsumer<GroupOperation<Boolean>, CompletableFuture<Boolean>> queue) {
+        this.ports = ports;
+        this.queue = queue;
+        this.sessions = new MemberSessions(image, ports.clock().nanoTime());
+        this.pacing = new AssignmentPacing(image, sessions, ports.clock());
+    }
+
+    MemberSessions sessions() {
+        return sessions;
+    }
+
+    AssignmentPacing pacing() {
+        return pacing;
+    }
+
+    @Override
+    public void tick() {
+        sessions.deaths(ports.clock().nanoTime()).forEach(this::remove);
+        for (String groupId : pacing.due(ports.committed().get())) {
+            queue.accept(ports.decisions().assign(groupId), new CompletableFuture<>());
+        }
+    }
+
+    private void remove(MemberSessions.Death death) {
+        LOG.info(
+                "Removing group member group={} member={} it={}",
+                death.groupId(),
+                death.memberId(),
+                death.cause());
+        CompletableFuture<Boolean> removed = new CompletableFuture<>();
+        var unused =
+                removed.whenComplete(
+                        (done, failure) -> {
+                            if (failure != null) {
+                                sessions.spare(death);
+                            }
+                        });
+        queue.accept(
+                ports.decisions().leave(death.groupId(), Set.of(death.memberId()), death.cause()),
+                removed);
+    }
+
+    @Override
+    public boolean needsFastTicks() {
+        return !sessions.isEmpty();
+    }
+
+    @Override
+    public void forgive(long nanos) {
+        sessions.forgive(nanos);
+    }
+
+    @Override
+    public void onAnswered(Set<String> groupIds, ShardImage image) {
+        long now = ports.clock().nanoTime();
+        for (String groupId : groupIds) {
+            sessions.tell(groupId, image, now);
+            pacing.onChanged(groupId, image);
+        }
+    }
+
+    @Override
+    public void onEnding(RejectedException why) {
+        sessions.end(why);
+    }
+}

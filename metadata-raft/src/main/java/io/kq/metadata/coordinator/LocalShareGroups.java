@@ -1,0 +1,100 @@
+package io.kq.metadata.coordinator;
+
+import io.kq.metadata.group.ShareGroup;
+import io.kq.metadata.group.ShareStart;
+import io.kq.metadata.shard.ShardImage;
+import io.kq.metadata.sharegroup.ShareGroupCoordinator;
+import io.kq.metadata.sharegroup.ShareHeartbeat;
+import io.kq.metadata.sharegroup.ShareHeartbeatReply;
+import io.kq.metadata.sharegroup.ShareReset;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** The share groups of one shard on this node. Futures complete on the coordinator's loop. */
+record LocalShareGroups(CoordinatorLoop loop) implements ShareGroupCoordinator {
+    /** Errors about the state of a group, which a replaced coordinator may have wrong. */
+    private static final Set<ErrorCode> FROM_STATE =
+            Set.of(
+                    ErrorCode.UNKNOWN_MEMBER,
+                    ErrorCode.FENCED_MEMBER_EPOCH,
+                    ErrorCode.GROUP_NOT_FOUND);
+
+    @Override
+    public CompletableFuture<ShareHeartbeatReply> heartbeat(ShareHeartbeat heartbeat) {
+        return confirmed(
+                loop.<ShareHeartbeatReply>enqueued(
+                        (tenure, reply) -> {
+                            if (tenure.isStalled()) {
+                                // Another coordinator may be timing it out. Here it still counts as
+                                // heard.
+                                reply.completeExceptionally(tenure.quorumLost());
+                            }
+                            tenure.shareGroups().heartbeat(heartbeat, reply);
+                        }));
+    }
+
+    @Override
+    public CompletableFuture<ShareGroup> read(String groupId) {
+        return committed().thenApply(image -> ShareDecisions.existing(image, groupId));
+    }
+
+    @Override
+    public CompletableFuture<Map<TopicIdPartition, ShareStart>> starts(
+            String groupId, Set<TopicIdPartition> partitions) {
+        return committed()
+                .thenApply(
+                        image ->
+                                image.groupOrEmpty(groupId)
+                                        .ifShare()
+                                        .map(group -> select(group, partitions))
+                                        .orElse(Map.of()));
+    }
+
+    private static Map<TopicIdPartition, ShareStart> select(
+            ShareGroup group, Set<TopicIdPartition> partitions) {
+        Map<TopicIdPartition, ShareStart> starts = new HashMap<>();
+        for (TopicIdPartition partition : partitions) {
+            ShareStart start = group.starts().get(partition);
+            if (start != null) {
+                starts.put(partition, start);
+            }
+        }
+        return starts;
+    }
+
+    @Override
+    public CompletableFuture<Void> reset(ShareReset reset) {
+        return confirmed(loop.submit(new ShareDecisions(loop.decisions()).reset(reset)))
+                .thenAccept(done -> {});
+    }
+
+    @Override
+    public CompletableFuture<Set<String>> deleteOffsets(String groupId, Set<String> topicNames) {
+        return confirmed(loop.submit(ShareDecisions.deleteOffsets(groupId, topicNames)));
+    }
+
+    /**
+     * The shard once an entry has proved that this node still leads it. Not the image that the read
+     * was decided on: two resets in one entry have the same state epoch, so only the last may be
+     * seen.
+     */
+    private CompletableFuture<ShardImage> committed() {
+        return loop.submit(ShardOperation.read(image -> true)).thenApply(led -> loop.committed());
+    }
+
+    private <R> CompletableFuture<R> confirmed(CompletableFuture<R> decided) {
+        return decided.exceptionallyCompose(
+                failure ->
+                        failure instanceof RejectedException error
+                                        && FROM_STATE.contains(error.code())
+                                ? committed()
+                                        .thenCompose(
+                                                led -> CompletableFuture.<R>failedFuture(failure))
+                                : CompletableFuture.<R>failedFuture(failure));
+    }
+}

@@ -1,0 +1,108 @@
+package io.kq.metadata.coordinator;
+
+import io.kq.metadata.coordinator.ShardOperation.Decided;
+import io.kq.metadata.group.ShareGroup;
+import io.kq.metadata.shard.GroupSize;
+import io.kq.metadata.shard.ShardImage;
+import io.kq.metadata.shard.ShareGroupRecords;
+import io.kq.metadata.sharegroup.ShareHeartbeat;
+import io.kq.metadata.sharegroup.ShareHeartbeatReply;
+import io.kq.metadata.sharegroup.ShareMembership;
+import io.kq.metadata.sharegroup.ShareOffsetRules;
+import io.kq.metadata.sharegroup.ShareReset;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** Turns the rules of share groups into records, within the shard's limits. Pure. */
+record ShareDecisions(GroupDecisions decisions) {
+
+    /**
+     * The sequence of the batch that is being decided. It never decreases, even when a group is
+     * deleted, and readers see only whole batches.
+     */
+    private static long stateEpoch(ShardImage image) {
+        return image.lastBatchSequence() + 1;
+    }
+
+    /** The group; fails with GROUP_NOT_FOUND. */
+    static ShareGroup existing(ShardImage image, String groupId) {
+        return image.group(groupId)
+                .orElseThrow(
+                        () ->
+                                new RejectedException(
+                                                ErrorCode.GROUP_NOT_FOUND,
+                                                "Share group '" + groupId + "' does not exist.")
+                                        .with("name", groupId))
+                .group()
+                .asShare();
+    }
+
+    Decided<ShareHeartbeatReply> heartbeat(
+            ShareHeartbeat heartbeat, ShardImage image, long nowMillis) {
+        ShareGroup before = image.shareGroupOrEmpty(heartbeat.groupId());
+        ShareGroup after =
+                ShareMembership.heartbeat(before, heartbeat, decisions.topics(), stateEpoch(image));
+        // Members that are there already keep running when the shard is full.
+        boolean subscribes =
+                !subscription(before, heartbeat).equals(subscription(after, heartbeat));
+        if (subscribes && heartbeat.epoch() != ShareHeartbeat.LEAVE) {
+            requireRoom(image, before, after);
+        }
+        return decided(before, after, nowMillis, ShareMembership.reply(after, heartbeat));
+    }
+
+    private static Optional<Set<String>> subscription(ShareGroup group, ShareHeartbeat heartbeat) {
+        return group.member(heartbeat.memberId()).map(member -> member.profile().topicNames());
+    }
+
+    ShardOperation<Boolean> reset(ShareReset reset) {
+        return (image, nowMillis) -> {
+            ShareGroup before = image.shareGroupOrEmpty(reset.groupId());
+            GroupDecisions.requireEmpty(before);
+            ShareGroup after = ShareOffsetRules.reset(before, reset, stateEpoch(image));
+            requireRoom(image, before, after);
+            return decided(before, reset.validateOnly() ? before : after, nowMillis, true);
+        };
+    }
+
+    /** Replies with the topics that had offsets. */
+    static ShardOperation<Set<String>> deleteOffsets(String groupId, Set<String> names) {
+        return (image, nowMillis) -> {
+            ShareGroup before = existing(image, groupId);
+            GroupDecisions.requireEmpty(before);
+            Set<String> stored =
+                    names.stream()
+                            .filter(
+                                    name ->
+                                            before.topics()
+                                                            .getOrDefault(name, ShareGroup.AWAITED)
+                                                            .partitionCount()
+                                                    > 0)
+                            .collect(Collectors.toSet());
+            return decided(before, ShareOffsetRules.delete(before, names), nowMillis, stored);
+        };
+    }
+
+    static ShardOperation<Boolean> topicsDeleted(String groupId, Set<UUID> topicIds) {
+        return (image, nowMillis) -> {
+            ShareGroup before = image.shareGroupOrEmpty(groupId);
+            return decided(
+                    before, ShareOffsetRules.onTopicsDeleted(before, topicIds), nowMillis, true);
+        };
+    }
+
+    private void requireRoom(ShardImage image, ShareGroup before, ShareGroup after) {
+        if (GroupSize.of(after) > GroupSize.of(before)) {
+            GroupDecisions.requireRoom(image, after.id());
+            decisions.requireMemory(image);
+        }
+    }
+
+    static <R> Decided<R> decided(ShareGroup before, ShareGroup after, long nowMillis, R reply) {
+        return new Decided<>(ShareGroupRecords.between(before, after, nowMillis), reply, true);
+    }
+}

@@ -1,0 +1,121 @@
+package io.kq.metadata.shard;
+
+import io.kq.metadata.group.ShareGroup;
+import io.kq.metadata.group.ShareGroupMember;
+import io.kq.metadata.group.ShareStart;
+import io.kq.metadata.group.TopicIndex;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.protocol.SortedCopy;
+import io.kq.protocol.TopicIdPartition;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** A record about a share group. Its members are removed by {@link MemberRemoved}. */
+public sealed interface ShareGroupRecord extends ShardRecord {
+    @Override
+    default int readableFrom() {
+        return FeatureLevel.METADATA_0_3;
+    }
+
+    @Override
+    default <R> R accept(ShardRecord.Visitor<R> visitor) {
+        return visitor.onShareGroup(this);
+    }
+
+    /** Calls the visitor's method for this record's type. */
+    <R> R match(ShareGroupVisitor<R> visitor);
+
+    /** One method per type. */
+    interface ShareGroupVisitor<R> {
+        R onShareGroupChanged(ShareGroupChanged record);
+
+        R onShareGroupMemberChanged(ShareGroupMemberChanged record);
+
+        R onShareGroupAssignmentChanged(ShareGroupAssignmentChanged record);
+
+        R onShareGroupTopicsChanged(ShareGroupTopicsChanged record);
+
+        R onShareGroupStartsChanged(ShareGroupStartsChanged record);
+    }
+
+    /**
+     * The group is new, or in another epoch.
+     *
+     * @param atMillis when, wall clock
+     */
+    record ShareGroupChanged(String groupId, int epoch, String reason, long atMillis)
+            implements ShareGroupRecord {
+
+        @Override
+        public <R> R match(ShareGroupVisitor<R> visitor) {
+            return visitor.onShareGroupChanged(this);
+        }
+    }
+
+    /** A member is new or has another profile. It keeps its partitions. */
+    record ShareGroupMemberChanged(
+            String groupId, String memberId, int joinedEpoch, ShareGroupMember.Profile profile)
+            implements ShareGroupRecord {
+
+        @Override
+        public <R> R match(ShareGroupVisitor<R> visitor) {
+            return visitor.onShareGroupMemberChanged(this);
+        }
+    }
+
+    /**
+     * A member gains and loses partitions. Only the difference is written, because one new
+     * partition can concern every member.
+     */
+    record ShareGroupAssignmentChanged(
+            String groupId,
+            String memberId,
+            int epoch,
+            Set<TopicIdPartition> added,
+            Set<TopicIdPartition> removed)
+            implements ShareGroupRecord {
+        public ShareGroupAssignmentChanged {
+            added = SortedCopy.setOf(added);
+            removed = SortedCopy.setOf(removed);
+        }
+
+        @Override
+        public <R> R match(ShareGroupVisitor<R> visitor) {
+            return visitor.onShareGroupAssignmentChanged(this);
+        }
+    }
+
+    /** A change of {@link ShareGroup#topics}. */
+    record ShareGroupTopicsChanged(
+            String groupId, Map<String, TopicIndex.Topic> changed, Set<String> removed)
+            implements ShareGroupRecord {
+        public ShareGroupTopicsChanged {
+            changed = SortedCopy.of(changed);
+            removed = SortedCopy.setOf(removed);
+        }
+
+        @Override
+        public <R> R match(ShareGroupVisitor<R> visitor) {
+            return visitor.onShareGroupTopicsChanged(this);
+        }
+    }
+
+    /** A change of {@link ShareGroup#starts}. */
+    record ShareGroupStartsChanged(
+            String groupId,
+            Map<TopicIdPartition, ShareStart> changed,
+            Set<TopicIdPartition> removed)
+            implements ShareGroupRecord {
+        public ShareGroupStartsChanged {
+            changed = Collections.unmodifiableMap(new TreeMap<>(changed));
+            removed = SortedCopy.setOf(removed);
+        }
+
+        @Override
+        public <R> R match(ShareGroupVisitor<R> visitor) {
+            return visitor.onShareGroupStartsChanged(this);
+        }
+    }
+}

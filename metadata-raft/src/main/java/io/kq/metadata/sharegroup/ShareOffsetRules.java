@@ -1,0 +1,112 @@
+package io.kq.metadata.sharegroup;
+
+import io.kq.metadata.group.ShareGroup;
+import io.kq.metadata.group.ShareStart;
+import io.kq.metadata.group.TopicIndex.Topic;
+import io.kq.protocol.TopicIdPartition;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Decides where a share group starts in each partition. Pure. */
+public final class ShareOffsetRules {
+    /** How many missing topics that no member subscribes to a group may wait for. */
+    private static final int AWAITED_MAX = 1_000;
+
+    private ShareOffsetRules() {}
+
+    /** Whether the group does not follow the topic yet, or knows fewer of its partitions. */
+    static boolean isBehind(ShareGroup group, String name, Topic current) {
+        Topic known = group.topics().get(name);
+        if (known == null) {
+            return true;
+        }
+        // A coordinator's metadata can be old, so a topic that it lacks is not taken for deleted.
+        return current.partitionCount()
+                > (known.id().equals(current.id()) ? known.partitionCount() : 0);
+    }
+
+    /**
+     * Gives each partition of these topics a start. One that was created after the group began to
+     * follow its topic starts at its beginning, because the group has seen none of its records.
+     */
+    static ShareGroup follow(ShareGroup group, Map<String, Topic> current, long stateEpoch) {
+        Map<String, Topic> topics = new HashMap<>();
+        Map<TopicIdPartition, ShareStart> starts = new HashMap<>();
+        current.forEach(
+                (name, topic) -> {
+                    if (isBehind(group, name, topic)) {
+                        topics.put(name, topic);
+                        long offset = group.topics().containsKey(name) ? 0 : ShareStart.BY_CONFIG;
+                        for (int i = 0; i < topic.partitionCount(); i++) {
+                            TopicIdPartition partition = new TopicIdPartition(topic.id(), i);
+                            if (!group.starts().containsKey(partition)) {
+                                starts.put(partition, new ShareStart(stateEpoch, offset));
+                            }
+                        }
+                    }
+                });
+        return group.withTopics(topics, forgotten(group)).withStarts(starts, Set.of());
+    }
+
+    private static Set<String> forgotten(ShareGroup group) {
+        Set<String> awaited =
+                group.topics().entrySet().stream()
+                        .filter(topic -> topic.getValue().equals(ShareGroup.AWAITED))
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toCollection(HashSet::new));
+        awaited.removeAll(group.subscribedNames());
+        return awaited.size() > AWAITED_MAX ? awaited : Set.of();
+    }
+
+    /** Starts partitions of a group without members again. */
+    public static ShareGroup reset(ShareGroup group, ShareReset reset, long stateEpoch) {
+        if (reset.offsets().isEmpty()) {
+            return group;
+        }
+        Map<TopicIdPartition, ShareStart> starts = new HashMap<>();
+        reset.offsets()
+                .forEach(
+                        (partition, offset) ->
+                                starts.put(partition, new ShareStart(stateEpoch, offset)));
+        return follow(group, reset.topics(), stateEpoch)
+                .withStarts(starts, Set.of())
+                .inEpoch(group.epoch() + 1, "its offsets were reset");
+    }
+
+    /** Makes a group without members forget topics, as if it had never subscribed to them. */
+    public static ShareGroup delete(ShareGroup group, Set<String> names) {
+        Set<UUID> ids =
+                names.stream()
+                        .flatMap(name -> Stream.ofNullable(group.topics().get(name)))
+                        .map(Topic::id)
+                        .collect(Collectors.toSet());
+        return withoutStarts(group, ids).withTopics(Map.of(), names);
+    }
+
+    /** Topics are gone for good. A successor with the same name starts at its beginning. */
+    public static ShareGroup onTopicsDeleted(ShareGroup group, Set<UUID> ids) {
+        Map<String, Topic> awaited = new HashMap<>();
+        group.topics()
+                .forEach(
+                        (name, topic) -> {
+                            if (ids.contains(topic.id())) {
+                                awaited.put(name, ShareGroup.AWAITED);
+                            }
+                        });
+        ShareGroup after = withoutStarts(group, ids).withTopics(awaited, Set.of());
+        return awaited.isEmpty() ? after : ShareMembership.rebalanced(after, "a topic was deleted");
+    }
+
+    private static ShareGroup withoutStarts(ShareGroup group, Set<UUID> topicIds) {
+        return group.withStarts(
+                Map.of(),
+                group.starts().keySet().stream()
+                        .filter(partition -> topicIds.contains(partition.topicId()))
+                        .toList());
+    }
+}
