@@ -10,8 +10,8 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 partitions=${1:-10000}
 # shellcheck source=one-node.sh
 . "$root/benchmarks/one-node.sh"
-# shellcheck source=compare/costs.sh
-. "$root/benchmarks/compare/costs.sh"
+
+ticks_of() { sed 's/.*) //' "/proc/$1/stat" | awk '{ print $12 + $13 }'; } # user and system time, in hundredths of a second
 
 start_node
 "$home/bin/kq" topics --create --topic t --partitions "$partitions" >"$work/out"

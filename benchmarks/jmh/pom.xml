@@ -5,7 +5,7 @@
   <parent><groupId>io.kq</groupId><artifactId>kq-parent</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>kq-benchmarks-jmh</artifactId>
   <name>kq benchmarks</name>
-  <description>Measurements of hot loops, the log store and failover. The build compiles them; the scripts in benchmarks run them.</description>
+  <description>The comparison with Kafka, and measurements of hot loops, the log store and scale. The build compiles them; the scripts in benchmarks run them.</description>
   <dependencies>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId></dependency>
     <dependency>
@@ -19,6 +19,10 @@
     <dependency><groupId>io.kq</groupId><artifactId>kq-protocol</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-runtime</artifactId></dependency>
     <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId></dependency>
+    <dependency>
+      <!-- benchmarks/compare.sh adds the jar of the Kafka that it has downloaded. -->
+      <groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>provided</scope>
+    </dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><scope>runtime</scope></dependency>

@@ -1,9 +1,9 @@
 /**
- * Measurements that are the same for kq and for Apache Kafka: one loop, one clock, one histogram,
- * and a {@link io.kq.benchmark.compare.Product} for each of the two. {@code benchmarks/compare.sh}
- * runs them; Kafka's side is in {@code benchmarks/kafka}, apart from the build.
+ * The comparison with Apache Kafka that {@code benchmarks/compare.sh} runs: it warms up and
+ * measures each workload on two running clusters, and stores the samples.
  *
- * <p>Entry: {@link io.kq.benchmark.compare.Measurement}. May call the client, as a user would.
+ * <p>Entry: {@link io.kq.benchmark.compare.Comparison}. One round runs at a time. May import its
+ * subpackages.
  */
 @NullMarked
 package io.kq.benchmark.compare;

@@ -1,0 +1,120 @@
+package io.kq.benchmark.compare;
+
+import io.kq.benchmark.compare.report.Report;
+import io.kq.benchmark.compare.report.Results;
+import io.kq.benchmark.compare.report.Sample;
+import io.kq.benchmark.compare.report.Tables;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.apache.kafka.common.utils.AppInfoParser;
+
+/** Runs the selected workloads, and publishes each one's samples as soon as it has them. */
+public final class Comparison {
+
+    private final Path root;
+    private final Path distribution;
+    private final String commit;
+    private final Options options;
+    private final Log log = new Log();
+    private final List<Workload> workloads = Workloads.all();
+    private final Report report;
+
+    private Comparison(Path root, Path distribution, String commit, Options options) {
+        this.root = root;
+        this.distribution = distribution;
+        this.commit = commit;
+        this.options = options;
+        this.report = new Report(root, Workloads.rows(workloads));
+    }
+
+    /** Arguments: the checkout, its distribution, its commit, and then the user's options. */
+    public static void main(String[] args) {
+        int status = 1;
+        try {
+            Options options = new Options(List.of(args).subList(3, args.length));
+            status = new Comparison(Path.of(args[0]), Path.of(args[1]), args[2], options).run();
+        } catch (IllegalArgumentException e) {
+            System.err.println("error: " + e.getMessage());
+            System.err.println("  next: see the top of benchmarks/compare.sh");
+            status = 2;
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            e.printStackTrace(System.err);
+        }
+        // The clients of a round that timed out may still have threads.
+        System.exit(status);
+    }
+
+    private int run() throws IOException, InterruptedException {
+        if (options.reportOnly()) {
+            report.write();
+            return 0;
+        }
+        Path file = report.resultsFile(Runtime.version().feature());
+        Results results = options.storesSamples() ? Results.read(file) : new Results();
+        List<Workload> remaining = selected(results);
+        if (remaining.isEmpty()) {
+            log.say("Every selected workload has samples.");
+            return 0;
+        }
+        Testbed testbed = Testbed.start(root, distribution, options);
+        List<String> failed = new ArrayList<>();
+        for (; !remaining.isEmpty(); remaining.remove(0)) {
+            Workload workload = remaining.get(0);
+            Duration allowance =
+                    WarmUpPolicy.allowance(remaining, options.time().minus(log.elapsed()), options);
+            List<Sample> samples = new WorkloadRun(workload, testbed, options, log).run(allowance);
+            if (!samples.isEmpty()) {
+                results.replace(workload.name(), conditions(testbed), samples);
+            }
+            if (samples.isEmpty() || !isComplete(workload, results)) {
+                failed.add(workload.name());
+            }
+            if (options.storesSamples() && !samples.isEmpty()) {
+                results.write(file);
+                report.write();
+            }
+        }
+        String reference = options.baseline().isPresent() ? "Baseline" : "Kafka";
+        System.out.print(Tables.full(report.rows(), results, reference));
+        log.say(failed.isEmpty() ? "Done." : "Failed: " + String.join(", ", failed));
+        return failed.isEmpty() ? 0 : 1;
+    }
+
+    private List<Workload> selected(Results stored) {
+        List<Workload> selected = new ArrayList<>(workloads);
+        selected.removeIf(workload -> !options.selects(workload));
+        if (selected.isEmpty()) {
+            List<String> names = workloads.stream().map(Workload::name).toList();
+            throw new IllegalArgumentException("--rows matches none of " + names + ".");
+        }
+        selected.removeIf(workload -> options.resume() && isComplete(workload, stored));
+        return selected;
+    }
+
+    private boolean isComplete(Workload workload, Results results) {
+        return options.contenders(workload).stream()
+                .allMatch(contender -> results.has(workload.name(), contender));
+    }
+
+    private String conditions(Testbed testbed) throws IOException {
+        boolean archive = Files.exists(distribution.resolve("lib/server.jsa"));
+        return String.format(
+                Locale.ROOT,
+                "kq %s%s and Kafka %s on %s: %s. %d rounds of %d s, `--minutes %d`.",
+                commit,
+                archive ? " with a class archive" : "",
+                AppInfoParser.getVersion(),
+                LocalDate.now(ZoneOffset.UTC),
+                testbed.machine().describe(),
+                options.rounds(),
+                options.roundLength().toSeconds(),
+                options.time().toMinutes());
+    }
+}

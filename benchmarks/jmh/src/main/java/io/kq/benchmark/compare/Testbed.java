@@ -1,0 +1,88 @@
+package io.kq.benchmark.compare;
+
+import io.kq.benchmark.compare.cluster.Certificates;
+import io.kq.benchmark.compare.cluster.Cluster;
+import io.kq.benchmark.compare.cluster.KafkaProduct;
+import io.kq.benchmark.compare.cluster.KqProduct;
+import io.kq.benchmark.compare.cluster.Machine;
+import io.kq.benchmark.compare.cluster.Product;
+import io.kq.benchmark.compare.report.Contender;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+
+/** The clusters of a run, in a temporary directory. They end with this process. */
+final class Testbed {
+
+    private final Path directory;
+    private final Path logs;
+    private final Machine machine;
+
+    /** kq's is the last. The shutdown hook reads it too. */
+    private final List<Cluster> clusters = new CopyOnWriteArrayList<>();
+
+    private Testbed(Path directory, Path logs, Machine machine) {
+        this.directory = directory;
+        this.logs = logs;
+        this.machine = machine;
+    }
+
+    /** Starts the nodes, and does not wait until they are ready. */
+    static Testbed start(Path root, Path distribution, Options options)
+            throws IOException, InterruptedException {
+        Path directory = Files.createTempDirectory("kq-compare.");
+        Path logs = Files.createDirectories(root.resolve("benchmarks/jmh/target/compare-logs"));
+        Testbed testbed = new Testbed(directory, logs, new Machine(directory, !options.quick()));
+        Runtime.getRuntime().addShutdownHook(new Thread(testbed::close));
+        KqProduct kq = new KqProduct(distribution);
+        Certificates certificates = Certificates.create(kq, directory.resolve("certificates"));
+        if (!options.kqOnly()) {
+            Product kafka = new KafkaProduct(root.resolve("benchmarks/kafka/target/lib"));
+            Product reference = options.baseline().<Product>map(KqProduct::new).orElse(kafka);
+            testbed.add("reference", reference, certificates);
+        }
+        testbed.add("kq", kq, certificates);
+        return testbed;
+    }
+
+    private void add(String name, Product product, Certificates certificates)
+            throws IOException, InterruptedException {
+        Cluster cluster = new Cluster(product, directory.resolve(name), logs, certificates);
+        clusters.add(cluster);
+        cluster.startNodes();
+    }
+
+    Cluster cluster(Contender contender) {
+        return clusters.get(contender == Contender.REFERENCE ? 0 : clusters.size() - 1);
+    }
+
+    List<Cluster> clusters() {
+        return clusters;
+    }
+
+    Machine machine() {
+        return machine;
+    }
+
+    private void close() {
+        clusters.forEach(Cluster::stop);
+        machine.release();
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                if (file.endsWith("kq.log")) {
+                    String name = directory.relativize(file).toString().replace('/', '-');
+                    Files.copy(file, logs.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+                }
+                Files.deleteIfExists(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,199 @@
+package io.kq.benchmark.compare;
+
+import io.kq.benchmark.compare.cluster.Cluster;
+import io.kq.benchmark.compare.cluster.Proc;
+import io.kq.benchmark.compare.load.Backlog;
+import io.kq.benchmark.compare.load.Round;
+import io.kq.benchmark.compare.report.Contender;
+import io.kq.benchmark.compare.report.Row;
+import io.kq.benchmark.compare.report.Sample;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+
+/**
+ * Warms up and measures one workload. A contender whose round fails or hangs loses its samples of
+ * this workload, and the others continue.
+ */
+final class WorkloadRun {
+
+    /** How much longer than its measured time a round may take. */
+    private static final Duration GRACE = Duration.ofSeconds(60);
+
+    /** For the start of the nodes, or the filling of a backlog. */
+    private static final Duration PREPARATION_MAX = Duration.ofMinutes(3);
+
+    private final Workload workload;
+    private final Testbed testbed;
+    private final Options options;
+    private final Log log;
+    private final List<Contender> contenders;
+    private final List<Sample> samples = new ArrayList<>();
+
+    WorkloadRun(Workload workload, Testbed testbed, Options options, Log log) {
+        this.workload = workload;
+        this.testbed = testbed;
+        this.options = options;
+        this.log = log;
+        this.contenders = new ArrayList<>(options.contenders(workload));
+    }
+
+    /** Returns the samples of the contenders that completed all rounds. */
+    List<Sample> run(Duration warmUpAllowance) throws IOException, InterruptedException {
+        for (Contender contender : List.copyOf(contenders)) {
+            attempt(contender, PREPARATION_MAX, () -> prepare(contender));
+        }
+        if (workload.warmUpWeight() > 0 && !options.time().isZero()) {
+            warmUp(log.elapsed().plus(warmUpAllowance));
+        }
+        Cluster kq = testbed.cluster(Contender.KQ);
+        Optional<Path> profiles = options.profiles();
+        if (profiles.isPresent()) {
+            kq.startRecording(workload.name());
+        }
+        for (int number = 1; number <= options.rounds(); number++) {
+            for (Contender contender : List.copyOf(contenders)) {
+                round(contender, number).forEach((name, value) -> add(contender, name, value));
+            }
+        }
+        if (profiles.isPresent()) {
+            kq.stopRecording(workload.name(), Files.createDirectories(profiles.get()));
+        }
+        return samples.stream().filter(one -> contenders.contains(one.contender())).toList();
+    }
+
+    private void add(Contender contender, String figure, double value) {
+        samples.add(new Sample(workload.name(), figure, contender, value));
+    }
+
+    /** Also repairs what a failed round of an earlier workload has left. */
+    private Map<String, Double> prepare(Contender contender)
+            throws IOException, InterruptedException {
+        Cluster cluster = testbed.cluster(contender);
+        cluster.startNodes();
+        cluster.topics().awaitBrokers();
+        deleteTopics(cluster);
+        Optional<Backlog> backlog = workload.load().backlog();
+        if (backlog.isPresent() && backlog.get().topicIn(cluster).isEmpty()) {
+            backlog.get().prepare(new Round(cluster, false, 0, options.roundLength()));
+            deleteTopics(cluster);
+        }
+        return Map.of();
+    }
+
+    private void deleteTopics(Cluster cluster) throws InterruptedException {
+        cluster.topics()
+                .deleteAllBut(workload.load().backlog().flatMap(one -> one.topicIn(cluster)));
+    }
+
+    private void warmUp(Duration end) throws InterruptedException {
+        List<Contender> cold = new ArrayList<>(contenders);
+        while (!cold.isEmpty()) {
+            Duration left = end.minus(log.elapsed());
+            Duration share = WarmUpPolicy.share(left, cold, options.baseline().isEmpty());
+            warmUp(cold.remove(0), log.elapsed().plus(share));
+        }
+    }
+
+    /** Runs at least one round, and another only if most of it fits before {@code end}. */
+    private void warmUp(Contender contender, Duration end) throws InterruptedException {
+        Row row = workload.rows().get(0);
+        List<Double> history = new ArrayList<>();
+        do {
+            Map<String, Double> figures = round(contender, 0);
+            if (figures.isEmpty()) {
+                return;
+            }
+            history.add(Objects.requireNonNull(figures.get(row.figure())));
+            if (WarmUpPolicy.isWarm(history, row.unit(), figures.getOrDefault(Sample.JIT, 0.0))) {
+                return;
+            }
+        } while (log.elapsed().plus(options.roundLength()).compareTo(end) < 0);
+    }
+
+    /** The figures; none if it failed. */
+    private Map<String, Double> round(Contender contender, int number) throws InterruptedException {
+        Round round =
+                new Round(
+                        testbed.cluster(contender),
+                        contender == Contender.KQ_CLIENT,
+                        number,
+                        options.roundLength());
+        Map<String, Double> figures =
+                attempt(contender, GRACE.plus(round.length()), () -> measure(round));
+        if (!figures.isEmpty()) {
+            String text =
+                    figures.entrySet().stream()
+                            .map(
+                                    f ->
+                                            String.format(
+                                                    Locale.ROOT,
+                                                    "%s=%.2f",
+                                                    f.getKey(),
+                                                    f.getValue()))
+                            .collect(Collectors.joining(" "));
+            say(contender, (number == 0 ? "warm-up" : "round " + number) + ": " + text);
+        }
+        return figures;
+    }
+
+    private Map<String, Double> measure(Round round) throws Exception {
+        if (round.number() > 0) {
+            for (Cluster cluster : testbed.clusters()) {
+                cluster.topics().awaitRemoval();
+            }
+            testbed.machine().settle();
+        }
+        List<Long> pids = round.cluster().pids();
+        Proc.Share compilers = Proc.compilers(pids);
+        Proc.Share steal = Proc.steal();
+        Map<String, Double> figures = new TreeMap<>(workload.load().run(round));
+        figures.put(Sample.STEAL, Proc.steal().percentSince(steal));
+        if (workload.warmUpWeight() > 0) {
+            figures.put(Sample.JIT, Proc.compilers(pids).percentSince(compilers));
+        }
+        deleteTopics(round.cluster());
+        return figures;
+    }
+
+    /** Runs a step with a time limit. If it fails, the contender drops out. */
+    private Map<String, Double> attempt(
+            Contender contender, Duration limit, Callable<Map<String, Double>> step)
+            throws InterruptedException {
+        FutureTask<Map<String, Double>> task = new FutureTask<>(step);
+        Thread thread = new Thread(task, "round");
+        thread.start();
+        try {
+            return task.get(limit.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            say(contender, "FAILED");
+            Objects.requireNonNullElse(e.getCause(), e).printStackTrace(System.err);
+        } catch (TimeoutException e) {
+            say(contender, "FAILED: timed out");
+            e.setStackTrace(thread.getStackTrace());
+            e.printStackTrace(System.err);
+            thread.interrupt();
+            thread.join(TimeUnit.SECONDS.toMillis(5));
+        }
+        contenders.remove(contender);
+        return Map.of();
+    }
+
+    private void say(Contender contender, String text) {
+        log.say(workload.name() + " " + contender.name().toLowerCase(Locale.ROOT) + " " + text);
+    }
+}

@@ -1,0 +1,143 @@
+package io.kq.benchmark.compare;
+
+import static io.kq.benchmark.compare.report.Row.Unit.MEBIBYTES;
+import static io.kq.benchmark.compare.report.Row.Unit.MEBIBYTES_PER_SECOND;
+import static io.kq.benchmark.compare.report.Row.Unit.MILLISECONDS;
+import static io.kq.benchmark.compare.report.Row.Unit.PER_SECOND;
+import static io.kq.benchmark.compare.report.Row.Unit.RECORDS_PER_SECOND;
+import static io.kq.benchmark.compare.report.Row.Unit.SECONDS;
+import static io.kq.benchmark.compare.report.Row.Unit.SECONDS_PER_GIGABYTE;
+
+import io.kq.benchmark.compare.client.Batching;
+import io.kq.benchmark.compare.load.Backlog;
+import io.kq.benchmark.compare.load.CommitLoad;
+import io.kq.benchmark.compare.load.ConsumeLoad;
+import io.kq.benchmark.compare.load.FailoverLoad;
+import io.kq.benchmark.compare.load.GroupsLoad;
+import io.kq.benchmark.compare.load.IdleLoad;
+import io.kq.benchmark.compare.load.LatencyLoad;
+import io.kq.benchmark.compare.load.Payloads;
+import io.kq.benchmark.compare.load.ProduceLoad;
+import io.kq.benchmark.compare.load.QueueLoad;
+import io.kq.benchmark.compare.load.TransactionLoad;
+import io.kq.benchmark.compare.report.Row;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The workloads of the comparison. To add a row, add it here and describe it in the docs. */
+final class Workloads {
+
+    private static final int PARTITIONS = 6;
+
+    private Workloads() {}
+
+    /**
+     * In the order in which they run. Idle memory needs nodes that have done nothing. Small batches
+     * then warm up the request paths that all others use. Failovers leave cold nodes behind.
+     */
+    static List<Workload> all() {
+        return Stream.of(idle(), produce(), consume(), requests(), queues(), failovers())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    static List<Row> rows(List<Workload> workloads) {
+        return workloads.stream().flatMap(workload -> workload.rows().stream()).toList();
+    }
+
+    private static List<Workload> idle() {
+        return List.of(
+                Workload.of("idle", new IdleLoad())
+                        .warmUpWeight(0)
+                        .overheadSeconds(0)
+                        .row("rss", "Memory of an idle node", MEBIBYTES));
+    }
+
+    private static List<Workload> produce() {
+        Payloads random = Payloads.random(1 << 10);
+        ProduceLoad small = new ProduceLoad(random, Batching.DEFAULT, PARTITIONS, false);
+        ProduceLoad large = new ProduceLoad(random, Batching.LARGE, PARTITIONS, false);
+        ProduceLoad keyed = new ProduceLoad(Payloads.keyedJson(), Batching.LZ4, 60, false);
+        ProduceLoad tls = new ProduceLoad(random, Batching.LARGE, PARTITIONS, true);
+        return List.of(
+                Workload.of("produce-default", small)
+                        .withKqClient()
+                        .warmUpWeight(8)
+                        .headline("rate", "Produce, default batching", RECORDS_PER_SECOND),
+                Workload.of("produce-large", large)
+                        .withKqClient()
+                        .headline("rate", "Produce, 256 KiB batches", RECORDS_PER_SECOND)
+                        .row("cpu", "Produce, 256 KiB batches: broker CPU", SECONDS_PER_GIGABYTE),
+                Workload.of("produce-keyed", keyed)
+                        .withKqClient()
+                        .warmUpWeight(2)
+                        .row("rate", "Produce keyed JSON, lz4, 60 partitions", RECORDS_PER_SECOND)
+                        .row("cpu", "Produce keyed JSON: broker CPU", SECONDS_PER_GIGABYTE),
+                Workload.of("produce-tls", tls)
+                        .withKqClient()
+                        .warmUpWeight(2)
+                        .row("rate", "Produce with TLS, 256 KiB batches", RECORDS_PER_SECOND));
+    }
+
+    private static List<Workload> consume() {
+        Backlog backlog =
+                new Backlog(Payloads.random(1 << 10), Batching.LARGE, PARTITIONS, 300_000);
+        return List.of(
+                Workload.of("consume-backlog", new ConsumeLoad(backlog, false))
+                        .withKqClient()
+                        .overheadSeconds(3)
+                        .headline("rate", "Consume a backlog", MEBIBYTES_PER_SECOND)
+                        .row("cpu", "Consume a backlog: broker CPU", SECONDS_PER_GIGABYTE),
+                Workload.of("consume-groups", new GroupsLoad(backlog, 10))
+                        .withKqClient()
+                        .row("rate", "Ten groups reading one topic", MEBIBYTES_PER_SECOND),
+                Workload.of("consume-tls", new ConsumeLoad(backlog, true))
+                        .withKqClient()
+                        .row("rate", "Consume a backlog with TLS", MEBIBYTES_PER_SECOND));
+    }
+
+    private static List<Workload> requests() {
+        return List.of(
+                Workload.of("latency", new LatencyLoad(false))
+                        .withKqClient()
+                        .overheadSeconds(1)
+                        .row("p50", "End-to-end latency, p50", MILLISECONDS)
+                        .headline("p99", "End-to-end latency, p99", MILLISECONDS),
+                Workload.of("commit", new CommitLoad())
+                        .warmUpWeight(2)
+                        .overheadSeconds(1)
+                        .row("rate", "commitSync in a loop", PER_SECOND)
+                        .row("cpu", "commitSync: broker CPU per commit", MILLISECONDS),
+                Workload.of("transactions", new TransactionLoad(16))
+                        .warmUpWeight(3)
+                        .headline("rate", "Small transactions, 16 producers", PER_SECOND));
+    }
+
+    private static List<Workload> queues() {
+        Backlog backlog = new Backlog(Payloads.random(100), Batching.DEFAULT, 1, 600_000);
+        return List.of(
+                Workload.of("queue-1", new QueueLoad(backlog, 1))
+                        .warmUpWeight(2)
+                        .overheadSeconds(4)
+                        .row("rate", "Queue, 1 consumer: accepted records", RECORDS_PER_SECOND),
+                Workload.of("queue-16", new QueueLoad(backlog, 16))
+                        .overheadSeconds(3)
+                        .row("rate", "Queue, 16 consumers: accepted records", RECORDS_PER_SECOND),
+                Workload.of("queue-latency", new LatencyLoad(true))
+                        .overheadSeconds(3)
+                        .row("p99", "Queue delivery latency, p99", MILLISECONDS));
+    }
+
+    private static List<Workload> failovers() {
+        return List.of(
+                Workload.of("failover-leader", new FailoverLoad(false))
+                        .warmUpWeight(0)
+                        .overheadSeconds(11)
+                        .headline("gap", "Write gap after kill -9 of the leader", SECONDS)
+                        .row("restart", "Restart of that node, until it is in sync", SECONDS),
+                Workload.of("failover-controller", new FailoverLoad(true))
+                        .warmUpWeight(0)
+                        .overheadSeconds(13)
+                        .row("gap", "Write gap if the leader is also the controller", SECONDS));
+    }
+}

@@ -1,0 +1,118 @@
+package io.kq.benchmark.compare.cluster;
+
+import io.kq.benchmark.compare.cluster.Ports.Use;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Three nodes of one product, each with a plaintext and a TLS listener for clients. */
+public final class Cluster {
+
+    public static final int NODES = 3;
+
+    private final Ports ports;
+    private final Path ca;
+    private final Topics topics;
+    private final List<ProcessBuilder> commands = new ArrayList<>();
+
+    /** By node id. The shutdown hook reads it too. */
+    private final List<Process> nodes = new CopyOnWriteArrayList<>();
+
+    /**
+     * Configures the nodes without starting them.
+     *
+     * @param logs where each node's output goes, in a file named after {@code directory}
+     */
+    public Cluster(Product product, Path directory, Path logs, Certificates certificates)
+            throws IOException, InterruptedException {
+        this.ports = Ports.free();
+        this.ca = certificates.ca();
+        List<Path> data = new ArrayList<>();
+        for (int node = 0; node < NODES; node++) {
+            Path home = Files.createDirectories(directory.resolve(Integer.toString(node)));
+            Path log = logs.resolve(directory.getFileName() + "-" + node + ".log");
+            Files.write(log, new byte[0]);
+            commands.add(
+                    product.configure(node, home, ports, certificates.keyStore())
+                            .redirectErrorStream(true)
+                            .redirectOutput(Redirect.appendTo(log.toFile())));
+            data.add(home.resolve("data"));
+        }
+        this.topics = new Topics(bootstrap(false), data);
+    }
+
+    /** Starts the nodes that do not run, and does not wait for them. */
+    public void startNodes() throws IOException {
+        for (int node = 0; node < NODES; node++) {
+            if (node == nodes.size()) {
+                nodes.add(commands.get(node).start());
+            } else if (!nodes.get(node).isAlive()) {
+                nodes.set(node, commands.get(node).start());
+            }
+        }
+    }
+
+    /** Sends SIGKILL. */
+    public void kill(int node) {
+        nodes.get(node).destroyForcibly();
+    }
+
+    /** Kills all nodes and waits for their end. Any thread. */
+    public void stop() {
+        nodes.forEach(Process::destroyForcibly);
+        nodes.forEach(node -> node.onExit().join());
+    }
+
+    public String bootstrap(boolean tls) {
+        return ports.addresses(tls ? Use.TLS : Use.PLAINTEXT);
+    }
+
+    /** The CA of the TLS listeners. */
+    public Path ca() {
+        return ca;
+    }
+
+    public Topics topics() {
+        return topics;
+    }
+
+    /** The process ids, by node id. */
+    public List<Long> pids() {
+        return nodes.stream().map(Process::pid).toList();
+    }
+
+    /** User and system time of all nodes. Throws if one has ended. */
+    public Duration cpuTime() {
+        return nodes.stream()
+                .map(node -> node.info().totalCpuDuration().orElseThrow())
+                .reduce(Duration.ZERO, Duration::plus);
+    }
+
+    /** Starts a flight recording on every node. */
+    public void startRecording(String name) throws IOException, InterruptedException {
+        for (long pid : pids()) {
+            jcmd(pid, "JFR.start", name, "settings=profile");
+        }
+    }
+
+    /** Ends the recordings, and writes them to {@code NAME-NODE.jfr}. */
+    public void stopRecording(String name, Path directory)
+            throws IOException, InterruptedException {
+        for (int node = 0; node < NODES; node++) {
+            Path file = directory.resolve(name + "-" + node + ".jfr").toAbsolutePath();
+            jcmd(pids().get(node), "JFR.stop", name, "filename=" + file);
+        }
+    }
+
+    private static void jcmd(long pid, String command, String recording, String option)
+            throws IOException, InterruptedException {
+        String tool = Commands.jdkTool("jcmd");
+        Commands.run(
+                new ProcessBuilder(tool, Long.toString(pid), command, "name=" + recording, option));
+    }
+}

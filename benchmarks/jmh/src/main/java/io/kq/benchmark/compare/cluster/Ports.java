@@ -1,0 +1,66 @@
+package io.kq.benchmark.compare.cluster;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The consecutive loopback ports of one cluster. */
+public record Ports(int first) {
+
+    private static final int COUNT = Cluster.NODES * Use.values().length;
+
+    /** What a port is for. Kafka needs only the first three. */
+    public enum Use {
+        PLAINTEXT(0),
+        TLS(1),
+        QUORUM(2),
+        NODE(3),
+        ADMIN(4);
+
+        private final int index;
+
+        Use(int index) {
+            this.index = index;
+        }
+    }
+
+    /** Below Linux's ephemeral range, so that no client takes the port of a killed node. */
+    static Ports free() throws IOException {
+        for (int attempt = 0; attempt < 100; attempt++) {
+            int first = 10_000 + COUNT * ThreadLocalRandom.current().nextInt(600);
+            if (IntStream.range(first, first + COUNT).allMatch(Ports::isFree)) {
+                return new Ports(first);
+            }
+        }
+        throw new IOException("There are no " + COUNT + " consecutive free ports.");
+    }
+
+    private static boolean isFree(int port) {
+        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            return socket.isBound();
+        } catch (IOException taken) {
+            return false;
+        }
+    }
+
+    String address(int node, Use use) {
+        return "127.0.0.1:" + (first + use.index * Cluster.NODES + node);
+    }
+
+    /** Of all nodes, as a bootstrap list. */
+    String addresses(Use use) {
+        return IntStream.range(0, Cluster.NODES)
+                .mapToObj(node -> address(node, use))
+                .collect(Collectors.joining(","));
+    }
+
+    /** Of all nodes, each as {@code id@address}. */
+    String voters(Use use) {
+        return IntStream.range(0, Cluster.NODES)
+                .mapToObj(node -> node + "@" + address(node, use))
+                .collect(Collectors.joining(","));
+    }
+}

@@ -1,0 +1,83 @@
+package io.kq.benchmark.compare.cluster;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads Linux's /proc. */
+public final class Proc {
+
+    private Proc() {}
+
+    /** A part of some CPU time, in clock ticks. */
+    public record Share(long part, long total) {
+
+        public double percentSince(Share earlier) {
+            return 100.0 * Math.max(0, part - earlier.part) / Math.max(1, total - earlier.total);
+        }
+    }
+
+    /** The part of the machine's CPU time that the hypervisor has taken. */
+    public static Share steal() throws IOException {
+        String all = Files.readAllLines(Path.of("/proc/stat")).get(0);
+        long[] ticks =
+                Arrays.stream(all.split(" +"))
+                        .skip(1)
+                        .limit(8)
+                        .mapToLong(Long::parseLong)
+                        .toArray();
+        return new Share(ticks[7], Arrays.stream(ticks).sum());
+    }
+
+    /** The part of these JVMs' CPU time that their JIT compilers have used. */
+    public static Share compilers(List<Long> pids) throws IOException {
+        long compilers = 0;
+        long total = 0;
+        for (long pid : pids) {
+            Path process = Path.of("/proc", Long.toString(pid));
+            total += ticks(Files.readString(process.resolve("stat")));
+            try (DirectoryStream<Path> threads =
+                    Files.newDirectoryStream(process.resolve("task"))) {
+                for (Path thread : threads) {
+                    compilers += compilerTicks(thread);
+                }
+            }
+        }
+        return new Share(compilers, total);
+    }
+
+    private static long compilerTicks(Path thread) {
+        try {
+            String stat = Files.readString(thread.resolve("stat"));
+            return stat.contains(" CompilerThre) ") ? ticks(stat) : 0;
+        } catch (IOException threadEnded) {
+            return 0;
+        }
+    }
+
+    /** utime plus stime, the 12th and 13th field after the name. */
+    private static long ticks(String stat) {
+        String[] fields = stat.substring(stat.lastIndexOf(") ") + 2).split(" ", -1);
+        return Long.parseLong(fields[11]) + Long.parseLong(fields[12]);
+    }
+
+    public static double residentMebibytes(long pid) throws IOException {
+        return mebibytes(Path.of("/proc", Long.toString(pid), "status"), "VmRSS");
+    }
+
+    static double mebibytes(Path file, String name) throws IOException {
+        return Long.parseLong(field(file, name).orElseThrow().replace(" kB", "")) / 1024.0;
+    }
+
+    /** The value of the first line of the form {@code name: value}. */
+    static Optional<String> field(Path file, String name) throws IOException {
+        return Files.readAllLines(file).stream()
+                .filter(line -> line.startsWith(name))
+                .map(line -> line.substring(line.indexOf(':') + 1).strip())
+                .findFirst();
+    }
+}

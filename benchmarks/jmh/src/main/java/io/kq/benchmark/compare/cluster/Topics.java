@@ -1,0 +1,198 @@
+package io.kq.benchmark.compare.cluster;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+
+/**
+ * The topics of a cluster, managed with Kafka's admin client. All have three replicas and {@code
+ * min.insync.replicas=2}. Methods wait until they succeed or the thread is interrupted.
+ */
+public final class Topics {
+
+    private static final long RETRY_MILLIS = 20;
+
+    private final Admin admin;
+    private final List<Path> dataDirectories;
+    private final List<String> existing = new ArrayList<>();
+
+    /** Deleted, but their files may still exist. */
+    private final List<String> deleted = new ArrayList<>();
+
+    private int nameCount;
+
+    Topics(String bootstrap, List<Path> dataDirectories) {
+        this.admin =
+                Admin.create(Map.of("bootstrap.servers", bootstrap, "request.timeout.ms", 10_000));
+        this.dataDirectories = dataDirectories;
+    }
+
+    /** A name for a topic or group that this cluster has not seen. */
+    public String newName() {
+        return "compare-" + ++nameCount + "x";
+    }
+
+    /**
+     * Creates a topic, and returns its name once all replicas are in sync.
+     *
+     * @param firstLeader leads partition 0; the other partitions go to the nodes in turn
+     */
+    public String create(int partitions, int firstLeader) throws InterruptedException {
+        String topic = newName();
+        Map<Integer, List<Integer>> replicas = new HashMap<>();
+        for (int partition = 0; partition < partitions; partition++) {
+            int leader = firstLeader + partition;
+            replicas.put(
+                    partition,
+                    IntStream.range(leader, leader + Cluster.NODES)
+                            .mapToObj(node -> node % Cluster.NODES)
+                            .toList());
+        }
+        NewTopic request =
+                new NewTopic(topic, replicas).configs(Map.of("min.insync.replicas", "2"));
+        existing.add(topic);
+        change(() -> admin.createTopics(List.of(request)).all().get(), TopicExistsException.class);
+        awaitInSync(topic);
+        recordCount(topic); // Every leader serves its partition.
+        return topic;
+    }
+
+    /** Waits until all nodes are registered as brokers. */
+    public void awaitBrokers() throws InterruptedException {
+        while (call(() -> admin.describeCluster().nodes().get()).size() < Cluster.NODES) {
+            Thread.sleep(RETRY_MILLIS);
+        }
+    }
+
+    /** Waits until every node is in the ISR of every partition. */
+    public void awaitInSync(String topic) throws InterruptedException {
+        while (!partitions(topic).stream().allMatch(one -> one.isr().size() == Cluster.NODES)) {
+            Thread.sleep(RETRY_MILLIS);
+        }
+    }
+
+    /** The id of the node that leads partition 0. */
+    public int leader(String topic) throws InterruptedException {
+        return partitions(topic).get(0).leader().id();
+    }
+
+    private List<TopicPartitionInfo> partitions(String topic) throws InterruptedException {
+        var described = call(() -> admin.describeTopics(List.of(topic)).allTopicNames().get());
+        return described.values().iterator().next().partitions();
+    }
+
+    /** The sum of the topic's high watermarks. */
+    public long recordCount(String topic) throws InterruptedException {
+        Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
+        for (TopicPartitionInfo partition : partitions(topic)) {
+            ends.put(new TopicPartition(topic, partition.partition()), OffsetSpec.latest());
+        }
+        return call(() -> admin.listOffsets(ends).all().get()).values().stream()
+                .mapToLong(end -> end.offset())
+                .sum();
+    }
+
+    public int activeController() throws InterruptedException {
+        return call(() -> admin.describeMetadataQuorum().quorumInfo().get()).leaderId();
+    }
+
+    /** The name of a new share group that starts at the first record. */
+    public String newShareGroup() throws InterruptedException {
+        ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, newName());
+        ConfigEntry earliest = new ConfigEntry("share.auto.offset.reset", "earliest");
+        List<AlterConfigOp> changes =
+                List.of(new AlterConfigOp(earliest, AlterConfigOp.OpType.SET));
+        call(() -> admin.incrementalAlterConfigs(Map.of(group, changes)).all().get());
+        return group.name();
+    }
+
+    public boolean exists(String topic) {
+        return existing.contains(topic);
+    }
+
+    /** Deletes the topics that {@link #create} has created, except for {@code kept}. */
+    public void deleteAllBut(Optional<String> kept) throws InterruptedException {
+        for (String topic : List.copyOf(existing)) {
+            if (!kept.equals(Optional.of(topic))) {
+                change(
+                        () -> admin.deleteTopics(List.of(topic)).all().get(),
+                        UnknownTopicOrPartitionException.class);
+                existing.remove(topic);
+                deleted.add(topic);
+            }
+        }
+    }
+
+    /** Waits up to ten seconds for the nodes to remove the files of deleted topics. */
+    public void awaitRemoval() throws InterruptedException {
+        for (int i = 0; i < 200 && dataDirectories.stream().anyMatch(this::hasDeleted); i++) {
+            Thread.sleep(50);
+        }
+        deleted.clear();
+    }
+
+    /** Kafka names a directory after its topic. kq uses the id, and renames it for deletion. */
+    private boolean hasDeleted(Path directory) {
+        try (Stream<Path> files = Files.walk(directory, 2)) {
+            return files.map(Path::toString)
+                    .anyMatch(
+                            file ->
+                                    file.endsWith(".deleted")
+                                            || deleted.stream().anyMatch(file::contains));
+        } catch (IOException | UncheckedIOException removedMeanwhile) {
+            return true;
+        }
+    }
+
+    /** {@code alreadyDone} is the error of a retry whose first attempt took effect. */
+    private static void change(Callable<?> request, Class<?> alreadyDone)
+            throws InterruptedException {
+        call(
+                () -> {
+                    try {
+                        request.call();
+                    } catch (ExecutionException e) {
+                        if (!alreadyDone.isInstance(e.getCause())) {
+                            throw e;
+                        }
+                    }
+                    return true;
+                });
+    }
+
+    private static <T> T call(Callable<T> request) throws InterruptedException {
+        while (true) {
+            try {
+                return request.call();
+            } catch (InterruptedException e) {
+                throw e;
+            } catch (Exception e) {
+                if (!(e.getCause() instanceof RetriableException)) {
+                    throw new IllegalStateException(e);
+                }
+            }
+            Thread.sleep(RETRY_MILLIS);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.kq.benchmark.compare.load;
+
+import io.kq.benchmark.compare.client.Acks;
+import io.kq.benchmark.compare.client.Batching;
+import io.kq.benchmark.compare.client.Client;
+import io.kq.benchmark.compare.cluster.Cluster;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** A topic that is filled once per cluster, and then read by the rounds of several workloads. */
+public final class Backlog {
+
+    /** More than kq serves without verifying it. */
+    private static final int NEWER_MEBIBYTES = 300;
+
+    /** A kernel may drop pages that have been idle for longer. */
+    private static final Duration IDLE_MAX = Duration.ofSeconds(25);
+
+    private final Payloads payloads;
+    private final Batching batching;
+    private final int partitions;
+    private final int recordsPerSecond;
+    private final Map<Cluster, Filled> filled = new HashMap<>();
+
+    private record Filled(String topic, long usedNanos) {}
+
+    /**
+     * A backlog that no cluster has yet.
+     *
+     * @param recordsPerSecond its size for each second of a round's length
+     */
+    public Backlog(Payloads payloads, Batching batching, int partitions, int recordsPerSecond) {
+        this.payloads = payloads;
+        this.batching = batching;
+        this.partitions = partitions;
+        this.recordsPerSecond = recordsPerSecond;
+    }
+
+    /** Empty if the cluster does not have it. */
+    public Optional<String> topicIn(Cluster cluster) {
+        return Optional.ofNullable(filled.get(cluster))
+                .map(Filled::topic)
+                .filter(cluster.topics()::exists);
+    }
+
+    /** Fills the topic unless it exists, makes sure that it is cached, and returns its name. */
+    public String prepare(Round round) throws InterruptedException {
+        Filled known = filled.get(round.cluster());
+        String topic;
+        if (known == null || !round.topics().exists(known.topic())) {
+            topic = fill(round, payloads, batching, partitions, recordCount(round));
+            // A backlog is older than the tail of the log, for which kq has a faster path.
+            fill(round, Payloads.random(1 << 10), Batching.LARGE, 3, NEWER_MEBIBYTES << 10);
+        } else {
+            topic = known.topic();
+            if (System.nanoTime() - known.usedNanos() > IDLE_MAX.toNanos()) {
+                try (Client.Reader reader = round.kafkaClient().reader(topic)) {
+                    new Progress(partitions).readUntil(recordCount(round), reader);
+                }
+            }
+        }
+        filled.put(round.cluster(), new Filled(topic, System.nanoTime()));
+        return topic;
+    }
+
+    /** Returns the name of a new topic whose partitions are equally long. */
+    static String fill(
+            Round round, Payloads payloads, Batching batching, int partitions, long recordCount)
+            throws InterruptedException {
+        String topic = round.topics().create(partitions, 0);
+        Acks acks = new Acks();
+        try (Client.Writer writer = round.kafkaClient().writer(topic, batching, acks)) {
+            for (long i = 0; i < recordCount; i++) {
+                writer.send((int) (i % partitions), null, payloads.value(i));
+            }
+        }
+        acks.verify();
+        Checks.equal("records in the log", recordCount, round.topics().recordCount(topic));
+        return topic;
+    }
+
+    long recordCount(Round round) {
+        return recordsPerSecond * round.length().toSeconds();
+    }
+
+    int partitions() {
+        return partitions;
+    }
+
+    double recordBytes() {
+        return payloads.meanValueBytes();
+    }
+}

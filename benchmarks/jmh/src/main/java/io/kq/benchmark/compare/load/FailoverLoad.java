@@ -1,0 +1,106 @@
+package io.kq.benchmark.compare.load;
+
+import io.kq.benchmark.compare.client.Acks;
+import io.kq.benchmark.compare.client.Batching;
+import io.kq.benchmark.compare.client.Client;
+import io.kq.benchmark.compare.cluster.Cluster;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Kills the leader of a partition that gets 200 records a second, and restarts it once writes have
+ * resumed. Figures, in seconds: {@code gap}, the longest time without an acknowledgement from the
+ * kill on, and {@code restart}, from starting the process until it is back in the ISR.
+ *
+ * @param controller whether the leader is also the active controller
+ */
+public record FailoverLoad(boolean controller) implements Load {
+
+    private static final int PER_SECOND = 200;
+    private static final int VALUE_BYTES = 100;
+
+    @Override
+    public Map<String, Double> run(Round round) throws Exception {
+        Cluster cluster = round.cluster();
+        int victim = (round.topics().activeController() + (controller ? 0 : 1)) % Cluster.NODES;
+        String topic = round.topics().create(1, victim);
+        Gap gap = new Gap();
+        Acks acks = new Acks(gap::acknowledged);
+        AtomicLong sent = new AtomicLong();
+        try (Client.Writer writer = round.client(false).writer(topic, Batching.DEFAULT, acks);
+                Workers sender = Workers.start(1, (workers, i) -> send(writer, sent, workers))) {
+            await(acks, 2 * PER_SECOND);
+            Checks.equal("leader", victim, round.topics().leader(topic));
+            if ((round.topics().activeController() == victim) != controller) {
+                throw new IllegalStateException("The active controller changed before the kill.");
+            }
+            gap.start();
+            cluster.kill(victim);
+            // The later ones of these records are sent when the process has certainly ended.
+            await(acks, sent.get() + PER_SECOND / 2);
+            sender.join();
+        }
+        acks.verify();
+        readBack(round, topic, sent.get());
+
+        long startNanos = System.nanoTime();
+        cluster.startNodes();
+        round.topics().awaitInSync(topic);
+        return Map.of("gap", gap.seconds(), "restart", (System.nanoTime() - startNanos) / 1e9);
+    }
+
+    private static void send(Client.Writer writer, AtomicLong sent, Workers workers) {
+        Pace pace = new Pace(PER_SECOND);
+        while (workers.isRunning()) {
+            pace.next();
+            long number = sent.getAndIncrement();
+            writer.send(0, null, ByteBuffer.allocate(VALUE_BYTES).putLong(number).array());
+        }
+    }
+
+    private static void await(Acks acks, long count) throws InterruptedException {
+        while (acks.count() < count) {
+            acks.verify();
+            Thread.sleep(10);
+        }
+    }
+
+    /** Every record must be at the offset that equals its number. */
+    private static void readBack(Round round, String topic, long count)
+            throws InterruptedException {
+        Checks.equal("records in the log", count, round.topics().recordCount(topic));
+        Progress progress = new Progress(1);
+        try (Client.Reader reader = round.kafkaClient().reader(topic)) {
+            while (progress.count() < count) {
+                reader.poll(
+                        Round.POLL,
+                        (partition, offset, value) -> {
+                            Checks.equal("record", offset, ByteBuffer.wrap(value).getLong());
+                            progress.visit(partition, offset, value);
+                        });
+            }
+        }
+    }
+
+    /** The longest time between two acknowledgements. Any thread. */
+    private static final class Gap {
+
+        private long lastNanos = System.nanoTime();
+        private long longestNanos;
+
+        synchronized void start() {
+            longestNanos = 0;
+        }
+
+        synchronized void acknowledged() {
+            long nowNanos = System.nanoTime();
+            longestNanos = Math.max(longestNanos, nowNanos - lastNanos);
+            lastNanos = nowNanos;
+        }
+
+        synchronized double seconds() {
+            return longestNanos / 1e9;
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package io.kq.benchmark.compare.report;
+
+import java.util.Locale;
+
+/** One figure of one measured round. */
+public record Sample(String workload, String figure, Contender contender, double value) {
+
+    /** The figure for the JIT compilers' percentage of the brokers' CPU time. */
+    public static final String JIT = "jit";
+
+    /** The figure for the percentage of the machine's CPU time that the hypervisor took. */
+    public static final String STEAL = "steal";
+
+    static Sample parse(String line) {
+        String[] fields = line.split("\t", -1);
+        if (fields.length != 4) {
+            throw new IllegalArgumentException("A sample must have four fields: " + line);
+        }
+        return new Sample(
+                fields[0], fields[1], Contender.valueOf(fields[2]), Double.parseDouble(fields[3]));
+    }
+
+    String line() {
+        return String.format(Locale.ROOT, "%s\t%s\t%s\t%.4f", workload, figure, contender, value);
+    }
+}

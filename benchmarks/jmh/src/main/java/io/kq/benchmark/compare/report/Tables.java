@@ -1,0 +1,105 @@
+package io.kq.benchmark.compare.report;
+
+import static io.kq.benchmark.compare.report.Contender.KQ;
+import static io.kq.benchmark.compare.report.Contender.KQ_CLIENT;
+import static io.kq.benchmark.compare.report.Contender.REFERENCE;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Markdown tables of results. */
+public final class Tables {
+
+    private static final String ABSENT = "-";
+
+    private Tables() {}
+
+    /**
+     * All rows that have samples, followed by the conditions of their runs.
+     *
+     * @param reference the name of what kq is compared with
+     */
+    public static String full(List<Row> rows, Results results, String reference) {
+        List<String> lines = new ArrayList<>();
+        String jitHeading = "JIT (%): " + reference + ", kq";
+        lines.add(
+                line("Workload", reference, "kq", "Ratio", "Ahead", "kq, own client", jitHeading));
+        lines.add("|---|--:|--:|--:|---|--:|--:|");
+        for (Outcome outcome : results.outcomes(rows)) {
+            lines.add(
+                    line(
+                            outcome.row().title(),
+                            outcome.of(REFERENCE).map(Summary::withRange).orElse(ABSENT),
+                            outcome.of(KQ).map(Summary::withRange).orElse(ABSENT),
+                            ratio(outcome),
+                            ahead(outcome, reference),
+                            outcome.of(KQ_CLIENT).map(Summary::withRange).orElse(ABSENT),
+                            percent(outcome.jit(REFERENCE)) + ", " + percent(outcome.jit(KQ))));
+        }
+        return String.join("\n", lines) + "\n\n" + runs(results);
+    }
+
+    /** The medians of the README's rows, and of every row in which kq is behind. */
+    static String headline(List<Row> rows, Results results) {
+        List<String> lines = new ArrayList<>();
+        lines.add(line("Workload", "Kafka", "kq", "Ratio", "Ahead"));
+        lines.add("|---|--:|--:|--:|---|");
+        for (Outcome outcome : results.outcomes(rows)) {
+            if (outcome.row().inReadme() || outcome.isBehind()) {
+                lines.add(
+                        line(
+                                outcome.row().title(),
+                                median(outcome.of(REFERENCE)),
+                                median(outcome.of(KQ)),
+                                ratio(outcome),
+                                ahead(outcome, "Kafka")));
+            }
+        }
+        String conditions = String.join(" ", results.runs().keySet());
+        return String.join("\n", lines) + "\n\n" + conditions + "\n";
+    }
+
+    private static String runs(Results results) {
+        StringBuilder text = new StringBuilder();
+        var runs = results.runs();
+        runs.forEach(
+                (conditions, workloads) -> {
+                    if (runs.size() > 1) {
+                        text.append("- `").append(String.join("`, `", workloads)).append("`: ");
+                    }
+                    double steal = results.highestSteal(workloads);
+                    text.append(conditions)
+                            .append(
+                                    String.format(
+                                            Locale.ROOT, " CPU steal: at most %.1f%%.", steal))
+                            .append('\n');
+                });
+        return text.toString();
+    }
+
+    private static String ahead(Outcome outcome, String reference) {
+        if (outcome.ratio(KQ).isEmpty()) {
+            return ABSENT;
+        }
+        String leader = outcome.isBehind() ? "**" + reference + "**" : "kq";
+        return outcome.rangesOverlap() ? leader + ", ranges overlap" : leader;
+    }
+
+    private static String ratio(Outcome outcome) {
+        return outcome.ratio(KQ).map(ratio -> Summary.format(ratio) + "x").orElse(ABSENT);
+    }
+
+    private static String median(Optional<Summary> summary) {
+        return summary.map(one -> Summary.format(one.median())).orElse(ABSENT);
+    }
+
+    private static String percent(Optional<Summary> summary) {
+        return summary.map(one -> Long.toString(Math.round(one.median()))).orElse(ABSENT);
+    }
+
+    private static String line(String... cells) {
+        return "| " + String.join(" | ", cells) + " |";
+    }
+}

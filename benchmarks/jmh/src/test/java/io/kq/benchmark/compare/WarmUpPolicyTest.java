@@ -1,0 +1,37 @@
+package io.kq.benchmark.compare;
+
+import static io.kq.benchmark.compare.report.Row.Unit.MILLISECONDS;
+import static io.kq.benchmark.compare.report.Row.Unit.PER_SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class WarmUpPolicyTest {
+
+    @Test
+    void warmUpEndsAfterTwoRoundsWithoutGain() {
+        assertThat(WarmUpPolicy.isWarm(List.of(100.0, 100.0), PER_SECOND, 0)).isFalse();
+        assertThat(WarmUpPolicy.isWarm(List.of(100.0, 110.0, 90.0), PER_SECOND, 0)).isFalse();
+        assertThat(WarmUpPolicy.isWarm(List.of(100.0, 102.0, 90.0), PER_SECOND, 0)).isTrue();
+        assertThat(WarmUpPolicy.isWarm(List.of(100.0, 102.0, 90.0), MILLISECONDS, 0)).isFalse();
+    }
+
+    @Test
+    void warmUpContinuesWhileTheCompilersAreBusy() {
+        assertThat(WarmUpPolicy.isWarm(List.of(100.0, 100.0, 100.0), PER_SECOND, 30)).isFalse();
+    }
+
+    @Test
+    void warmUpsShareTheTimeThatMeasuredRoundsLeave() {
+        // Two contenders, three rounds, and six seconds for each: 36 s per workload.
+        Workload light = Workload.of("light", round -> Map.of());
+        List<Workload> both = List.of(light.warmUpWeight(3), light);
+        Options defaults = new Options(List.of());
+
+        assertThat(WarmUpPolicy.allowance(both, Duration.ofSeconds(112), defaults)).hasSeconds(30);
+        assertThat(WarmUpPolicy.allowance(both, Duration.ofSeconds(60), defaults)).isZero();
+    }
+}
