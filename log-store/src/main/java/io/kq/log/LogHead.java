@@ -1,6 +1,9 @@
 package io.kq.log;
 
 import io.kq.log.io.StorageFaultException;
+import io.kq.log.layout.PartitionCheckpoint;
+import io.kq.log.producer.ProducerSnapshot;
+import io.kq.log.producer.ProducerTable;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.log.segment.LogContents;
 import io.kq.log.segment.LogTail;
@@ -53,6 +56,36 @@ final class LogHead {
     long retain(RetentionPolicy policy, long upperBound, long nowMillis) {
         exclusively(() -> deleteOldest(policy, upperBound, nowMillis));
         return contents.logStartOffset();
+    }
+
+    /** {@link PartitionLog#beginAt}, and {@link LogTiering#beginAt} if the producers are known. */
+    void beginAt(long startOffset, Optional<ProducerSnapshot> producers) {
+        ProducerTable table =
+                ProducerTable.from(producers.orElse(ProducerSnapshot.unknownAt(startOffset)));
+        try {
+            syncer.exclusively(
+                    () ->
+                            writer.beginAt(
+                                    startOffset, table, () -> writeBegin(startOffset, producers)));
+        } catch (IOException e) {
+            throw services.disk().failed(StorageFaultException.of("begin", directory, e));
+        }
+    }
+
+    private void writeBegin(long startOffset, Optional<ProducerSnapshot> producers)
+            throws IOException {
+        if (producers.isPresent()) {
+            syncer.keep(producers.get());
+        }
+        PartitionCheckpoint before = syncer.checkpoint();
+        syncer.beginsAt(startOffset);
+        try {
+            checkpointing.write();
+        } catch (IOException e) {
+            syncer.beginsWhere(before);
+            throw e;
+        }
+        syncer.reached(startOffset);
     }
 
     /** {@link PartitionLog#deleteRecords} */

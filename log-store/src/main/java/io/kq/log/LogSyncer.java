@@ -326,6 +326,16 @@ final class LogSyncer {
                 .map(snapshot -> ProducerTable.from(snapshot).rememberedBatches());
     }
 
+    /** The producers at a segment's start; empty if they were not kept. Any thread. */
+    Optional<ProducerSnapshot> producersAt(long segmentBaseOffset) throws IOException {
+        return snapshots.read(segmentBaseOffset);
+    }
+
+    /** Saves the producers with which an empty log begins. The caller holds off syncs. */
+    void keep(ProducerSnapshot producers) throws IOException {
+        snapshots.write(producers);
+    }
+
     /** The transactions at a segment's start; empty if they were not kept. Any thread. */
     Optional<TransactionSnapshot> transactionsAt(long segmentBaseOffset) throws IOException {
         return snapshots.read(segmentBaseOffset).map(ProducerSnapshot::transactions);

@@ -224,7 +224,7 @@ final class LogWriter {
      *
      * @param writtenDown makes the new start durable, so that no crash finds it without its segment
      */
-    void beginAt(long offset, LogSyncer.Work writtenDown) throws IOException {
+    void beginAt(long offset, ProducerTable known, LogSyncer.Work writtenDown) throws IOException {
         lock.lock();
         try {
             requireOpen();
@@ -234,8 +234,7 @@ final class LogWriter {
             contents.segments(SegmentList.empty());
             contents.tail(LogTail.empty(offset));
             contents.logStartOffset(offset);
-            producers.replace(new ProducerTable());
-            producers.table().mayHaveForgotten();
+            producers.replace(known);
         } finally {
             lock.unlock();
         }

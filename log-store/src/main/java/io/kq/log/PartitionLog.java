@@ -25,7 +25,7 @@ public interface PartitionLog {
 
     TopicIdPartition partition();
 
-    /** Offset of the first record that still exists. */
+    /** Offset of the first record that still exists here. A remote tier may have earlier ones. */
     long logStartOffset();
 
     /** Offset that the next record gets (exclusive end). */
@@ -68,6 +68,9 @@ public interface PartitionLog {
 
     /** Which history of the partition it belongs to. */
     LogHistory history();
+
+    /** What tiered storage needs of it. */
+    LogTiering tiering();
 
     /** Validates and rewrites batches by the current settings, before they are appended. */
     BatchValidator validator();

@@ -61,6 +61,7 @@ final class ReplicaLog implements PartitionLog {
     private final FlushSchedule flushSchedule;
     private final LogHead head;
     private final LogHistory history;
+    private final LogTiering tiering;
     private final LogCompactor compactor;
     private final ReplicaTransactions transactions;
 
@@ -128,6 +129,9 @@ final class ReplicaLog implements PartitionLog {
         SegmentChoice choice = new SegmentChoice(contents, reader, reads, index);
         this.head =
                 new LogHead(directory, services, contents, choice, writer, syncer, checkpointing);
+        this.tiering =
+                new ReplicaTiering(
+                        contents, reads, choice, writer.producers(), syncer, head, services);
         this.compactor =
                 new LogCompactor(directory, services, transactions, choice, syncer, checkpointing);
         if (!recovered.report().clean()) {
@@ -197,6 +201,11 @@ final class ReplicaLog implements PartitionLog {
     @Override
     public LogHistory history() {
         return history;
+    }
+
+    @Override
+    public LogTiering tiering() {
+        return tiering;
     }
 
     @Override
@@ -289,23 +298,7 @@ final class ReplicaLog implements PartitionLog {
 
     @Override
     public void beginAt(long startOffset) {
-        try {
-            syncer.exclusively(() -> writer.beginAt(startOffset, () -> writeBegin(startOffset)));
-        } catch (IOException e) {
-            throw services.disk().failed(StorageFaultException.of("begin", directory, e));
-        }
-    }
-
-    private void writeBegin(long startOffset) throws IOException {
-        PartitionCheckpoint before = syncer.checkpoint();
-        syncer.beginsAt(startOffset);
-        try {
-            checkpointing.write();
-        } catch (IOException e) {
-            syncer.beginsWhere(before);
-            throw e;
-        }
-        syncer.reached(startOffset);
+        head.beginAt(startOffset, Optional.empty());
     }
 
     @Override

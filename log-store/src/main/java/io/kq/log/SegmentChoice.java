@@ -68,6 +68,37 @@ final class SegmentChoice {
     }
 
     /**
+     * The present segments, for a policy that is applied elsewhere.
+     *
+     * @param byArrival no segment is younger than its file
+     */
+    List<SegmentFacts> facts(boolean byArrival) {
+        long logEndOffset = contents.tail().endOffset();
+        SegmentList segments = contents.segments();
+        List<SegmentFacts> facts = new ArrayList<>();
+        for (int i = 0; i < segments.all().size(); i++) {
+            int at = i;
+            facts.add(
+                    new SegmentFacts(
+                            segments.endOffset(i, logEndOffset),
+                            segments.all().get(i).sizeBytes(),
+                            () ->
+                                    reads.looking(
+                                            damages -> readTimestamp(segments, at, byArrival))));
+        }
+        return facts;
+    }
+
+    private long readTimestamp(SegmentList segments, int at, boolean byArrival) throws IOException {
+        long newest = reader.newestTimestamp(segments, at, index);
+        if (newest >= 0 && !byArrival) {
+            return newest;
+        }
+        long written = Files.getLastModifiedTime(segments.all().get(at).path()).toMillis();
+        return newest >= 0 ? Math.min(newest, written) : written;
+    }
+
+    /**
      * What the policy has compacted now.
      *
      * @param upperBound no segment is looked at that ends after it
@@ -120,10 +151,7 @@ final class SegmentChoice {
     /** By its records; where they have no timestamps, by when the file was last written. */
     private long newestTimestamp(SegmentList segments, int at) {
         try {
-            long newest = reader.newestTimestamp(segments, at, index);
-            return newest >= 0
-                    ? newest
-                    : Files.getLastModifiedTime(segments.all().get(at).path()).toMillis();
+            return readTimestamp(segments, at, /* byArrival= */ false);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,6 +1,5 @@
 package io.kq.broker.partition;
 
-import io.kq.broker.compaction.CompactedPartition;
 import io.kq.broker.partition.core.follower.FollowedLeader;
 import io.kq.broker.partition.core.follower.LogEnds;
 import io.kq.broker.partition.core.leader.IsrView;
@@ -11,7 +10,6 @@ import io.kq.broker.partition.core.memory.ReplicaMemory;
 import io.kq.broker.partition.core.role.ReplicaState;
 import io.kq.broker.partition.core.role.RoleChange;
 import io.kq.broker.partition.core.role.RoleChange.Activity;
-import io.kq.broker.partition.follower.FailedReplica;
 import io.kq.broker.partition.follower.FollowerFiles;
 import io.kq.broker.partition.follower.LeaderLinks;
 import io.kq.broker.partition.follower.PartitionFollower;
@@ -20,13 +18,10 @@ import io.kq.log.DisplacedRecords;
 import io.kq.log.LogConfig;
 import io.kq.log.LogConfig.Flush;
 import io.kq.log.PartitionLog;
-import io.kq.log.compaction.CompactionPolicy;
-import io.kq.log.retention.RetentionPolicy;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
-import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.history.History;
 import io.kq.runtime.Clock;
@@ -64,6 +59,8 @@ final class HostedPartition {
     private volatile ReplicaState carried;
 
     private final LeaderPreparation preparation;
+    private final PartitionTier tier;
+    private final TierAlignment alignment;
 
     private volatile int leaderEpoch = -1;
 
@@ -72,7 +69,7 @@ final class HostedPartition {
 
     private volatile boolean failed;
     private boolean beganAnew;
-    private @Nullable FailedReplica report;
+    private final FailureReport report;
 
     private volatile @Nullable PartitionLeader leader;
     private volatile RejectedException unavailable;
@@ -97,12 +94,16 @@ final class HostedPartition {
             TopicPartition name,
             Surroundings around,
             CompletableFuture<?> files,
-            ReplicaMemory memory) {
+            ReplicaMemory memory,
+            PartitionTier tier) {
         this.carried = ReplicaState.of(memory);
         this.name = name;
         this.around = around;
         this.files = files;
         this.preparation = new LeaderPreparation(name, around.timers(), around.proposals());
+        this.tier = tier;
+        this.report = new FailureReport(name, around.leaders(), around.timers());
+        this.alignment = new TierAlignment(name, tier, around.timers(), this::restarted);
         this.unavailable = notReady("is opening its log of ");
     }
 
@@ -123,6 +124,22 @@ final class HostedPartition {
     void setLeaderEpoch(int epoch) {
         leaderEpoch = epoch;
         preparation.setLeaderEpoch(epoch);
+        alignment.setLeaderEpoch(epoch);
+    }
+
+    PartitionTier tier() {
+        return tier;
+    }
+
+    /** Whether its log is being truncated or replaced. Any thread. */
+    boolean isChangingLog() {
+        PartitionFollower following = follower;
+        return alignment.isRestarting() || (following != null && following.isCutting());
+    }
+
+    private void restarted(PartitionLog begun) {
+        log = begun;
+        carried = carried.withoutLog();
     }
 
     /** The leader, if this node leads now. Any thread. */
@@ -158,7 +175,7 @@ final class HostedPartition {
     void opened(PartitionLog opened, LogConfig config) {
         log = opened;
         failed = false;
-        endReport();
+        report.end();
         flush = config.flush();
         compacted = config.compacted();
         unavailable = notReady("is becoming the leader of ");
@@ -215,23 +232,9 @@ final class HostedPartition {
         return log().isPresent() ? ReplicaCondition.OPEN : ReplicaCondition.OPENING;
     }
 
-    /** Tells a leader that counts on this replica that it should not. */
-    void report(FollowedLeader whom, TopicIdPartition id) {
-        FailedReplica telling = report;
-        if (telling == null) {
-            telling = new FailedReplica(name, id, around.leaders(), around.timers());
-            report = telling;
-        }
-        telling.report(whom);
-    }
-
-    /** There is nobody who counts on it. */
-    void endReport() {
-        FailedReplica telling = report;
-        if (telling != null) {
-            report = null;
-            telling.close();
-        }
+    /** Tells a leader that counts on this replica that its log cannot be had. */
+    FailureReport failureReport() {
+        return report;
     }
 
     /**
@@ -246,7 +249,7 @@ final class HostedPartition {
         beganAnew = true;
         carried = carried.withoutLog();
         failed = false;
-        endReport();
+        report.end();
         unavailable = notReady("is opening its log of ");
         return true;
     }
@@ -263,8 +266,7 @@ final class HostedPartition {
         opened.damage()
                 .ifPresent(
                         damage -> {
-                            PartitionFollower following = follower;
-                            if (following == null || !following.isCutting()) {
+                            if (!isChangingLog()) {
                                 close(damage.refusal());
                                 carried = state();
                                 follower = null;
@@ -311,15 +313,10 @@ final class HostedPartition {
             }
             LogEnds ends = PartitionFollower.endsOf(opened);
             carried = carried.resumed(ends, partition.history());
-            Activity activity =
-                    new Activity(
-                            leader == null ? -1 : leader.leaderEpoch(),
-                            follower != null,
-                            preparation.isMarking());
             FollowedLeader whom = RoleChange.leaderToFollow(around.nodeId(), partition);
             RoleChange change =
                     RoleChange.next(
-                            around.nodeId(), partition, activity, carried, ends, metadataVersion);
+                            around.nodeId(), partition, activity(), carried, ends, metadataVersion);
             again =
                     switch (change) {
                         case RESIGN -> {
@@ -333,6 +330,11 @@ final class HostedPartition {
                         }
                         case STOP_FOLLOWING -> stopFollowing(followerOf(opened, roleFiles), whom);
                         case WAIT -> false;
+                        case ALIGN_WITH_TIER -> {
+                            unavailable = notReady("is becoming the leader of ");
+                            alignment.begin(opened, roleFiles);
+                            yield false;
+                        }
                         case SAVE_MARK -> {
                             unavailable = notReady("is becoming the leader of ");
                             carried = carried.triedMark(partition.leaderEpoch());
@@ -354,10 +356,20 @@ final class HostedPartition {
         }
     }
 
+    private Activity activity() {
+        return new Activity(
+                leader == null ? -1 : leader.leaderEpoch(),
+                follower != null,
+                preparation.isMarking() || alignment.isRestarting(),
+                alignment.isNeeded());
+    }
+
     private void lead(PartitionLog opened, PartitionImage partition, IsrView isr) {
         PartitionLeader current = leader;
         if (current == null) {
+            alignment.end();
             current = elected(opened, partition.leaderEpoch(), partition.history(), isr);
+            current.reads().setTier(tier);
             LOGGER.info(
                     "Became leader partition={} leaderEpoch={} logEndOffset={}",
                     name,
@@ -447,31 +459,10 @@ final class HostedPartition {
                 around.timers());
     }
 
-    /**
-     * Deletes what {@code policy} lets go of, when run; where it may block. Empty unless this node
-     * leads: a follower's log starts where its leader's does.
-     */
-    Optional<Runnable> retention(RetentionPolicy policy) {
-        PartitionLeader leading = leader;
-        return leading == null
-                ? Optional.empty()
-                : Optional.of(() -> leading.reads().retain(policy, around.clock().epochMillis()));
-    }
-
-    /**
-     * What a pass of compaction needs to know of it; empty while its log is not open. Any thread.
-     */
-    Optional<CompactedPartition> compacted(CompactionPolicy policy) {
-        return log().map(
-                        open ->
-                                new CompactedPartition(
-                                        name, open, policy, state().watermark().offset()));
-    }
-
     /** The node stops: ends the role. */
     void close(RejectedException reason) {
         resign(reason);
-        endReport();
+        report.end();
         PartitionFollower following = follower;
         if (following != null) {
             following.close();

@@ -6,14 +6,16 @@ import io.kq.broker.partition.core.leader.Refusal;
 import io.kq.log.PartitionLog;
 import io.kq.log.PartitionLog.EpochEnd;
 import io.kq.log.PartitionLog.TimestampAndOffset;
-import io.kq.log.retention.RetentionPolicy;
 import io.kq.log.slice.LogSlice;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.record.RecordBatchHeader;
+import io.kq.protocol.tier.TierPointer;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +50,8 @@ public final class LeaderLog {
      */
     private volatile long firstUnstable = Long.MAX_VALUE;
 
+    private volatile PartitionTier tier;
+
     /** No controller answers: another node may lead, and have more (rule 28). */
     private volatile boolean controllerLost;
 
@@ -73,6 +77,7 @@ public final class LeaderLog {
         this.highWatermark = highWatermark;
         this.startMoved = startMoved;
         this.source = source;
+        this.tier = PartitionTier.none(log.partition());
         publishStable(highWatermark);
     }
 
@@ -108,7 +113,7 @@ public final class LeaderLog {
         long unstable = firstUnstable;
         return unstable >= committedEnd
                 ? committedEnd
-                : Math.min(committedEnd, Math.max(unstable, log.logStartOffset()));
+                : Math.min(committedEnd, Math.max(unstable, logStartOffset()));
     }
 
     private long end(long committedEnd, Isolation isolation) {
@@ -120,7 +125,7 @@ public final class LeaderLog {
         over = reason;
     }
 
-    private void checkLeading() {
+    void checkLeading() {
         RejectedException reason = over;
         if (reason != null) {
             throw reason;
@@ -158,7 +163,7 @@ public final class LeaderLog {
     /** What readers are told beside the data. Meaningless while {@link #readableEnd} is -1. */
     public Watermarks watermarks() {
         long end = readableEnd;
-        return new Watermarks(end, stableEnd(end), log.logStartOffset(), source);
+        return new Watermarks(end, stableEnd(end), logStartOffset(), source);
     }
 
     /**
@@ -170,7 +175,7 @@ public final class LeaderLog {
      */
     public LogSlice read(long offset, int maxBytes) {
         checkOffset(offset);
-        return log.read(offset, Math.max(readableEnd, log.logStartOffset()), maxBytes);
+        return log.read(offset, Math.max(readableEnd, logStartOffset()), maxBytes);
     }
 
     /**
@@ -178,7 +183,7 @@ public final class LeaderLog {
      * known, the high watermark may be lower than one that the previous leader reported.
      */
     public Watermarks committedWatermarks() {
-        long start = log.logStartOffset();
+        long start = logStartOffset();
         long end = Math.max(start, highWatermark);
         return new Watermarks(end, stableEnd(end), start, source);
     }
@@ -238,7 +243,7 @@ public final class LeaderLog {
         if (controllerLost && offset > log.logEndOffset()) {
             throw maybeElsewhere(offset);
         }
-        if (offset < log.logStartOffset() || offset > log.logEndOffset()) {
+        if (offset < logStartOffset() || offset > log.logEndOffset()) {
             // A leader that has resigned may have truncated its log meanwhile.
             checkLeading();
             throw notThere(offset);
@@ -277,7 +282,7 @@ public final class LeaderLog {
             return Optional.empty();
         }
         EpochEnd own = ownEnd(lastEpoch);
-        if (ReaderMatch.partsAt(offset, own.endOffset(), log.logStartOffset()).isEmpty()) {
+        if (ReaderMatch.partsAt(offset, own.endOffset(), localStartOffset()).isEmpty()) {
             return Optional.empty();
         }
         if (controllerLost) {
@@ -356,22 +361,22 @@ public final class LeaderLog {
                 what,
                 true,
                 Map.of(
-                        "log_start", Long.toString(log.logStartOffset()),
-                        "log_end", Long.toString(Math.max(readableEnd, log.logStartOffset()))));
+                        "log_start", Long.toString(logStartOffset()),
+                        "log_end", Long.toString(Math.max(readableEnd, logStartOffset()))));
     }
 
     /** Whether a reader at {@code offset} has something to be told: data, or an error. */
     public boolean hasNews(long offset, Isolation isolation) {
         return over != null
                 || offset < readableEnd(isolation)
-                || offset < log.logStartOffset()
+                || offset < logStartOffset()
                 || offset > log.logEndOffset();
     }
 
     /** The first offset that still exists. */
     public long earliestOffset() {
         checkLeading();
-        return log.logStartOffset();
+        return logStartOffset();
     }
 
     /**
@@ -396,7 +401,7 @@ public final class LeaderLog {
     /** The same before trailing markers, and at least the log start offset. */
     public long recordsEnd(Isolation isolation) {
         long end = latestOffset(isolation);
-        return Math.max(log.logStartOffset(), log.transactions().withoutLastMarkers(end));
+        return Math.max(logStartOffset(), log.transactions().withoutLastMarkers(end));
     }
 
     /** The first committed record that is at least as young. Blocking. */
@@ -413,26 +418,23 @@ public final class LeaderLog {
      * Deletes the records before an offset, for good. Blocking.
      *
      * @param beforeOffset at most the high watermark; -1: that
-     * @return the first offset that still exists
-     * @throws RejectedException NOT_LEADER, OFFSET_NOT_AVAILABLE, OFFSET_OUT_OF_RANGE, and what
-     *     {@link PartitionLog#deleteRecords} refuses
+     * @param locally deletes them on the replicas
+     * @return completes with the log start offset
+     * @throws RejectedException NOT_LEADER, OFFSET_NOT_AVAILABLE, OFFSET_OUT_OF_RANGE
      */
-    long deleteRecords(long beforeOffset) {
+    CompletableFuture<Long> deleteRecords(
+            long beforeOffset, LongFunction<CompletableFuture<Long>> locally) {
         long end = latestOffset();
         if (beforeOffset < -1 || beforeOffset > end) {
             throw notThere(beforeOffset);
         }
-        long start = log.deleteRecords(beforeOffset == -1 ? end : beforeOffset);
-        startMoved.run();
-        return start;
+        return tier.deleteRecords(
+                leaderEpoch, beforeOffset == -1 ? end : beforeOffset, localStartOffset(), locally);
     }
 
-    /** Deletes what {@code policy} lets go of. Blocking. */
-    public void retain(RetentionPolicy policy, long nowMillis) {
-        long before = log.logStartOffset();
-        if (log.retain(policy, highWatermark, nowMillis) > before) {
-            startMoved.run();
-        }
+    /** What moves the local start. */
+    public LogTrimming trimming() {
+        return new LogTrimming(this, log, startMoved);
     }
 
     private RejectedException notAvailable() {
@@ -457,9 +459,24 @@ public final class LeaderLog {
         return log.logEndOffset();
     }
 
-    /** First offset that there is. */
+    /** The first offset that clients can read, from either tier. */
     public long logStartOffset() {
+        return tier.logStart(log.logStartOffset());
+    }
+
+    /** The first offset on this node's disk. It is the only start that replication knows. */
+    public long localStartOffset() {
         return log.logStartOffset();
+    }
+
+    /** The partition's remote tier; empty if it has none. Never blocks. */
+    public Optional<TierPointer> tier() {
+        return tier.pointer();
+    }
+
+    /** Before it is published. */
+    void setTier(PartitionTier replacement) {
+        tier = replacement;
     }
 
     /** The high watermark as of now, also while readers may not be told it. */

@@ -12,6 +12,18 @@ import io.kq.broker.partition.follower.LeaderLinks;
  * @param controller takes what is proposed here
  * @param core how leaders here judge their followers
  * @param memories where high watermarks outlive the process
+ * @param tiers for the replicas of tiered topics
  */
 public record Outside(
-        LeaderLinks leaders, IsrProposals controller, LeaderCore core, MemoryStore memories) {}
+        LeaderLinks leaders,
+        IsrProposals controller,
+        LeaderCore core,
+        MemoryStore memories,
+        TierLinks tiers) {
+
+    /** Without tiered storage. */
+    public Outside(
+            LeaderLinks leaders, IsrProposals controller, LeaderCore core, MemoryStore memories) {
+        this(leaders, controller, core, memories, TierLinks.NONE);
+    }
+}

@@ -125,6 +125,11 @@ public final class PartitionLeader implements PartitionRoute {
         return reads;
     }
 
+    /** The local log, for uploads. */
+    public PartitionLog log() {
+        return log;
+    }
+
     /** Validates batches before they are offered, without the lock. */
     public BatchValidator validator() {
         return log.validator();
@@ -167,7 +172,7 @@ public final class PartitionLeader implements PartitionRoute {
         } finally {
             lock.unlock();
         }
-        turn.answerReleased(log.logStartOffset());
+        turn.answerReleased(reads.logStartOffset());
         makeDurable();
         if (waits) {
             timer.arm(deadlineNanos, turn.nowNanos());
@@ -198,7 +203,11 @@ public final class PartitionLeader implements PartitionRoute {
         if (!isr.isEnough() && log.isWritable()) {
             throw Refusals.of(Admission.NOT_ENOUGH_REPLICAS, partition, isr);
         }
-        long start = reads.deleteRecords(beforeOffset);
+        return reads.deleteRecords(beforeOffset, this::deleteOnReplicas);
+    }
+
+    private CompletableFuture<Long> deleteOnReplicas(long beforeOffset) {
+        long start = reads.trimming().deleteBefore(beforeOffset);
         CompletableFuture<Long> confirmed = deletions.add(start, log.history());
         step(new LeaderInput.StartAdvanced(start));
         return confirmed;
@@ -375,7 +384,7 @@ public final class PartitionLeader implements PartitionRoute {
         } finally {
             lock.unlock();
         }
-        turn.answerReleased(log.logStartOffset());
+        turn.answerReleased(reads.logStartOffset());
         turn.end();
     }
 

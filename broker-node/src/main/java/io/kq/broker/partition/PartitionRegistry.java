@@ -9,6 +9,7 @@ import io.kq.broker.partition.isr.Proposals;
 import io.kq.log.LogConfig;
 import io.kq.log.LogStore;
 import io.kq.log.PartitionLog;
+import io.kq.log.producer.ProducerSnapshot;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.decision.ReplicaReport;
 import io.kq.metadata.image.MetadataDelta;
@@ -30,6 +31,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +55,7 @@ public final class PartitionRegistry implements AutoCloseable {
     private final int nodeId;
     private final HostedPartition.Surroundings around;
     private final Roles roles;
+    private final Function<TopicIdPartition, PartitionTier> tiers;
 
     private final Routing routing;
     private final ReadRouting readRouting;
@@ -118,6 +121,7 @@ public final class PartitionRegistry implements AutoCloseable {
         this.readRouting = new ReadRouting(metadata, nodeId, routing, hosted);
         this.loop = EventLoop.start("kq-partitions", faults);
         Proposals proposals = new ProposalQueue(outside.controller(), () -> brokerEpoch, loop);
+        this.tiers = id -> new PartitionTier(id, metadata::image, outside.tiers(), fileThreads);
         this.roles = new Roles(nodeId, routing, proposals);
         this.around =
                 new HostedPartition.Surroundings(
@@ -186,6 +190,13 @@ public final class PartitionRegistry implements AutoCloseable {
                 .ifPresent(follower -> follower.adoptLogStart(leaderEpoch, startOffset));
     }
 
+    /** The producers at an offset of a log that this node leads, for a follower. Any thread. */
+    public CompletableFuture<Optional<ProducerSnapshot>> producersAt(
+            TopicIdPartition id, long offset) {
+        PartitionLog log = leaderOf(id).log();
+        return CompletableFuture.supplyAsync(() -> log.tiering().producersAt(offset), fileThreads);
+    }
+
     /** The log of a replica here, if it is open. Any thread; never blocks. */
     public Optional<PartitionLog> logOf(TopicIdPartition partition) {
         return Optional.ofNullable(hosted.get(partition)).flatMap(HostedPartition::log);
@@ -243,7 +254,7 @@ public final class PartitionRegistry implements AutoCloseable {
         loop.schedule(
                 interval,
                 () -> {
-                    Retention.apply(hosted, applied, defaults, fileThreads);
+                    Retention.apply(hosted, applied, defaults, fileThreads, around.clock());
                     retainEvery(interval);
                 });
     }
@@ -339,7 +350,8 @@ public final class PartitionRegistry implements AutoCloseable {
                         new TopicPartition(topic.name(), id.partition()),
                         around,
                         begun ? memories.listedAfter(deleted, id, topic) : deleted,
-                        memories.claim(id));
+                        memories.claim(id),
+                        tiers.apply(id));
         hosted.put(id, here);
         open(id, here, topic);
     }
@@ -402,7 +414,7 @@ public final class PartitionRegistry implements AutoCloseable {
             return;
         }
         Roles.Word word = new Roles.Word(applied, controllerLost);
-        boolean needed = roles.give(id, here, topic, new Files(id, here), word);
+        boolean needed = roles.give(id, here, topic, filesOf(id, here), word);
         if (!needed && here.mayBeginAnew()) {
             LOGGER.warn("Cannot open replica, fetching it again partition={}", here.name());
             here.filesBusyUntil(
@@ -413,53 +425,22 @@ public final class PartitionRegistry implements AutoCloseable {
         }
     }
 
-    /** The files of one replica that follows; work on them is done in order, on threads beside. */
-    private final class Files implements FollowerFiles {
+    private FollowerFiles filesOf(TopicIdPartition id, HostedPartition here) {
+        return new ReplicaFiles(
+                here,
+                loop,
+                fileThreads,
+                () -> hosted.get(id) == here,
+                () -> reapply(id, here),
+                () -> recreate(id));
+    }
 
-        private final TopicIdPartition id;
-        private final HostedPartition here;
-
-        Files(TopicIdPartition id, HostedPartition here) {
-            this.id = id;
-            this.here = here;
-        }
-
-        @Override
-        public void run(Runnable work) {
-            loop.submit(
-                    () -> {
-                        if (hosted.get(id) == here) {
-                            here.filesBusyUntil(start(work));
-                        }
-                    });
-        }
-
-        private CompletableFuture<?> start(Runnable work) {
-            return here.files()
-                    .thenRunAsync(work, fileThreads)
-                    .whenComplete(
-                            (done, failure) -> {
-                                if (failure != null) {
-                                    LOGGER.error(
-                                            "File operation failed partition={}",
-                                            here.name(),
-                                            failure);
-                                }
-                                loop.submit(() -> reapply(id, here));
-                            })
-                    .exceptionally(failure -> null);
-        }
-
-        @Override
-        public PartitionLog restart(long startOffset) {
-            TopicImage topic =
-                    applied.topic(id.topicId())
-                            .orElseThrow(() -> Routing.topicGone(applied, id.topicId()));
-            store.delete(id);
-            PartitionLog begun = store.open(id, topic.name(), defaults.logConfig(topic));
-            begun.beginAt(startOffset);
-            return begun;
-        }
+    private PartitionLog recreate(TopicIdPartition id) {
+        TopicImage topic =
+                applied.topic(id.topicId())
+                        .orElseThrow(() -> Routing.topicGone(applied, id.topicId()));
+        store.delete(id);
+        return store.open(id, topic.name(), defaults.logConfig(topic));
     }
 
     /** Ends the role and deletes the log. */

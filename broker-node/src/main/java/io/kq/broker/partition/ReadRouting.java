@@ -134,7 +134,10 @@ public final class ReadRouting {
                 || !rackAware
                 || controllerLost
                 || replica.source() != ReadSource.LEADER
-                || offset < replica.reads().logStartOffset()
+                || offset
+                        < Math.max(
+                                replica.reads().logStartOffset(),
+                                replica.reads().localStartOffset())
                 || offset > replica.reads().highWatermark()) {
             return OptionalInt.empty();
         }

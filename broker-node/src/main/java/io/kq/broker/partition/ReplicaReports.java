@@ -33,8 +33,7 @@ final class ReplicaReports {
     }
 
     private static Optional<ReplicaReport> describe(HostedPartition here) {
-        PartitionFollower follower = here.follower();
-        if (follower != null && follower.isCutting()) {
+        if (here.isChangingLog()) {
             // By the time of the election the report would be of a log that no longer exists.
             return Optional.empty();
         }

@@ -1,8 +1,9 @@
 package io.kq.broker.partition;
 
-import io.kq.log.retention.RetentionPolicy;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.runtime.Clock;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -21,20 +22,37 @@ final class Retention {
             Map<TopicIdPartition, HostedPartition> hosted,
             MetadataImage image,
             TopicSettings settings,
-            Executor files) {
+            Executor files,
+            Clock clock) {
         hosted.forEach(
                 (id, here) ->
                         image.topic(id.topicId())
-                                .ifPresent(topic -> apply(here, settings.retention(topic), files)));
+                                .ifPresent(topic -> apply(here, topic, settings, files, clock)));
     }
 
-    /** Skips a partition whose files are busy; the next round gets it. */
-    private static void apply(HostedPartition here, RetentionPolicy policy, Executor files) {
-        if (here.files().isDone()) {
-            here.retention(policy)
-                    .map(work -> CompletableFuture.runAsync(work, files))
-                    .ifPresent(run -> here.filesBusyUntil(run.exceptionally(e -> failed(here, e))));
+    /**
+     * Only a leader does: a follower's log starts where its leader's does. Skips a partition whose
+     * files are busy; the next round gets it.
+     */
+    private static void apply(
+            HostedPartition here,
+            TopicImage topic,
+            TopicSettings settings,
+            Executor files,
+            Clock clock) {
+        PartitionLeader leader = here.leader();
+        if (leader == null || !here.files().isDone()) {
+            return;
         }
+        LogTrimming trimming = leader.reads().trimming();
+        Runnable work =
+                topic.isTiered()
+                        ? () ->
+                                trimming.retainUploaded(
+                                        settings.localRetention(topic), clock.epochMillis())
+                        : () -> trimming.retain(settings.retention(topic), clock.epochMillis());
+        here.filesBusyUntil(
+                CompletableFuture.runAsync(work, files).exceptionally(e -> failed(here, e)));
     }
 
     private static @Nullable Void failed(HostedPartition here, Throwable failure) {

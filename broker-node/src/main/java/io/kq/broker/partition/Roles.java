@@ -75,9 +75,9 @@ final class Roles {
         PartitionImage partition = topic.partitions().get(id.partition());
         FailedRole role = FailedRole.of(nodeId, partition);
         if (role == FailedRole.REPORT_FAILURE) {
-            here.report(RoleChange.leaderToFollow(nodeId, partition), id);
+            here.failureReport().send(RoleChange.leaderToFollow(nodeId, partition), id);
         } else {
-            here.endReport();
+            here.failureReport().end();
         }
         if (role == FailedRole.HAND_OVER) {
             handOver(id, topic, partition, word.image());

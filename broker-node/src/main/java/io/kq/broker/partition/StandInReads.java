@@ -76,6 +76,7 @@ final class StandInReads implements FollowerConsumers {
         }
         Role role = readable.role();
         LeaderLog reads = LeaderLog.standingIn(here.name(), role.leaderEpoch(), role.log(), source);
+        reads.setTier(here.tier());
         served = new Served(role, new ReadReplica(here.name(), role.leaderEpoch(), reads));
         published = null;
         return served;

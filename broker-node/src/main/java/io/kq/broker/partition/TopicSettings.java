@@ -33,6 +33,9 @@ public record TopicSettings(Map<TopicConfig, String> defaults) {
     /** Of a node that sets no default. */
     public static final TopicSettings BUILT_IN = new TopicSettings(Map.of());
 
+    /** The local retention that stands for the total one. */
+    private static final long AS_TOTAL = -2;
+
     public TopicSettings {
         defaults = Map.copyOf(defaults);
     }
@@ -43,7 +46,9 @@ public record TopicSettings(Map<TopicConfig, String> defaults) {
     }
 
     private String text(TopicConfig config, TopicImage topic) {
-        return topic.internal() || topic.configs().containsKey(config.key())
+        // A default must not begin to compact records that are being uploaded.
+        boolean ownPolicy = config == TopicConfig.CLEANUP_POLICY && topic.isTiered();
+        return topic.internal() || ownPolicy || topic.configs().containsKey(config.key())
                 ? config.text(topic.configs())
                 : defaults.getOrDefault(config, config.defaultValue());
     }
@@ -137,13 +142,39 @@ public record TopicSettings(Map<TopicConfig, String> defaults) {
                         image.topic(id.topicId())
                                 .filter(topic -> id.partition() < topic.partitions().size())
                                 .flatMap(topic -> compaction(topic, id.partition()))
-                                .flatMap(here::compacted)
+                                .flatMap(policy -> compacted(here, policy))
                                 .ifPresent(compacted::add));
         return compacted;
     }
 
+    /** Empty while its log is not open. */
+    private static Optional<CompactedPartition> compacted(
+            HostedPartition here, CompactionPolicy policy) {
+        return here.log()
+                .map(
+                        open ->
+                                new CompactedPartition(
+                                        here.name(),
+                                        open,
+                                        policy,
+                                        here.state().watermark().offset()));
+    }
+
+    /** How long and up to which size a tiered topic's uploaded records stay on the brokers too. */
+    RetentionPolicy localRetention(TopicImage topic) {
+        RetentionPolicy total = retention(topic);
+        if (includes(TopicConfig.REMOTE_LOG_COPY_DISABLE, topic, "true")) {
+            return total;
+        }
+        long millis = number(TopicConfig.LOCAL_RETENTION_MS, topic);
+        long bytes = number(TopicConfig.LOCAL_RETENTION_BYTES, topic);
+        return new RetentionPolicy(
+                millis == AS_TOTAL ? total.retentionMillis() : millis,
+                bytes == AS_TOTAL ? total.retentionBytes() : bytes);
+    }
+
     /** How long and up to which size the topic's records are kept. */
-    RetentionPolicy retention(TopicImage topic) {
+    public RetentionPolicy retention(TopicImage topic) {
         return includes(TopicConfig.CLEANUP_POLICY, topic, "delete")
                 ? new RetentionPolicy(
                         number(TopicConfig.RETENTION_MS, topic),

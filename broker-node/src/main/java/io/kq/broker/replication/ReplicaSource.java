@@ -69,7 +69,7 @@ final class ReplicaSource implements CreditedSource {
     private boolean hasNews() {
         return feed.watermarksDue()
                 && (highWatermark != leader.reads().highWatermark()
-                        || logStartOffset != leader.reads().logStartOffset());
+                        || logStartOffset != leader.reads().localStartOffset());
     }
 
     @Override
@@ -86,7 +86,7 @@ final class ReplicaSource implements CreditedSource {
         feed.tellsWatermarks();
         // Sampled before the push: what moves later wakes this source again. The start first: it
         // is never above the high watermark of the same moment.
-        logStartOffset = leader.reads().logStartOffset();
+        logStartOffset = leader.reads().localStartOffset();
         highWatermark = leader.reads().highWatermark();
         if (slice == null) {
             sink.push(feed, null, highWatermark, logStartOffset);

@@ -56,6 +56,7 @@ class LeadershipChangesTest {
                 empty.quotas(),
                 empty.users(),
                 empty.balancer(),
+                empty.tiers(),
                 empty.requests());
     }
 

@@ -245,6 +245,7 @@ public final class HandMadeMetadata implements MetadataSource {
                 old.quotas(),
                 old.users(),
                 old.balancer(),
+                old.tiers(),
                 old.requests());
     }
 }

@@ -3,6 +3,7 @@ package io.kq.broker.doubles;
 import io.kq.log.BatchValidator;
 import io.kq.log.LogConfig;
 import io.kq.log.LogConfig.Flush;
+import io.kq.log.LogTiering;
 import io.kq.log.PartitionLog;
 import io.kq.log.TransactionLog;
 import io.kq.log.compaction.CompactionMeans;
@@ -451,6 +452,11 @@ public final class MemoryLog implements PartitionLog {
             waiters.add(new Waiter(endOffset, done));
         }
         return done;
+    }
+
+    @Override
+    public LogTiering tiering() {
+        throw new UnsupportedOperationException("a log in memory is not tiered");
     }
 
     @Override

@@ -248,6 +248,7 @@ final class SampleCluster {
                         base.quotas(),
                         base.users(),
                         base.balancer(),
+                        base.tiers(),
                         base.requests());
         return pins.isEmpty() ? unpinned : ImageTransition.applyStrictly(unpinned, pins).after();
     }

@@ -300,6 +300,7 @@ class VoterChangesTest {
                     image.quotas(),
                     image.users(),
                     image.balancer(),
+                    image.tiers(),
                     image.requests());
         }
 

@@ -19,6 +19,11 @@ public record ProducerSnapshot(
         producers = Map.copyOf(producers);
     }
 
+    /** For a log that continues at an offset without knowing the producers before it. */
+    public static ProducerSnapshot unknownAt(long offset) {
+        return new ProducerSnapshot(offset, true, Map.of(), TransactionSnapshot.NONE);
+    }
+
     /** Whether the log has had a transactional batch or a marker that still matters. */
     boolean hasTransactions() {
         return !transactions.equals(TransactionSnapshot.NONE)

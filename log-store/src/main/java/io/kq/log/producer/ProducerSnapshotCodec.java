@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
  * <p>Version 2 adds each producer's last marker, and the transactions after the producers. Only a
  * log with transactions uses it, so a node that predates them can read all others.
  */
-final class ProducerSnapshotCodec {
+public final class ProducerSnapshotCodec {
 
     /** "KQPS". */
     private static final int MAGIC = 0x4b515053;
@@ -34,7 +34,7 @@ final class ProducerSnapshotCodec {
 
     private ProducerSnapshotCodec() {}
 
-    static byte[] encode(ProducerSnapshot snapshot) {
+    public static byte[] encode(ProducerSnapshot snapshot) {
         boolean transactional = snapshot.hasTransactions();
         int size = FRAME_BYTES;
         if (transactional) {
@@ -74,7 +74,7 @@ final class ProducerSnapshotCodec {
     }
 
     /** Empty if the bytes are not a whole snapshot. */
-    static Optional<ProducerSnapshot> decode(byte[] bytes) {
+    public static Optional<ProducerSnapshot> decode(byte[] bytes) {
         if (bytes.length < FRAME_BYTES) {
             return Optional.empty();
         }

@@ -323,7 +323,7 @@ public final class ProducerTable {
     }
 
     /** Forgets those that have been silent longest, until so many are left or none may go. */
-    void forgetAllBut(int count) {
+    public void forgetAllBut(int count) {
         Iterator<Map.Entry<Long, ProducerState>> silent = producers.entrySet().iterator();
         while (producers.size() > count && silent.hasNext()) {
             Map.Entry<Long, ProducerState> known = silent.next();

@@ -72,7 +72,7 @@ public final class LogRecovery {
 
     /** Opens the log of a directory that was made just now: there is no file to look for. */
     public RecoveredLog begin(Optional<PartitionCheckpoint> checkpoint, boolean cleanStop) {
-        return withoutSegments(checkpoint, cleanStop)
+        return withoutSegments(checkpoint, cleanStop, Optional.empty())
                 .withCompactedTo(checkpoint.map(PartitionCheckpoint::compactedTo).orElse(0L));
     }
 
@@ -80,7 +80,9 @@ public final class LogRecovery {
             throws IOException {
         List<Segment> segments = listSegments(checkpoint);
         if (segments.isEmpty()) {
-            return withoutSegments(checkpoint, cleanStop);
+            long start = checkpoint.map(PartitionCheckpoint::logStartOffset).orElse(0L);
+            return withoutSegments(
+                    checkpoint, cleanStop, start > 0 ? snapshots.read(start) : Optional.empty());
         }
         checkpoint.ifPresent(known -> requireWhatWasDurable(known, segments));
         boolean changed =
@@ -176,7 +178,9 @@ public final class LogRecovery {
     }
 
     private RecoveredLog withoutSegments(
-            Optional<PartitionCheckpoint> checkpoint, boolean cleanStop) {
+            Optional<PartitionCheckpoint> checkpoint,
+            boolean cleanStop,
+            Optional<ProducerSnapshot> atStart) {
         long start = checkpoint.map(PartitionCheckpoint::logStartOffset).orElse(0L);
         long end = checkpoint.map(PartitionCheckpoint::recoveryPoint).orElse(0L);
         if (end != start) {
@@ -185,8 +189,8 @@ public final class LogRecovery {
                     0,
                     "expected records " + start + " to " + end + ", found no segment");
         }
-        ProducerTable producers = new ProducerTable();
-        if (end > 0) {
+        ProducerTable producers = atStart.map(ProducerTable::from).orElseGet(ProducerTable::new);
+        if (end > 0 && atStart.isEmpty()) {
             producers.mayHaveForgotten();
         }
         LogTail tail = LogTail.empty(end);

@@ -117,6 +117,10 @@ final class FromProto {
             case BALANCER_RUN -> BalancerCodec.runChanged(known(record.getBalancerRun()));
             case PARTITIONS_PINNED ->
                     BalancerCodec.partitionsPinned(known(record.getPartitionsPinned()));
+            case TIER_POINTER -> TierCodec.decode(known(record.getTierPointer()));
+            case TIER_TOMBSTONE -> TierCodec.decode(known(record.getTierTombstone()));
+            case TIER_STORE_CLAIMED -> TierCodec.decode(known(record.getTierStoreClaimed()));
+            case COMPACTION_ENDED -> TierCodec.decode(known(record.getCompactionEnded()));
             case NO_OP -> new NoOp();
             case RECORD_NOT_SET ->
                     throw new UnknownRecordException(

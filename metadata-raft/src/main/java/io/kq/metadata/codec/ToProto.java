@@ -59,6 +59,7 @@ import io.kq.metadata.record.MetadataRecord.QuotaChanged;
 import io.kq.metadata.record.MetadataRecord.RequestAnswered;
 import io.kq.metadata.record.MetadataRecord.RequestsExpired;
 import io.kq.metadata.record.MetadataRecord.ScramCredentialChanged;
+import io.kq.metadata.record.MetadataRecord.TierChanged;
 import io.kq.metadata.record.MetadataRecord.TopicConfigChanged;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.MetadataRecord.TopicDeleted;
@@ -387,6 +388,11 @@ enum ToProto implements RecordVisitor<MetadataRecord> {
         return MetadataRecord.newBuilder()
                 .setPartitionsPinned(BalancerCodec.encode(record))
                 .build();
+    }
+
+    @Override
+    public MetadataRecord onTierChanged(TierChanged record) {
+        return TierCodec.encode(record.fact());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.kq.metadata.controller;
 import io.kq.metadata.decision.BalanceOperation;
 import io.kq.metadata.decision.BrokerDecisions;
 import io.kq.metadata.decision.ClusterDecisions;
+import io.kq.metadata.decision.CommitTiers;
 import io.kq.metadata.decision.ConfigDecisions;
 import io.kq.metadata.decision.Decision;
 import io.kq.metadata.decision.DrainDecisions;
@@ -34,6 +35,7 @@ import io.kq.metadata.decision.MetadataOperation.WriteCoordinators;
 import io.kq.metadata.decision.MetadataOperation.WriteVoters;
 import io.kq.metadata.decision.PartitionLimits;
 import io.kq.metadata.decision.ReassignmentDecisions;
+import io.kq.metadata.decision.TierDecisions;
 import io.kq.metadata.decision.TopicDecisions;
 import io.kq.metadata.decision.TopicDefaults;
 import io.kq.metadata.decision.ValidatedTopics;
@@ -96,6 +98,7 @@ final class OperationHandlers {
     /** Producers and consumers wait for these, and no client can send them. */
     private static boolean isFromNode(MetadataOperation<?> operation) {
         return operation instanceof AlterIsr
+                || operation instanceof CommitTiers
                 || operation instanceof AllocateProducerIds
                 || operation instanceof WriteCoordinators
                 || operation instanceof WriteVoters;
@@ -141,6 +144,13 @@ final class OperationHandlers {
         @Override
         public Handler<List<Optional<RejectedException>>> onAlterIsr(AlterIsr operation) {
             return new Handler<>(null, (image, turn) -> isrs.alter(operation, image));
+        }
+
+        /** Done twice it has no second effect. */
+        @Override
+        public Handler<List<Optional<RejectedException>>> onCommitTiers(CommitTiers operation) {
+            return new Handler<>(
+                    null, (image, turn) -> TierDecisions.commit(operation, image, turn));
         }
 
         @Override

@@ -72,6 +72,8 @@ public interface MetadataOperation<R> {
         T onAlterScramCredentials(AlterScramCredentials operation);
 
         T onBalance(BalanceOperation operation);
+
+        T onCommitTiers(CommitTiers operation);
     }
 
     /**

@@ -50,6 +50,7 @@ public final class ImageRecords {
                         image.groupConfigs().toRecords(),
                         topics,
                         image.balancer().toRecords(),
+                        image.tiers().toRecords(),
                         acls,
                         image.quotas().toRecords(),
                         image.users().toRecords(),

@@ -31,11 +31,13 @@ import io.kq.metadata.record.MetadataRecord.QuotaChanged;
 import io.kq.metadata.record.MetadataRecord.RequestAnswered;
 import io.kq.metadata.record.MetadataRecord.RequestsExpired;
 import io.kq.metadata.record.MetadataRecord.ScramCredentialChanged;
+import io.kq.metadata.record.MetadataRecord.TierChanged;
 import io.kq.metadata.record.MetadataRecord.TopicConfigChanged;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.MetadataRecord.TopicDeleted;
 import io.kq.metadata.record.MetadataRecord.VotersChanged;
 import io.kq.metadata.record.RecordVisitor;
+import io.kq.metadata.record.TierFact;
 import io.kq.metadata.record.VoterSet;
 import io.kq.protocol.scram.ScramCredential;
 import java.util.List;
@@ -65,6 +67,7 @@ public final class ImageTransition {
     private QuotasImage quotas;
     private UsersImage users;
     private BalancerImage balancer;
+    private TiersImage tiers;
     private PSortedMap<UUID, RequestResult> requests;
 
     private ImageTransition(MetadataImage before) {
@@ -81,6 +84,7 @@ public final class ImageTransition {
         this.quotas = before.quotas();
         this.users = before.users();
         this.balancer = before.balancer();
+        this.tiers = before.tiers();
         this.requests = before.requests();
     }
 
@@ -163,6 +167,7 @@ public final class ImageTransition {
                         quotas,
                         users,
                         balancer,
+                        tiers,
                         requests);
         return new MetadataDelta(
                 before,
@@ -260,12 +265,17 @@ public final class ImageTransition {
         @Override
         public Boolean onTopicDeleted(TopicDeleted record) {
             balancer = balancer.withPinned(balancer.pinned().without(record.topicId()));
+            tiers = tiers.withoutTopic(record.topicId());
             return topics.delete(record.topicId());
         }
 
         @Override
         public Boolean onTopicConfigChanged(TopicConfigChanged record) {
-            return topics.configure(record);
+            boolean known = topics.configure(record);
+            if (!topics.isTiered(record.topicId())) {
+                tiers = tiers.withoutTierOf(record.topicId());
+            }
+            return known;
         }
 
         @Override
@@ -396,6 +406,19 @@ public final class ImageTransition {
                 return false;
             }
             balancer = balancer.withPinned(balancer.pinned().with(record));
+            return true;
+        }
+
+        @Override
+        public Boolean onTierChanged(TierChanged record) {
+            TierFact fact = record.fact();
+            if ((fact instanceof TierFact.Pointer changed
+                            && !topics.isTiered(changed.partition().topicId()))
+                    || (fact instanceof TierFact.CompactionEnded ended
+                            && !topics.names().containsKey(ended.topicId()))) {
+                return false;
+            }
+            tiers = tiers.with(fact);
             return true;
         }
 

@@ -36,6 +36,7 @@ import org.pcollections.TreePMap;
  * @param quotas how much clients may write and read
  * @param users who can log in with a password
  * @param balancer the balancer's policy, its run and the pinned partitions
+ * @param tiers the pointers of tiered partitions
  * @param requests results of recent mutating requests by request id, for repeated ones
  */
 public record MetadataImage(
@@ -55,6 +56,7 @@ public record MetadataImage(
         QuotasImage quotas,
         UsersImage users,
         BalancerImage balancer,
+        TiersImage tiers,
         PSortedMap<UUID, RequestResult> requests) {
 
     /** Before the first record. */
@@ -76,6 +78,7 @@ public record MetadataImage(
                     QuotasImage.EMPTY,
                     UsersImage.EMPTY,
                     BalancerImage.EMPTY,
+                    TiersImage.EMPTY,
                     TreePMap.empty());
 
     /** The same state at another place of the log. */
@@ -97,6 +100,7 @@ public record MetadataImage(
                 quotas,
                 users,
                 balancer,
+                tiers,
                 requests);
     }
 

@@ -2,6 +2,7 @@ package io.kq.metadata.image;
 
 import io.kq.protocol.SortedCopy;
 import io.kq.protocol.config.MinIsr;
+import io.kq.protocol.config.TopicConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -50,6 +51,11 @@ public record TopicImage(
      */
     public int minIsr(PartitionImage partition) {
         return MinIsr.of(configs, defaultMinIsr, partition.originalReplicas().size());
+    }
+
+    /** Whether its records are uploaded to the object store, or were. */
+    public boolean isTiered() {
+        return Boolean.parseBoolean(configs.get(TopicConfig.REMOTE_STORAGE_ENABLE.key()));
     }
 
     /** The same with other partitions. */

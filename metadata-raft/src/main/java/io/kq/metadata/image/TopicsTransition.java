@@ -192,6 +192,11 @@ final class TopicsTransition {
                 topic.name(), name -> new ArrayList<>(topic.partitions()));
     }
 
+    boolean isTiered(UUID id) {
+        TopicImage topic = byId(id);
+        return topic != null && topic.isTiered();
+    }
+
     private @Nullable TopicImage byId(UUID id) {
         String name = names.get(id);
         return name == null ? null : topics.get(name);

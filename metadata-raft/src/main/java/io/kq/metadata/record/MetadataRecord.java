@@ -448,6 +448,19 @@ public sealed interface MetadataRecord {
         }
     }
 
+    /** A change of tiered storage. */
+    record TierChanged(TierFact fact) implements MetadataRecord {
+        @Override
+        public <R> R accept(RecordVisitor<R> visitor) {
+            return visitor.onTierChanged(this);
+        }
+
+        @Override
+        public int readableFrom() {
+            return FeatureLevel.METADATA_0_3;
+        }
+    }
+
     /** Nothing: keeps followers' commit index fresh and reaches a voter that lost its disk. */
     record NoOp() implements MetadataRecord {
         @Override

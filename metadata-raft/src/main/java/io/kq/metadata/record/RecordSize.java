@@ -27,6 +27,7 @@ import io.kq.metadata.record.MetadataRecord.QuotaChanged;
 import io.kq.metadata.record.MetadataRecord.RequestAnswered;
 import io.kq.metadata.record.MetadataRecord.RequestsExpired;
 import io.kq.metadata.record.MetadataRecord.ScramCredentialChanged;
+import io.kq.metadata.record.MetadataRecord.TierChanged;
 import io.kq.metadata.record.MetadataRecord.TopicConfigChanged;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.MetadataRecord.TopicDeleted;
@@ -282,6 +283,13 @@ public final class RecordSize {
         @Override
         public Integer onPartitionsPinned(PartitionsPinned record) {
             return ID + SMALL_NUMBER + members(record.partitions());
+        }
+
+        @Override
+        public Integer onTierChanged(TierChanged record) {
+            return record.fact() instanceof TierFact.Pointer changed
+                    ? ID + SMALL_NUMBER + 6 * NUMBER + text(changed.pointer().manifest())
+                    : ID + 2 * NUMBER;
         }
 
         @Override

@@ -26,6 +26,7 @@ import io.kq.metadata.record.MetadataRecord.QuotaChanged;
 import io.kq.metadata.record.MetadataRecord.RequestAnswered;
 import io.kq.metadata.record.MetadataRecord.RequestsExpired;
 import io.kq.metadata.record.MetadataRecord.ScramCredentialChanged;
+import io.kq.metadata.record.MetadataRecord.TierChanged;
 import io.kq.metadata.record.MetadataRecord.TopicConfigChanged;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.MetadataRecord.TopicDeleted;
@@ -90,6 +91,8 @@ public interface RecordVisitor<R> {
     R onBalancerRunChanged(BalancerRunChanged record);
 
     R onPartitionsPinned(PartitionsPinned record);
+
+    R onTierChanged(TierChanged record);
 
     R onNoOp(NoOp record);
 }

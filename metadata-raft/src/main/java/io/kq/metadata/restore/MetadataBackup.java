@@ -2,6 +2,7 @@ package io.kq.metadata.restore;
 
 import io.kq.metadata.image.ImageRecords;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.TiersImage;
 import io.kq.metadata.record.BalancerPolicy;
 import io.kq.metadata.record.MetadataRecord.AclCreated;
 import io.kq.metadata.record.MetadataRecord.AclDeleted;
@@ -29,12 +30,14 @@ import io.kq.metadata.record.MetadataRecord.QuotaChanged;
 import io.kq.metadata.record.MetadataRecord.RequestAnswered;
 import io.kq.metadata.record.MetadataRecord.RequestsExpired;
 import io.kq.metadata.record.MetadataRecord.ScramCredentialChanged;
+import io.kq.metadata.record.MetadataRecord.TierChanged;
 import io.kq.metadata.record.MetadataRecord.TopicConfigChanged;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.MetadataRecord.TopicDeleted;
 import io.kq.metadata.record.MetadataRecord.VotersChanged;
 import io.kq.metadata.record.PartitionState;
 import io.kq.metadata.record.RecordVisitor;
+import io.kq.metadata.record.TierFact;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.backup.ClusterBackup;
 import io.kq.protocol.backup.ClusterBackup.Balancing;
@@ -64,6 +67,7 @@ public final class MetadataBackup {
     public static ClusterBackup of(MetadataImage image, long takenAtMillis) {
         Contents contents = new Contents();
         ImageRecords.of(image).forEachRemaining(record -> record.accept(contents));
+        TiersImage tiers = contents.tiers;
         return new ClusterBackup(
                 image.cluster().id(),
                 takenAtMillis,
@@ -76,7 +80,10 @@ public final class MetadataBackup {
                         contents.groupConfigs,
                         contents.balancing.withPinned(contents.pinned)),
                 contents.topics,
-                List.of());
+                List.of(),
+                List.of(),
+                new ClusterBackup.Tiers(
+                        tiers.pointers(), tiers.tombstones(), tiers.formerlyCompacted()));
     }
 
     /** Each method answers whether the backup has what the record says. */
@@ -91,6 +98,7 @@ public final class MetadataBackup {
         private final List<Topic> topics = new ArrayList<>();
         private final Map<UUID, List<Integer>> pinned = new TreeMap<>();
         private Balancing balancing = Balancing.OFF;
+        private TiersImage tiers = TiersImage.EMPTY;
 
         @Override
         public Boolean onFeatureLevelChanged(FeatureLevelChanged record) {
@@ -174,6 +182,13 @@ public final class MetadataBackup {
         public Boolean onPartitionsPinned(PartitionsPinned record) {
             pinned.put(record.topicId(), record.partitions());
             return true;
+        }
+
+        /** The claim is left out: the restored cluster does not own the store yet. */
+        @Override
+        public Boolean onTierChanged(TierChanged record) {
+            tiers = tiers.with(record.fact());
+            return !(record.fact() instanceof TierFact.StoreClaimed);
         }
 
         /** Its moves come back as ordinary reassignments, and the rest is planned again. */

@@ -19,8 +19,10 @@ import io.kq.metadata.record.MetadataRecord.PartitionsPinned;
 import io.kq.metadata.record.MetadataRecord.ProducerIdsAllocated;
 import io.kq.metadata.record.MetadataRecord.QuotaChanged;
 import io.kq.metadata.record.MetadataRecord.ScramCredentialChanged;
+import io.kq.metadata.record.MetadataRecord.TierChanged;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.PartitionState;
+import io.kq.metadata.record.TierFact;
 import io.kq.metadata.shard.CommittedOffset;
 import io.kq.metadata.shard.ShardImage;
 import io.kq.metadata.shard.ShardRecord;
@@ -137,6 +139,7 @@ public final class RestoredCluster {
                             topic.createdAtMillis()));
         }
         addBalancing(records);
+        addTiers(records);
         return ImageRecords.restore(records, FirstState.INDEX, FirstState.TERM);
     }
 
@@ -189,6 +192,15 @@ public final class RestoredCluster {
                 records.add(new PartitionsPinned(topic.id(), pinned, true));
             }
         }
+    }
+
+    private void addTiers(List<MetadataRecord> records) {
+        ClusterBackup.Tiers tiers = backup.tiers();
+        List<TierFact> facts = new ArrayList<>();
+        tiers.pointers().forEach((partition, at) -> facts.add(new TierFact.Pointer(partition, at)));
+        tiers.tombstones().forEach(tier -> facts.add(new TierFact.Tombstone(tier, true)));
+        tiers.formerlyCompacted().forEach(id -> facts.add(new TierFact.CompactionEnded(id)));
+        facts.forEach(fact -> records.add(new TierChanged(fact)));
     }
 
     private static PartitionState state(Partition partition) {

@@ -31,12 +31,14 @@ import io.kq.metadata.record.MetadataRecord.QuotaChanged;
 import io.kq.metadata.record.MetadataRecord.RequestAnswered;
 import io.kq.metadata.record.MetadataRecord.RequestsExpired;
 import io.kq.metadata.record.MetadataRecord.ScramCredentialChanged;
+import io.kq.metadata.record.MetadataRecord.TierChanged;
 import io.kq.metadata.record.MetadataRecord.TopicConfigChanged;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.MetadataRecord.TopicDeleted;
 import io.kq.metadata.record.MetadataRecord.VotersChanged;
 import io.kq.metadata.record.PartitionMove;
 import io.kq.metadata.record.PartitionState;
+import io.kq.metadata.record.TierFact;
 import io.kq.metadata.record.VoterSet;
 import io.kq.metadata.record.VoterSet.Voter;
 import io.kq.protocol.TopicIdPartition;
@@ -50,6 +52,8 @@ import io.kq.protocol.balance.MoveReason;
 import io.kq.protocol.quota.QuotaEntity;
 import io.kq.protocol.scram.ScramCredential;
 import io.kq.protocol.scram.ScramMechanism;
+import io.kq.protocol.tier.TierId;
+import io.kq.protocol.tier.TierPointer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -148,6 +152,14 @@ final class SampleRecords {
         all.add(new GroupConfigChanged("\u4e2d".repeat(255), "key", Optional.of("value")));
         all.add(new GroupConfigChanged("g", "key", Optional.empty()));
         all.add(new DecoySecretCreated(new DecoySecret(ID)));
+        all.add(
+                new TierChanged(
+                        new TierFact.Pointer(
+                                new TopicIdPartition(ID, Integer.MAX_VALUE),
+                                new TierPointer(-1, HUGE, "m", HUGE, HUGE, -1, HUGE))));
+        all.add(new TierChanged(new TierFact.Tombstone(new TierId(ID, -1), true)));
+        all.add(new TierChanged(new TierFact.StoreClaimed(ID)));
+        all.add(new TierChanged(new TierFact.CompactionEnded(ID)));
         all.add(new NoOp());
         return all;
     }

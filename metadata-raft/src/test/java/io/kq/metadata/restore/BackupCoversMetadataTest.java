@@ -69,6 +69,7 @@ class BackupCoversMetadataTest {
                     RecordCase.PRODUCER_IDS,
                     RecordCase.BALANCER_RUN,
                     RecordCase.DECOY_SECRET,
+                    RecordCase.TIER_STORE_CLAIMED,
                     RecordCase.REQUEST_RESULT);
 
     /**

@@ -13,8 +13,10 @@ import io.kq.metadata.record.MetadataRecord.GroupConfigChanged;
 import io.kq.metadata.record.MetadataRecord.PartitionsPinned;
 import io.kq.metadata.record.MetadataRecord.QuotaChanged;
 import io.kq.metadata.record.MetadataRecord.ScramCredentialChanged;
+import io.kq.metadata.record.MetadataRecord.TierChanged;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.PartitionState;
+import io.kq.metadata.record.TierFact;
 import io.kq.metadata.shard.CommittedOffset;
 import io.kq.metadata.shard.ShardImage;
 import io.kq.metadata.shard.ShardRecord.GroupChanged;
@@ -29,6 +31,8 @@ import io.kq.protocol.acl.ResourceType;
 import io.kq.protocol.quota.QuotaEntity;
 import io.kq.protocol.scram.ScramCredential;
 import io.kq.protocol.scram.ScramMechanism;
+import io.kq.protocol.tier.TierId;
+import io.kq.protocol.tier.TierPointer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,10 +71,24 @@ final class SampleMetadata {
                                     ORDERS,
                                     "orders",
                                     List.of(MOVING, MOVING),
-                                    Map.of("cleanup.policy", "compact,delete"),
+                                    Map.of(
+                                            "cleanup.policy",
+                                            "delete",
+                                            "remote.storage.enable",
+                                            "true"),
                                     true,
                                     5),
                             new PartitionsPinned(ORDERS, List.of(1), true),
+                            new TierChanged(
+                                    new TierFact.Pointer(
+                                            new TopicIdPartition(ORDERS, 0),
+                                            TierPointer.initial(-8, 3))),
+                            new TierChanged(
+                                    new TierFact.Pointer(
+                                            new TopicIdPartition(ORDERS, 1),
+                                            new TierPointer(-8, 2, "m", 10, 90, 6, 4096))),
+                            new TierChanged(new TierFact.Tombstone(new TierId(ORDERS, 7), true)),
+                            new TierChanged(new TierFact.CompactionEnded(ORDERS)),
                             new BalancerPolicyChanged(
                                     new BalancerPolicy(true, true, List.of(2, 4))),
                             new AclCreated(

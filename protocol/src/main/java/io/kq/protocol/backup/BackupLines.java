@@ -23,14 +23,18 @@ import io.kq.protocol.quota.QuotaEntity;
 import io.kq.protocol.schema.RegistryRecord;
 import io.kq.protocol.scram.ScramCredential;
 import io.kq.protocol.scram.ScramMechanism;
+import io.kq.protocol.tier.TierId;
+import io.kq.protocol.tier.TierPointer;
 import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -53,6 +57,9 @@ final class BackupLines {
     private final List<Topic> topics = new ArrayList<>();
     private final List<Group> groups = new ArrayList<>();
     private final List<RegistryRecord> schemas = new ArrayList<>();
+    private final Map<TopicIdPartition, TierPointer> pointers = new HashMap<>();
+    private final Set<TierId> tombstones = new HashSet<>();
+    private final Set<UUID> formerlyCompacted = new HashSet<>();
 
     /** Fields of the line that began the topic or group which is being read; empty: none. */
     private List<String> open = List.of("");
@@ -96,7 +103,8 @@ final class BackupLines {
                         read.balancing.withPinned(read.pinned)),
                 read.topics,
                 read.groups,
-                read.schemas);
+                read.schemas,
+                new ClusterBackup.Tiers(read.pointers, read.tombstones, read.formerlyCompacted));
     }
 
     private void take(String kind, List<String> field) {
@@ -119,6 +127,12 @@ final class BackupLines {
             case "pinned" ->
                     pinned.put(
                             UUID.fromString(field.get(0)), numbers(field.subList(1, field.size())));
+            case "tier" -> pointers.put(partition(field.get(0)), pointer(field));
+            case "ended-tier" ->
+                    tombstones.add(
+                            new TierId(
+                                    UUID.fromString(field.get(0)), Long.parseLong(field.get(1))));
+            case "formerly-compacted" -> formerlyCompacted.add(UUID.fromString(field.get(0)));
             case "topic", "group" -> {
                 finish();
                 open = new ArrayList<>(List.of(kind));
@@ -218,6 +232,17 @@ final class BackupLines {
                 all ? BrokerSetting.ALL : Integer.parseInt(field.get(0)),
                 field.get(1),
                 field.get(2));
+    }
+
+    private static TierPointer pointer(List<String> field) {
+        return new TierPointer(
+                Long.parseLong(field.get(1)),
+                Long.parseLong(field.get(2)),
+                field.get(3),
+                Long.parseLong(field.get(4)),
+                Long.parseLong(field.get(5)),
+                Integer.parseInt(field.get(6)),
+                Long.parseLong(field.get(7)));
     }
 
     private static Offset offset(List<String> field) {

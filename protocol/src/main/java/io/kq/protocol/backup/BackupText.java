@@ -53,6 +53,7 @@ public final class BackupText {
         text.write(backup.rules());
         text.write(backup.rules().balancing());
         backup.topics().stream().sorted(Comparator.comparing(Topic::name)).forEach(text::write);
+        text.write(backup.tiers());
         backup.groups().stream().sorted(Comparator.comparing(Group::id)).forEach(text::write);
         backup.schemas().stream()
                 .sorted(Comparator.comparing(RegistryRecord::key))
@@ -167,6 +168,24 @@ public final class BackupText {
                 line("removing", partition.removing().toArray());
             }
         }
+    }
+
+    private void write(ClusterBackup.Tiers tiers) {
+        tiers.pointers()
+                .forEach(
+                        (partition, at) ->
+                                line(
+                                        "tier",
+                                        partition,
+                                        at.generation(),
+                                        at.sequence(),
+                                        at.manifest(),
+                                        at.startOffset(),
+                                        at.endOffset(),
+                                        at.lastEpoch(),
+                                        at.sizeBytes()));
+        tiers.tombstones().forEach(tier -> line("ended-tier", tier.topicId(), tier.generation()));
+        tiers.formerlyCompacted().forEach(topicId -> line("formerly-compacted", topicId));
     }
 
     private void write(Group group) {

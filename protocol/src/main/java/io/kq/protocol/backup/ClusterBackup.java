@@ -5,11 +5,15 @@ import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.quota.Quota;
 import io.kq.protocol.schema.RegistryRecord;
 import io.kq.protocol.scram.ScramCredential;
+import io.kq.protocol.tier.TierId;
+import io.kq.protocol.tier.TierPointer;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 
 /**
@@ -20,6 +24,7 @@ import java.util.UUID;
  * @param clusterId of the cluster that it was taken from
  * @param takenAtMillis wall clock
  * @param schemas the schema registry's current records
+ * @param tiers tiered storage; its pointers are stale as soon as the cluster uploads again
  */
 public record ClusterBackup(
         String clusterId,
@@ -27,12 +32,24 @@ public record ClusterBackup(
         Rules rules,
         List<Topic> topics,
         List<Group> groups,
-        List<RegistryRecord> schemas) {
+        List<RegistryRecord> schemas,
+        Tiers tiers) {
 
     public ClusterBackup {
         topics = List.copyOf(topics);
         groups = List.copyOf(groups);
         schemas = List.copyOf(schemas);
+    }
+
+    /** Without tiered storage. */
+    public ClusterBackup(
+            String clusterId,
+            long takenAtMillis,
+            Rules rules,
+            List<Topic> topics,
+            List<Group> groups,
+            List<RegistryRecord> schemas) {
+        this(clusterId, takenAtMillis, rules, topics, groups, schemas, Tiers.NONE);
     }
 
     /** Without schemas. */
@@ -126,6 +143,26 @@ public record ClusterBackup(
         }
     }
 
+    /**
+     * The state of tiered storage.
+     *
+     * @param tombstones tiers whose objects are still to be deleted
+     * @param formerlyCompacted the ids of topics that cannot be tiered for that reason
+     */
+    public record Tiers(
+            Map<TopicIdPartition, TierPointer> pointers,
+            Set<TierId> tombstones,
+            Set<UUID> formerlyCompacted) {
+
+        public static final Tiers NONE = new Tiers(Map.of(), Set.of(), Set.of());
+
+        public Tiers {
+            pointers = Collections.unmodifiableSortedMap(new TreeMap<>(pointers));
+            tombstones = Collections.unmodifiableSortedSet(new TreeSet<>(tombstones));
+            formerlyCompacted = Collections.unmodifiableSortedSet(new TreeSet<>(formerlyCompacted));
+        }
+    }
+
     /** One config of a group, which need not exist. */
     public record GroupConfig(String groupId, String name, String value) {}
 
@@ -199,12 +236,17 @@ public record ClusterBackup(
 
     /** The same with these groups. */
     public ClusterBackup withGroups(List<Group> others) {
-        return new ClusterBackup(clusterId, takenAtMillis, rules, topics, others, schemas);
+        return new ClusterBackup(clusterId, takenAtMillis, rules, topics, others, schemas, tiers);
     }
 
     /** The same with these records of the schema registry. */
     public ClusterBackup withSchemas(List<RegistryRecord> records) {
-        return new ClusterBackup(clusterId, takenAtMillis, rules, topics, groups, records);
+        return new ClusterBackup(clusterId, takenAtMillis, rules, topics, groups, records, tiers);
+    }
+
+    /** The same with this state of tiered storage. */
+    public ClusterBackup withTiers(Tiers others) {
+        return new ClusterBackup(clusterId, takenAtMillis, rules, topics, groups, schemas, others);
     }
 
     public int partitionCount() {

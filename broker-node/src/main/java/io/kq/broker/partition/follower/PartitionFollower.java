@@ -29,12 +29,14 @@ import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.history.HistoryMark;
 import io.kq.protocol.record.BatchBytes;
+import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -240,10 +242,11 @@ public final class PartitionFollower implements Follower {
     private void restartIn(BatchBytes pushed, long startOffset) {
         // The pushed bytes are valid only during the call.
         BatchBytes batch = BatchBytes.of(pushed.toContiguous());
-        change(
+        replace(
                 "reset",
-                () -> {
-                    restarted(files.restart(batch.header().baseOffset()));
+                batch.header().baseOffset(),
+                restart -> {
+                    restart.run();
                     log.appendAsFollower(List.of(batch), clock.epochMillis());
                     log.deleteRecords(startOffset);
                 });
@@ -336,10 +339,12 @@ public final class PartitionFollower implements Follower {
         } else if (effect instanceof WakeAt wake) {
             long delay = Math.max(0, wake.nanos() - clock.nanoTime());
             timers.schedule(Duration.ofNanos(delay), () -> step(new FollowerInput.Ticked()));
+        } else if (effect instanceof Cut cut && cut.toLogStart()) {
+            replace("cut", cut.endOffset(), restart -> truncateOr(cut.endOffset(), restart));
         } else if (effect instanceof Cut cut) {
-            change("cut", () -> truncate(cut));
+            change("cut", () -> log.truncateTo(cut.endOffset()));
         } else if (effect instanceof Restart restart) {
-            change("reset", () -> restart(restart));
+            restart(restart);
         } else if (effect instanceof SaveMark save) {
             change("mark", () -> log.history().save(HistoryMark.following(save.leaderEpoch())));
         } else if (effect instanceof DeleteBefore deletion) {
@@ -385,21 +390,42 @@ public final class PartitionFollower implements Follower {
                 });
     }
 
-    private void truncate(Cut cut) {
+    /** A {@link #change} that may run what it is given to restart the log at an offset. */
+    private void replace(String what, long startOffset, Consumer<Runnable> work) {
+        var unused =
+                files.producersAt(startOffset)
+                        .whenComplete(
+                                (producers, failure) -> {
+                                    Runnable restart =
+                                            () -> {
+                                                if (producers == null) {
+                                                    throw RejectionCodec.fromThrowable(failure);
+                                                }
+                                                restarted(files.restart(startOffset, producers));
+                                            };
+                                    change(what, () -> work.accept(restart));
+                                });
+    }
+
+    private void truncateOr(long endOffset, Runnable ifInsideBatch) {
         try {
-            log.truncateTo(cut.endOffset());
+            log.truncateTo(endOffset);
         } catch (RejectedException e) {
-            boolean insideBatch = e.code() == ErrorCode.INVALID_ARGUMENT;
-            if (!insideBatch || !cut.toLogStart()) {
+            if (e.code() != ErrorCode.INVALID_ARGUMENT) {
                 throw e;
             }
-            restarted(files.restart(cut.endOffset()));
+            ifInsideBatch.run();
         }
     }
 
-    private void restart(Restart restart) {
-        restarted(files.restart(restart.startOffset()));
-        log.history().save(HistoryMark.following(restart.leaderEpoch()));
+    private void restart(Restart asked) {
+        replace(
+                "reset",
+                asked.startOffset(),
+                restart -> {
+                    restart.run();
+                    log.history().save(HistoryMark.following(asked.leaderEpoch()));
+                });
     }
 
     private void restarted(PartitionLog begun) {

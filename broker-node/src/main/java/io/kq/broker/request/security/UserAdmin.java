@@ -109,7 +109,8 @@ public final class UserAdmin {
         if (withCredentials
                 || (rules.credentials().isEmpty()
                         && rules.groupConfigs().isEmpty()
-                        && rules.balancing().equals(Balancing.OFF))) {
+                        && rules.balancing().equals(Balancing.OFF)
+                        && backup.tiers().equals(ClusterBackup.Tiers.NONE))) {
             return backup;
         }
         LOG.warn(

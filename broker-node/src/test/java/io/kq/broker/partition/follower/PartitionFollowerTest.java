@@ -12,6 +12,7 @@ import io.kq.broker.partition.core.follower.FollowerState;
 import io.kq.broker.partition.core.follower.FollowerState.Phase;
 import io.kq.log.LogConfig;
 import io.kq.log.PartitionLog;
+import io.kq.log.producer.ProducerSnapshot;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -359,7 +361,7 @@ class PartitionFollowerTest {
         }
 
         @Override
-        public PartitionLog restart(long startOffset) {
+        public PartitionLog restart(long startOffset, Optional<ProducerSnapshot> producers) {
             if (failure != null) {
                 throw failure;
             }

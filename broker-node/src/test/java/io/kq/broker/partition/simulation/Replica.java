@@ -189,6 +189,7 @@ public final class Replica {
             }
             case STOP_FOLLOWING -> stopFollowing(whom);
             case WAIT -> false;
+            case ALIGN_WITH_TIER -> throw new IllegalStateException("no tier is simulated");
             case SAVE_MARK -> {
                 saveMark(image.leaderEpoch());
                 yield false;

@@ -25,6 +25,8 @@ public enum RoleChange {
     STOP_FOLLOWING,
     /** Its files are being changed. */
     WAIT,
+    /** Restart the log at the end of the remote tier, unless it continues the tier (rule 50). */
+    ALIGN_WITH_TIER,
     /** Sync the log, and save the mark of this epoch's leader with it (rules 45, 46 and 48). */
     SAVE_MARK,
     /** Send the controller its {@link #lateCommit}, and wait for the image that shows it. */
@@ -39,9 +41,17 @@ public enum RoleChange {
      *
      * @param ledEpoch -1 if it does not lead
      * @param follows whether it has a follower, even one that follows nobody
-     * @param marking whether a leader's mark is being saved
+     * @param marking whether a leader's mark is being saved, or its log aligned with the tier
+     * @param tierUnchecked the partition has a remote tier, and the log has not been aligned with
+     *     it in this leader epoch
      */
-    public record Activity(int ledEpoch, boolean follows, boolean marking) {}
+    public record Activity(int ledEpoch, boolean follows, boolean marking, boolean tierUnchecked) {
+
+        /** In a partition without a remote tier. */
+        public Activity(int ledEpoch, boolean follows, boolean marking) {
+            this(ledEpoch, follows, marking, false);
+        }
+    }
 
     /** The next step of the replica on {@code nodeId}. */
     public static RoleChange next(
@@ -65,6 +75,9 @@ public enum RoleChange {
         }
         if (activity.follows()) {
             return STOP_FOLLOWING;
+        }
+        if (activity.tierUnchecked()) {
+            return ALIGN_WITH_TIER;
         }
         if (needsMark(partition, state, log)) {
             return SAVE_MARK;

@@ -1,0 +1,50 @@
+package io.kq.broker.partition;
+
+import io.kq.log.PartitionLog;
+import io.kq.log.retention.RetentionPolicy;
+import io.kq.log.retention.SegmentFacts;
+import io.kq.protocol.tier.TierPointer;
+import java.util.List;
+
+/**
+ * Moves the local start of a leader's log, which its followers then follow. Any thread; blocks.
+ *
+ * @param startMoved run when there is a later start to be told of
+ */
+public record LogTrimming(LeaderLog reads, PartitionLog log, Runnable startMoved) {
+
+    /**
+     * Deletes the local records before an offset.
+     *
+     * @param offset at most the high watermark
+     * @return the local start offset
+     * @throws RejectedException NOT_LEADER, and what {@link PartitionLog#deleteRecords} refuses
+     */
+    public long deleteBefore(long offset) {
+        reads.checkLeading();
+        long start = log.deleteRecords(offset);
+        startMoved.run();
+        return start;
+    }
+
+    /** Deletes what the policy of a topic without tiering lets go of. */
+    void retain(RetentionPolicy policy, long nowMillis) {
+        long before = log.logStartOffset();
+        if (log.retain(policy, reads.highWatermark(), nowMillis) > before) {
+            startMoved.run();
+        }
+    }
+
+    /** Deletes what local retention lets go of, as far as the committed tier reaches (rule 49). */
+    void retainUploaded(RetentionPolicy policy, long nowMillis) {
+        long uploaded = reads.tier().map(TierPointer::endOffset).orElse(0L);
+        long start = log.logStartOffset();
+        List<SegmentFacts> segments = log.tiering().segmentsByArrival();
+        int count =
+                policy.countToDelete(
+                        segments, start, Math.min(uploaded, reads.highWatermark()), nowMillis);
+        if (count > 0 && segments.get(count - 1).endOffset() > start) {
+            deleteBefore(segments.get(count - 1).endOffset());
+        }
+    }
+}

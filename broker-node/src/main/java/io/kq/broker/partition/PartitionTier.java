@@ -1,0 +1,76 @@
+package io.kq.broker.partition;
+
+import io.kq.log.producer.ProducerSnapshot;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.TopicImage;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.tier.TierPointer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+
+/**
+ * A replica's view of its partition's remote tier. It reads the node's newest image, which shows
+ * every pointer by which this node has deleted local records as a leader. Any thread; never blocks.
+ *
+ * @param files for work that blocks
+ */
+record PartitionTier(
+        TopicIdPartition id, Supplier<MetadataImage> image, TierLinks links, Executor files) {
+
+    /** Of a partition that is not tiered. */
+    static PartitionTier none(TopicIdPartition id) {
+        return new PartitionTier(id, () -> MetadataImage.EMPTY, TierLinks.NONE, Runnable::run);
+    }
+
+    Optional<TierPointer> pointer() {
+        return image.get().tiers().pointer(id);
+    }
+
+    /** Whether its topic is tiered. It has a pointer only once a leader has committed one. */
+    boolean isEnabled() {
+        return image.get().topic(id.topicId()).filter(TopicImage::isTiered).isPresent();
+    }
+
+    /** The log start offset for clients. */
+    long logStart(long localStart) {
+        Optional<TierPointer> pointer = pointer();
+        return pointer.isPresent() ? pointer.get().startOffset() : localStart;
+    }
+
+    /**
+     * Deletes the records before an offset in both tiers. The pointer moves first, so that no
+     * offset after the log start is missing from both.
+     *
+     * @param locally deletes them on the replicas; blocks, and completes with their start
+     * @return completes with the log start offset
+     */
+    CompletableFuture<Long> deleteRecords(
+            int leaderEpoch,
+            long offset,
+            long localStart,
+            LongFunction<CompletableFuture<Long>> locally) {
+        if (isEnabled()) {
+            return links.advanceStart(id, leaderEpoch, Math.max(offset, logStart(localStart)))
+                    .thenComposeAsync(committed -> locally.apply(offset), files)
+                    .thenApply(this::logStart);
+        }
+        CompletableFuture<Long> deleted = locally.apply(offset);
+        // If tiering was turned on meanwhile, an upload may have read the records.
+        return isEnabled()
+                ? deleted.thenCompose(
+                        start ->
+                                links.advanceStart(id, leaderEpoch, offset)
+                                        .thenApply(committed -> logStart(start)))
+                : deleted;
+    }
+
+    /** The producers with which a follower's log restarts at an offset; empty: none are known. */
+    CompletableFuture<Optional<ProducerSnapshot>> producersForRestart(long offset) {
+        return offset > 0 && isEnabled()
+                ? links.producersOfLeader(id, offset)
+                : CompletableFuture.completedFuture(Optional.empty());
+    }
+}

@@ -1,0 +1,164 @@
+package io.kq.broker.partition;
+
+import io.kq.broker.partition.core.role.TierMatch;
+import io.kq.broker.partition.follower.FollowerFiles;
+import io.kq.broker.partition.follower.PartitionFollower;
+import io.kq.log.PartitionLog;
+import io.kq.log.PartitionLog.EpochEnd;
+import io.kq.log.producer.ProducerSnapshot;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicPartition;
+import io.kq.protocol.history.HistoryMark;
+import io.kq.protocol.tier.TierPointer;
+import io.kq.runtime.EventLoop;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes an elected replica's log continue the remote tier, which is committed history (rule 50).
+ * Only an unclean election or a lost or restored volume leaves a log that does not. On the
+ * registry's loop, which looks at the replica's role again whenever work on its files has ended.
+ */
+final class TierAlignment {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TierAlignment.class);
+
+    private static final Duration RETRY = Duration.ofSeconds(1);
+
+    private final TopicPartition name;
+    private final PartitionTier tier;
+    private final EventLoop loop;
+    private final Consumer<PartitionLog> onRestarted;
+
+    /** The partition's newest leader epoch. */
+    private int leaderEpoch = -1;
+
+    /** The leader epoch of the attempt that is in progress or has succeeded, or -1. */
+    private int begunIn = -1;
+
+    private int alignedIn = -1;
+
+    /** Whether the log is being replaced. Read by any thread. */
+    private volatile boolean restarting;
+
+    TierAlignment(
+            TopicPartition name,
+            PartitionTier tier,
+            EventLoop loop,
+            Consumer<PartitionLog> onRestarted) {
+        this.name = name;
+        this.tier = tier;
+        this.loop = loop;
+        this.onRestarted = onRestarted;
+    }
+
+    void setLeaderEpoch(int epoch) {
+        leaderEpoch = epoch;
+    }
+
+    boolean isNeeded() {
+        return alignedIn != leaderEpoch && tier.pointer().isPresent();
+    }
+
+    boolean isRestarting() {
+        return restarting;
+    }
+
+    /** Begins unless it has begun in this epoch. */
+    void begin(PartitionLog log, FollowerFiles files) {
+        int epoch = leaderEpoch;
+        MetadataImage image = tier.image().get();
+        Optional<TierPointer> pointer = image.tiers().pointer(tier.id());
+        // A later leader's pointer says nothing about this log. Its image is about to be applied.
+        boolean current =
+                image.partition(tier.id()).filter(now -> now.leaderEpoch() == epoch).isPresent();
+        if (begunIn != epoch && current && pointer.isPresent()) {
+            begunIn = epoch;
+            files.run(() -> check(log, pointer.get(), epoch, files));
+        }
+    }
+
+    private void check(PartitionLog log, TierPointer pointer, int epoch, FollowerFiles files) {
+        try {
+            if (TierMatch.continues(
+                    pointer,
+                    PartitionFollower.endsOf(log),
+                    () -> endOf(log, pointer.lastEpoch()))) {
+                loop.submit(() -> alignedIn = epoch);
+                return;
+            }
+        } catch (RejectedException e) {
+            retryLater(e, epoch, files);
+            return;
+        }
+        LOG.warn(
+                "The log lacks records of the remote tier, restarting it at the tier's end"
+                        + " partition={} leaderEpoch={} logEndOffset={} remoteEndOffset={}",
+                name,
+                epoch,
+                log.logEndOffset(),
+                pointer.endOffset());
+        var unused =
+                tier.links()
+                        .producersAtEnd(tier.id(), pointer)
+                        .whenComplete(
+                                (producers, failure) -> {
+                                    if (producers == null) {
+                                        retryLater(Causes.rejection(failure), epoch, files);
+                                    } else {
+                                        loop.submit(
+                                                () -> restartIfElected(producers, epoch, files));
+                                    }
+                                });
+    }
+
+    private static long endOf(PartitionLog log, int epoch) {
+        EpochEnd own = log.endOffsetForEpoch(epoch);
+        return own.leaderEpoch() == epoch ? own.endOffset() : -1;
+    }
+
+    private void restartIfElected(ProducerSnapshot producers, int epoch, FollowerFiles files) {
+        // With tiering turned off meanwhile, it may be leading already.
+        if (epoch == leaderEpoch && isNeeded() && begunIn == epoch) {
+            restarting = true;
+            files.run(() -> restart(producers, epoch, files));
+        }
+    }
+
+    private void restart(ProducerSnapshot producers, int epoch, FollowerFiles files) {
+        try {
+            PartitionLog begun = files.restart(producers.offset(), Optional.of(producers));
+            loop.submit(() -> onRestarted.accept(begun));
+            loop.submit(() -> alignedIn = epoch);
+            begun.history().save(HistoryMark.reaching(epoch));
+        } catch (RejectedException e) {
+            retryLater(e, epoch, files);
+        } finally {
+            loop.submit(() -> restarting = false);
+        }
+    }
+
+    /** It leads in this epoch, so nothing may restart its log any more. */
+    void end() {
+        alignedIn = leaderEpoch;
+    }
+
+    private void retryLater(RejectedException failure, int epoch, FollowerFiles files) {
+        LOG.warn(
+                "Failed to align the log with the remote tier, retrying partition={} reason={}",
+                name,
+                failure.getMessage());
+        loop.schedule(
+                RETRY,
+                () -> {
+                    if (begunIn == epoch) {
+                        begunIn = -1;
+                        files.run(() -> {});
+                    }
+                });
+    }
+}

@@ -1,0 +1,173 @@
+package io.kq.log;
+
+import io.kq.log.io.LogFile;
+import io.kq.log.producer.ProducerSnapshot;
+import io.kq.log.producer.ProducerTable;
+import io.kq.log.recovery.Damage;
+import io.kq.log.retention.SegmentFacts;
+import io.kq.log.segment.BatchRules;
+import io.kq.log.segment.BatchScanner;
+import io.kq.log.segment.LogContents;
+import io.kq.log.segment.Segment;
+import io.kq.log.segment.SegmentList;
+import io.kq.protocol.record.RecordBatchHeader;
+import java.io.IOException;
+import java.lang.ref.SoftReference;
+import java.util.List;
+import java.util.Optional;
+
+/** The {@link LogTiering} of a {@link ReplicaLog}. */
+final class ReplicaTiering implements LogTiering {
+
+    /** A snapshot with so many fits into one message between nodes. */
+    private static final int PRODUCERS_MAX = 20_000;
+
+    private final LogContents contents;
+    private final GuardedReads reads;
+    private final SegmentChoice choice;
+    private final LogProducers producers;
+    private final LogSyncer syncer;
+    private final LogHead head;
+    private final StoreServices services;
+
+    /** The last result, from which the next upload from the same segment continues. */
+    private volatile SoftReference<Known> last = new SoftReference<>(null);
+
+    /** The producers before the batch at a position. */
+    private record Known(
+            Segment segment, int cutCount, long position, ProducerSnapshot producers) {}
+
+    ReplicaTiering(
+            LogContents contents,
+            GuardedReads reads,
+            SegmentChoice choice,
+            LogProducers producers,
+            LogSyncer syncer,
+            LogHead head,
+            StoreServices services) {
+        this.contents = contents;
+        this.reads = reads;
+        this.choice = choice;
+        this.producers = producers;
+        this.syncer = syncer;
+        this.head = head;
+        this.services = services;
+    }
+
+    @Override
+    public Optional<ProducerSnapshot> producersAt(long offset) {
+        Optional<ProducerSnapshot> atEnd =
+                producers.find(
+                        table ->
+                                contents.tail().endOffset() == offset
+                                        ? Optional.of(table.snapshot(offset))
+                                        : Optional.empty());
+        Optional<ProducerTable> table =
+                atEnd.isPresent()
+                        ? atEnd.map(ProducerTable::from)
+                        : reads.looking(damages -> replay(offset));
+        return table.map(
+                found -> {
+                    found.onSegmentStart(offset);
+                    found.expire(
+                            services.clock().epochMillis(), services.config().producerExpiry());
+                    found.forgetAllBut(PRODUCERS_MAX);
+                    return found.snapshot(offset);
+                });
+    }
+
+    private Optional<ProducerTable> replay(long offset) throws IOException {
+        int cuts = contents.cutCount();
+        SegmentList segments = contents.segments();
+        int target = segments.floorIndex(offset);
+        if (target < 0 || offset > contents.tail().endOffset()) {
+            return Optional.empty();
+        }
+        int index = target;
+        Optional<Known> known = knownIn(segments.all().get(index), cuts, offset);
+        while (known.isEmpty() && index > 0) {
+            known = knownIn(segments.all().get(--index), cuts, offset);
+        }
+        Segment first = segments.all().get(index);
+        Known at = known.orElseGet(() -> new Known(first, cuts, 0, blankAt(first.baseOffset())));
+        at = advance(at, offset);
+        for (Segment next : segments.all().subList(index + 1, target + 1)) {
+            at = advance(new Known(next, cuts, 0, at.producers()), offset);
+        }
+        last = new SoftReference<>(at);
+        return Optional.of(ProducerTable.from(at.producers()));
+    }
+
+    private static ProducerSnapshot blankAt(long offset) {
+        return offset == 0 ? new ProducerTable().snapshot(0) : ProducerSnapshot.unknownAt(offset);
+    }
+
+    private Optional<Known> knownIn(Segment segment, int cuts, long offset) throws IOException {
+        Known cached = last.get();
+        if (cached != null
+                && cached.segment().equals(segment)
+                && cached.cutCount() == cuts
+                && cached.producers().offset() <= offset) {
+            return Optional.of(cached);
+        }
+        return syncer.producersAt(segment.baseOffset())
+                .map(kept -> new Known(segment, cuts, 0, kept));
+    }
+
+    /** Applies the segment's further batches that end at or before the offset. */
+    private Known advance(Known from, long offset) throws IOException {
+        Segment segment = from.segment();
+        ProducerTable table = ProducerTable.from(from.producers());
+        long nowMillis = services.clock().epochMillis();
+        long reached = from.producers().offset();
+        long position = from.position();
+        LogFile file = segment.file().pin();
+        try {
+            BatchScanner scanner =
+                    new BatchScanner(
+                            file,
+                            position,
+                            segment.sizeBytes(),
+                            reached,
+                            -1,
+                            BatchScanner.LONG_READ_BYTES);
+            while (reached < offset && scanner.next() && scanner.nextOffset() <= offset) {
+                RecordBatchHeader header = scanner.header();
+                // A flipped bit must not open or decide a transaction.
+                if (header.isTransactional() && !scanner.crcMatches()) {
+                    throw Damage.at(segment.path(), scanner.position(), BatchRules.CRC_PROBLEM);
+                }
+                scanner.marker()
+                        .ifPresentOrElse(
+                                marker -> table.appended(marker, header.baseOffset(), nowMillis),
+                                () -> table.appended(header, nowMillis));
+                table.forgetAllBut(PRODUCERS_MAX);
+                reached = header.nextOffset();
+                position = scanner.endPosition();
+            }
+            String problem = scanner.problem();
+            if (problem != null) {
+                throw Damage.at(segment.path(), scanner.endPosition(), problem);
+            }
+        } finally {
+            segment.file().unpin();
+        }
+        table.onSegmentStart(reached);
+        return new Known(segment, from.cutCount(), position, table.snapshot(reached));
+    }
+
+    @Override
+    public void beginAt(ProducerSnapshot snapshot) {
+        head.beginAt(snapshot.offset(), Optional.of(snapshot));
+    }
+
+    @Override
+    public List<SegmentFacts> segments() {
+        return choice.facts(/* byArrival= */ false);
+    }
+
+    @Override
+    public List<SegmentFacts> segmentsByArrival() {
+        return choice.facts(/* byArrival= */ true);
+    }
+}

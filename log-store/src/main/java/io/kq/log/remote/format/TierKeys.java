@@ -1,0 +1,94 @@
+package io.kq.log.remote.format;
+
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.tier.TierId;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The keys of one partition's tier, relative to the store's location. A name has the sequence of
+ * the manifest that first lists it, the writer's leader epoch and a random number, so it is written
+ * only once. Names in the log directory sort by offset, and those of manifests by sequence.
+ */
+public record TierKeys(TopicIdPartition partition, long generation) {
+
+    /** All tiers are under this prefix. */
+    public static final String TOPICS = "topics/";
+
+    private static final String WRITER = "(0\\d{19})-\\d{1,10}-[0-9a-f]{16}";
+    private static final Pattern ENTRY =
+            Pattern.compile("(0\\d{19})-" + WRITER + "\\.(?:batches|page)");
+    private static final Pattern MANIFEST = Pattern.compile(WRITER + "\\.manifest");
+
+    /** Names what one attempt to commit a manifest writes. */
+    public record Attempt(long sequence, int leaderEpoch, long nonce) {
+
+        public String manifestName() {
+            return writer(nonce) + ".manifest";
+        }
+
+        public String objectName(long baseOffset) {
+            return padded(baseOffset) + "-" + writer(nonce) + ".batches";
+        }
+
+        /** Pages of different levels can have the same base offset. */
+        String pageName(long baseOffset, int level) {
+            return padded(baseOffset) + "-" + writer(nonce + level) + ".page";
+        }
+
+        private String writer(long unique) {
+            return padded(sequence) + "-" + leaderEpoch + "-" + HexFormat.of().toHexDigits(unique);
+        }
+    }
+
+    /** The prefix of all partitions of a tier. */
+    public static String prefixOf(TierId tier) {
+        return TOPICS + tier.topicId() + "/" + HexFormat.of().toHexDigits(tier.generation()) + "/";
+    }
+
+    public TierId tier() {
+        return new TierId(partition.topicId(), generation);
+    }
+
+    /** The prefix of the objects and pages. */
+    public String logPrefix() {
+        return prefixOf(tier()) + partition.partition() + "/log/";
+    }
+
+    public String manifestPrefix() {
+        return prefixOf(tier()) + partition.partition() + "/manifests/";
+    }
+
+    public String manifest(String name) {
+        return manifestPrefix() + name;
+    }
+
+    public String of(TierEntry entry) {
+        return logPrefix() + entry.name();
+    }
+
+    /** The sequence in a name; empty for a name that kq does not write. */
+    public static OptionalLong sequenceOf(String name) {
+        OptionalLong ofEntry = number(ENTRY, name, 2);
+        return ofEntry.isPresent() ? ofEntry : number(MANIFEST, name, 1);
+    }
+
+    /** The base offset in the name of an object or page; empty for any other name. */
+    public static OptionalLong baseOffsetOf(String name) {
+        return number(ENTRY, name, 1);
+    }
+
+    private static OptionalLong number(Pattern pattern, String name, int group) {
+        Matcher parts = pattern.matcher(name);
+        // Nineteen digits always fit an unsigned long.
+        long number = parts.matches() ? Long.parseUnsignedLong(parts.group(group)) : -1;
+        return number < 0 ? OptionalLong.empty() : OptionalLong.of(number);
+    }
+
+    private static String padded(long number) {
+        return String.format(Locale.ROOT, "%020d", number);
+    }
+}

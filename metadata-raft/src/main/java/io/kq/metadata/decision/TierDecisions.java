@@ -1,0 +1,133 @@
+package io.kq.metadata.decision;
+
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.PartitionImage;
+import io.kq.metadata.image.TiersImage;
+import io.kq.metadata.record.MetadataRecord;
+import io.kq.metadata.record.MetadataRecord.TierChanged;
+import io.kq.metadata.record.TierFact;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.tier.TierId;
+import io.kq.protocol.tier.TierPointer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Fences the commits of tiered storage. Only a partition's leader, in its epoch, changes its
+ * pointer, so a new leader's image has every commit of its predecessors. Pure but for the
+ * generations that it takes from the turn.
+ */
+public final class TierDecisions {
+
+    private TierDecisions() {}
+
+    /** Judges each commit by itself, on top of those before it. */
+    public static Decision<List<Optional<RejectedException>>> commit(
+            CommitTiers operation, MetadataImage image, Turn turn) {
+        List<MetadataRecord> records = new ArrayList<>();
+        List<Optional<RejectedException>> results = new ArrayList<>();
+        TiersImage tiers = image.tiers();
+        for (TierCommit commit : operation.commits()) {
+            try {
+                Optional<TierFact> fact =
+                        commit.accept(new Judge(operation.brokerId(), image, tiers, turn));
+                if (fact.isPresent()) {
+                    tiers = tiers.with(fact.get());
+                    records.add(new TierChanged(fact.get()));
+                }
+                results.add(Optional.empty());
+            } catch (RejectedException e) {
+                results.add(Optional.of(e));
+            }
+        }
+        return Decision.of(records, results);
+    }
+
+    /** Each method returns the commit's effect; empty if it has none left. */
+    private record Judge(int brokerId, MetadataImage image, TiersImage tiers, Turn turn)
+            implements TierCommit.Visitor<Optional<TierFact>> {
+
+        @Override
+        public Optional<TierFact> onAdvanceStart(TierCommit.AdvanceStart commit) {
+            TopicIdPartition partition = commit.partition();
+            requireLeader(partition, commit.leaderEpoch());
+            Optional<TierPointer> current = tiers.pointer(partition);
+            TierPointer next =
+                    current.orElseGet(() -> TierPointer.initial(generation(partition.topicId()), 0))
+                            .startingAt(commit.startOffset());
+            return current.equals(Optional.of(next))
+                    ? Optional.empty()
+                    : Optional.of(new TierFact.Pointer(partition, next));
+        }
+
+        private long generation(UUID topicId) {
+            return tiers.tierOf(topicId).map(TierId::generation).orElseGet(turn.random()::nextLong);
+        }
+
+        @Override
+        public Optional<TierFact> onPublish(TierCommit.Publish commit) {
+            requireLeader(commit.partition(), commit.leaderEpoch());
+            TierPointer asked = commit.next();
+            TierPointer current =
+                    tiers.pointer(commit.partition())
+                            .filter(pointer -> pointer.generation() == asked.generation())
+                            .orElseThrow(() -> stale("tiering was turned off since the upload"));
+            if (current.sequence() == asked.sequence()
+                    && current.manifest().equals(asked.manifest())) {
+                return Optional.empty();
+            }
+            if (asked.sequence() != current.sequence() + 1) {
+                throw stale(
+                        "manifest " + asked.sequence() + " does not follow " + current.sequence());
+            }
+            TierPointer next = asked.startingAt(current.startOffset());
+            if (next.endOffset() < current.endOffset()) {
+                throw stale("the manifest ends before offset " + current.endOffset());
+            }
+            return Optional.of(new TierFact.Pointer(commit.partition(), next));
+        }
+
+        @Override
+        public Optional<TierFact> onClaimStore(TierCommit.ClaimStore commit) {
+            return tiers.claim().isPresent()
+                    ? Optional.empty()
+                    : Optional.of(new TierFact.StoreClaimed(commit.claimId()));
+        }
+
+        @Override
+        public Optional<TierFact> onEmptied(TierCommit.Emptied commit) {
+            return tiers.tombstones().contains(commit.tier())
+                    ? Optional.of(new TierFact.Tombstone(commit.tier(), false))
+                    : Optional.empty();
+        }
+
+        private void requireLeader(TopicIdPartition id, int leaderEpoch) {
+            PartitionImage partition =
+                    image.partition(id)
+                            .orElseThrow(
+                                    () ->
+                                            new RejectedException(
+                                                    ErrorCode.PARTITION_NOT_FOUND,
+                                                    "the partition " + id + " does not exist"));
+            if (partition.leader() != brokerId || partition.leaderEpoch() != leaderEpoch) {
+                throw new RejectedException(
+                        ErrorCode.FENCED_LEADER_EPOCH,
+                        "broker "
+                                + partition.leader()
+                                + " leads in epoch "
+                                + partition.leaderEpoch());
+            }
+            if (!image.topic(id.topicId()).orElseThrow().isTiered()) {
+                throw stale("the topic is not tiered");
+            }
+        }
+
+        private static RejectedException stale(String reason) {
+            return new RejectedException(ErrorCode.FAILED_PRECONDITION, reason);
+        }
+    }
+}

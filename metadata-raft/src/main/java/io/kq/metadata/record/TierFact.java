@@ -1,0 +1,59 @@
+package io.kq.metadata.record;
+
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.tier.TierId;
+import io.kq.protocol.tier.TierPointer;
+import java.util.UUID;
+
+/** What a {@link MetadataRecord.TierChanged} says about tiered storage. */
+public sealed interface TierFact {
+
+    /** Calls the visitor's method for this kind of fact. */
+    <R> R accept(Visitor<R> visitor);
+
+    /** One method per kind of fact. */
+    interface Visitor<R> {
+        R onPointer(Pointer fact);
+
+        R onTombstone(Tombstone fact);
+
+        R onStoreClaimed(StoreClaimed fact);
+
+        R onCompactionEnded(CompactionEnded fact);
+    }
+
+    /** A partition's pointer, whole. Of no effect unless the topic is tiered. */
+    record Pointer(TopicIdPartition partition, TierPointer pointer) implements TierFact {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onPointer(this);
+        }
+    }
+
+    /**
+     * Whether objects of a tier that has ended may be left. Deleting a topic, or turning its
+     * tiering off, adds the tombstone without this record.
+     */
+    record Tombstone(TierId tier, boolean present) implements TierFact {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onTombstone(this);
+        }
+    }
+
+    /** The cluster's store is the one with this owner object. Of no effect the second time. */
+    record StoreClaimed(UUID claimId) implements TierFact {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onStoreClaimed(this);
+        }
+    }
+
+    /** The topic was compacted until now. Of no effect unless it exists. */
+    record CompactionEnded(UUID topicId) implements TierFact {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onCompactionEnded(this);
+        }
+    }
+}
