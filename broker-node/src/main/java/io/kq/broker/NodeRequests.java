@@ -6,6 +6,7 @@ import io.kq.broker.request.group.GroupRequests;
 import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.schema.LazyRegistry;
 import io.kq.broker.request.security.SecurityAdmin;
+import io.kq.broker.request.share.ShareRequests;
 import io.kq.broker.request.transaction.TransactionRequests;
 
 /** A node's request layer, which every listener calls. */
@@ -14,6 +15,7 @@ record NodeRequests(
         LogOperations log,
         AdminOperations admin,
         GroupRequests groups,
+        ShareRequests shares,
         TransactionRequests transactions,
         SecurityAdmin security,
         LazyRegistry schemas) {}

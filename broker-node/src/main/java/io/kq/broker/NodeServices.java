@@ -19,6 +19,7 @@ import io.kq.broker.kafka.group.GroupApis;
 import io.kq.broker.kafka.log.LogApis;
 import io.kq.broker.kafka.security.SecurityApis;
 import io.kq.broker.kafka.security.sasl.KafkaAuthenticator;
+import io.kq.broker.kafka.share.ShareApis;
 import io.kq.broker.kafka.transaction.TransactionApis;
 import io.kq.broker.membership.BrokerLifecycle;
 import io.kq.broker.partition.PartitionRegistry;
@@ -31,8 +32,8 @@ import io.kq.broker.request.admin.QuorumDescriber;
 import io.kq.broker.request.group.GroupRequests;
 import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.log.ProducerIds;
-import io.kq.broker.request.schema.LazyRegistry;
 import io.kq.broker.request.security.SecurityAdmin;
+import io.kq.broker.request.share.ShareRequests;
 import io.kq.broker.rpc.ControllerCalls;
 import io.kq.broker.rpc.NodeChannels;
 import io.kq.broker.rpc.admin.ClusterPicture;
@@ -121,17 +122,18 @@ record NodeServices(
 
         NodeTransactions transactions = NodeTransactions.of(this, groups);
         LogOperations logOperations = logOperations(partitions, transactions, lifecycle, stop);
+        ShareRequests shares =
+                NodeShares.start(this, partitions, logOperations, admin, groups, stop);
         LogService logs = logService(logOperations);
-        ReplicationService replication = replicationService(partitions, stop);
 
         NodeAccess access = access(logs, stop);
         NodeSchemas schemas = new NodeSchemas(this, partitions, admin, logOperations, access, stop);
-        LazyRegistry registry = schemas.registry();
+
         born.server()
                 .serve(
                         List.of(
                                 logs,
-                                new SchemaService(registry),
+                                new SchemaService(schemas.registry()),
                                 GroupService.of(groups, channels, groupBudget()),
                                 new TransactionService(transactions.requests()),
                                 new TopicService(metadata, admin),
@@ -153,7 +155,7 @@ record NodeServices(
                                 feedService(),
                                 new StorageService(storage, partitions, lifecycle::brokerEpoch),
                                 new NodeHealthService(health, born.scans()),
-                                replication),
+                                replicationService(partitions, stop)),
                         access.grpcQuotas().behind(access.grpcClients().gate()));
         NodeRequests requests =
                 new NodeRequests(
@@ -161,9 +163,10 @@ record NodeServices(
                         logOperations,
                         admin,
                         groups,
+                        shares,
                         transactions.requests(),
                         security,
-                        registry);
+                        schemas.registry());
         serveKafka(requests, access.kafkaAuthenticator(), lifecycle, stop);
         return new Served(logs, access.record(), health, requests, schemas);
     }
@@ -209,6 +212,7 @@ record NodeServices(
                         List.of(
                                 login.handlers(),
                                 LogApis.handlers(requests.log(), born.stores()),
+                                ShareApis.handlers(requests.shares()),
                                 SecurityApis.of(
                                         requests.security(), requests.admin().propagation()),
                                 AdminApis.handlers(config.nodeId(), metadata, requests.admin()),

@@ -226,6 +226,20 @@ public enum ErrorCode {
             Retry.BACKOFF,
             Status.UNAVAILABLE,
             "A transaction that has not completed includes an offset for the partition."),
+    INVALID_RECORD_STATE(
+            Retry.NEVER,
+            Status.FAILED_PRECONDITION,
+            "The member of a share group does not hold the record, or may not renew its lock. None"
+                    + " of the partition's acknowledgements was applied."),
+    SHARE_SESSION_LIMIT_REACHED(
+            Retry.BACKOFF,
+            Status.RESOURCE_EXHAUSTED,
+            "The node serves as many members of share groups as group.share.max.share.sessions and"
+                    + " its heap allow."),
+    FENCED_STATE_EPOCH(
+            Retry.REFRESH_METADATA,
+            Status.FAILED_PRECONDITION,
+            "Between nodes: a later leader or an offset reset has taken over a share partition."),
     SUBJECT_NOT_FOUND(
             Retry.NEVER,
             Status.NOT_FOUND,

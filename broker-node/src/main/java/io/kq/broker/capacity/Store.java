@@ -109,6 +109,30 @@ public enum Store {
             AtLimit.DEGRADES,
             "further consumers send all their partitions in every fetch",
             "give the node more heap (KQ_HEAP_OPTS)"),
+    SHARE_SESSIONS(
+            "share sessions",
+            Unit.ENTRIES,
+            AtLimit.REJECTS,
+            "further members of share groups get no records from the node",
+            "raise group.share.max.share.sessions, or give the node more heap (KQ_HEAP_OPTS)"),
+    SHARE_PARTITIONS(
+            "partitions in use by share groups",
+            Unit.BYTES,
+            AtLimit.REJECTS,
+            "share groups and their members get no records from further partitions",
+            "add brokers, or give the node more heap (KQ_HEAP_OPTS)"),
+    SHARE_RECORDS(
+            "unfinished records of share groups",
+            Unit.ENTRIES,
+            AtLimit.DEGRADES,
+            "share groups get fewer records at a time",
+            "lower share.partition.max.record.locks, or give the node more heap (KQ_HEAP_OPTS)"),
+    SHARE_STATES(
+            "stored states of share groups",
+            Unit.BYTES,
+            AtLimit.REJECTS,
+            "share groups cannot start on further partitions",
+            "delete unused share groups, or give the node more heap (KQ_HEAP_OPTS)"),
     FETCH_STREAMS(
             "gRPC fetch streams",
             Unit.ENTRIES,
@@ -193,6 +217,9 @@ public enum Store {
     public long heapBytesEach() {
         return switch (this) {
             case OFFSETS, GROUP_MEMBERS, TRANSACTIONAL_IDS, SCHEMA_REGISTRY -> 1;
+            case SHARE_PARTITIONS, SHARE_STATES -> 1;
+            case SHARE_SESSIONS -> HeapCost.SHARE_SESSION;
+            case SHARE_RECORDS -> HeapCost.SHARE_RECORD;
             case PRODUCERS -> HeapCost.PRODUCER;
             case PARTITIONS -> HeapCost.PARTITION;
             case REPLICAS -> HeapCost.REPLICA;

@@ -32,9 +32,15 @@ import org.jspecify.annotations.Nullable;
 public final class PartitionPoll<R> {
 
     /** What a poll reads. Only {@link #read} may block. */
-    interface Pass<R> {
+    public interface Pass<R> {
 
         List<ReadReplica> replicas();
+
+        /** The poll begins to wait. The pass tells it of changes that its replicas do not. */
+        default void watch(PartitionWatcher poll) {}
+
+        /** The poll has ended. */
+        default void unwatch(PartitionWatcher poll) {}
 
         /** Whether a partition has records or an error. */
         boolean hasNews();
@@ -185,6 +191,7 @@ public final class PartitionPoll<R> {
                 missed = true;
             }
         }
+        pass.watch(watcher);
         if (missed || pass.hasNews()) {
             attempt();
         }
@@ -205,6 +212,7 @@ public final class PartitionPoll<R> {
             timer.cancel();
             timer = null;
             pass.replicas().forEach(replica -> replica.removeWatcher(watcher));
+            pass.unwatch(watcher);
         }
     }
 

@@ -139,7 +139,11 @@ public final class PartitionReads implements AutoCloseable {
      */
     public CompletableFuture<List<PartitionRead>> poll(
             List<LocalRead> reads, long bytesMax, Duration waitMax) {
-        RecordPass pass = new RecordPass(List.copyOf(reads), bytesMax, budget);
+        return poll(new RecordPass(List.copyOf(reads), bytesMax, budget), waitMax);
+    }
+
+    /** Repeats a pass on the threads that wake it. Cancelling the result ends the wait. */
+    public <R> CompletableFuture<R> poll(PartitionPoll.Pass<R> pass, Duration waitMax) {
         return PartitionPoll.run(pass, waitMax, registry.timers(), background);
     }
 

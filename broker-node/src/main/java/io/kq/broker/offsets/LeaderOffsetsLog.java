@@ -5,31 +5,20 @@ import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.partition.PartitionRoute;
 import io.kq.broker.partition.RemoteLeader;
-import io.kq.broker.partition.Turn;
-import io.kq.broker.partition.ack.AckListener;
-import io.kq.broker.partition.ack.Acks;
-import io.kq.broker.partition.ack.Offer;
-import io.kq.log.PartitionLog.AppendOutcome;
-import io.kq.log.slice.LogSlice;
+import io.kq.broker.statelog.StateLog;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.OffsetsTopic;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.runtime.Clock;
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /** The partitions of the offsets topic that this node leads. */
 final class LeaderOffsetsLog implements OffsetsLog {
-
-    private static final int PAGE_BYTES_MAX = 512 << 10;
-    private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(10);
 
     private final PartitionRegistry partitions;
     private final Supplier<MetadataImage> metadata;
@@ -51,25 +40,18 @@ final class LeaderOffsetsLog implements OffsetsLog {
 
     @Override
     public CompletableFuture<Page> read(int partition, long offset) {
-        return CompletableFuture.supplyAsync(() -> read(leader(partition).reads(), offset), loop);
+        return CompletableFuture.supplyAsync(() -> read(leader(partition), offset), loop);
     }
 
-    private static Page read(LeaderLog log, long offset) {
+    private Page read(PartitionLeader leader, long offset) {
+        LeaderLog log = leader.reads();
         long end = log.latestOffset();
         long start = Math.max(offset, log.logStartOffset());
         if (start >= end) {
             return new Page(ByteBuffer.allocate(0), start, true);
         }
-        try (LogSlice slice = log.read(start, PAGE_BYTES_MAX)) {
-            ByteBuffer batches = ByteBuffer.allocate(slice.sizeBytes());
-            slice.read(0, batches);
-            long next = slice.sizeBytes() == 0 ? end : slice.nextOffset();
-            return new Page(batches.clear(), next, next >= end);
-        } catch (IOException e) {
-            throw new RejectedException(
-                    ErrorCode.STORAGE_FAULT,
-                    OffsetsTopic.NAME + " cannot be read: " + e.getMessage());
-        }
+        StateLog.Page page = new StateLog(leader, clock).read(start, end);
+        return new Page(page.batches(), page.nextOffset(), page.nextOffset() >= end);
     }
 
     @Override
@@ -106,21 +88,9 @@ final class LeaderOffsetsLog implements OffsetsLog {
         if (batch.length == 0) {
             return CompletableFuture.completedFuture(endOffset);
         }
-        BatchBytes valid =
-                leader.validator()
-                        .validate(
-                                BatchBytes.of(ByteBuffer.wrap(batch.clone())), clock.epochMillis());
-        Commit commit =
-                new Commit(endOffset + valid.header().recordCount(), new CompletableFuture<>());
-        Turn turn = new Turn(clock);
-        turn.begin();
-        try {
-            leader.append(
-                    List.of(new Offer(valid, Acks.ALL, COMMIT_TIMEOUT.toNanos(), commit)), turn);
-        } finally {
-            turn.end();
-        }
-        return commit.result();
+        ByteBuffer copy = ByteBuffer.wrap(batch.clone());
+        long nextOffset = endOffset + BatchBytes.of(copy.duplicate()).header().recordCount();
+        return new StateLog(leader, clock).append(copy).thenApply(committed -> nextOffset);
     }
 
     private PartitionLeader leader(int partition) {
@@ -129,21 +99,5 @@ final class LeaderOffsetsLog implements OffsetsLog {
             return leader;
         }
         throw ((RemoteLeader) route).notLeader();
-    }
-
-    private record Commit(long endOffset, CompletableFuture<Long> result) implements AckListener {
-
-        @Override
-        public void onAcknowledged(AppendOutcome appended, long logStartOffset) {
-            result.complete(endOffset);
-        }
-
-        @Override
-        public void onAbandoned(RejectedException reason) {
-            result.completeExceptionally(reason);
-        }
-
-        @Override
-        public void onTurnEnd() {}
     }
 }

@@ -9,6 +9,8 @@ import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.CallHeaders;
 import io.kq.protocol.rpc.RejectionCodec;
 import java.time.Duration;
@@ -38,6 +40,25 @@ public final class UnaryCall {
                             }
                             return answer;
                         });
+    }
+
+    /** The same for a node by its id. */
+    public static <Q, A> CompletableFuture<A> askNode(
+            NodeChannels channels,
+            int nodeId,
+            MethodDescriptor<Q, A> method,
+            Q request,
+            Duration timeout) {
+        return channels.toNode(nodeId)
+                .map(channel -> ask(channel, method, request, timeout))
+                .orElseGet(
+                        () ->
+                                CompletableFuture.failedFuture(
+                                        new RejectedException(
+                                                ErrorCode.UNREACHABLE,
+                                                "The address of node "
+                                                        + nodeId
+                                                        + " is not known.")));
     }
 
     /** The same; fails with what gRPC says, for those who need to know why nobody answered. */

@@ -12,12 +12,14 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.MessageLimits;
 import io.kq.protocol.OffsetsTopic;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.ShareStateTopic;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.schema.RegistryRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Creates, grows and protects the topics that only nodes write to. Pure. */
 final class InternalTopics {
@@ -25,7 +27,7 @@ final class InternalTopics {
     private static final int REPLICAS_MAX = 3;
 
     /** Compaction bounds the topic, whatever the cluster's defaults are. */
-    private static final Map<String, String> OFFSETS_CONFIGS =
+    private static final Map<String, String> COMPACTED_CONFIGS =
             Map.of(
                     TopicConfig.CLEANUP_POLICY.key(), "compact",
                     TopicConfig.MIN_COMPACTION_LAG_MS.key(), "0",
@@ -34,10 +36,17 @@ final class InternalTopics {
                     TopicConfig.MAX_MESSAGE_BYTES.key(),
                             Integer.toString(MessageLimits.ORDINARY_BATCH_BYTES_MAX));
 
+    private static final List<String> NAMES =
+            List.of(RegistryRecord.TOPIC, OffsetsTopic.NAME, ShareStateTopic.NAME);
+
+    /** The creator's choice, among the configs of the share state topic. */
+    private static final Set<String> SHARE_STATE_CHOICES =
+            Set.of(TopicConfig.MIN_INSYNC_REPLICAS.key(), TopicConfig.SEGMENT_BYTES.key());
+
     private InternalTopics() {}
 
     static boolean isNamed(String name) {
-        return name.equals(RegistryRecord.TOPIC) || name.equals(OffsetsTopic.NAME);
+        return NAMES.contains(name);
     }
 
     /** The operation with the topic's own partition count and configs. */
@@ -48,7 +57,10 @@ final class InternalTopics {
         FeatureLevel.require(
                 FeatureLevel.METADATA_0_3,
                 image.cluster().metadataVersion(),
-                "The topic " + OffsetsTopic.NAME);
+                "The topic " + asked.name());
+        if (asked.name().equals(ShareStateTopic.NAME)) {
+            return shareState(asked, image);
+        }
         int shardCount = image.cluster().coordinationShardCount();
         int named = Math.max(asked.partitionCount(), asked.assignments().size());
         if ((named != 0 && named != shardCount) || !asked.configs().isEmpty()) {
@@ -58,7 +70,17 @@ final class InternalTopics {
                             + shardCount
                             + " coordination shards");
         }
-        return shaped(asked, shardCount, OFFSETS_CONFIGS, image);
+        return shaped(asked, shardCount, COMPACTED_CONFIGS, image);
+    }
+
+    private static CreateTopic shareState(CreateTopic asked, MetadataImage image) {
+        if (!SHARE_STATE_CHOICES.containsAll(asked.configs().keySet())) {
+            throw reserved(
+                    asked.name(), "only its min.insync.replicas and segment.bytes can be chosen");
+        }
+        Map<String, String> configs = new TreeMap<>(COMPACTED_CONFIGS);
+        configs.putAll(asked.configs());
+        return shaped(asked, asked.partitionCount(), configs, image);
     }
 
     /** Only the replicas are the caller's choice. */
@@ -88,7 +110,7 @@ final class InternalTopics {
      */
     static List<MetadataRecord> grown(int newBrokerId, MetadataImage image) {
         List<MetadataRecord> records = new ArrayList<>();
-        for (String name : List.of(RegistryRecord.TOPIC, OffsetsTopic.NAME)) {
+        for (String name : NAMES) {
             image.topic(name)
                     .filter(TopicImage::internal)
                     .ifPresent(topic -> grow(topic, newBrokerId, records));
@@ -118,7 +140,7 @@ final class InternalTopics {
         }
     }
 
-    /** Rejects a change of an internal topic's configs, except the registry's minimum ISR. */
+    /** Rejects a change of an internal topic's configs, except the minimum ISR of some. */
     static void protectConfigs(TopicImage topic, Set<String> changed) {
         if (topic.name().equals(OffsetsTopic.NAME)) {
             protect(topic, "its configs cannot be changed");
@@ -131,16 +153,20 @@ final class InternalTopics {
     static void protectPartitionCount(TopicImage topic) {
         protect(
                 topic,
-                topic.name().equals(OffsetsTopic.NAME)
-                        ? "it has one partition for each coordination shard"
-                        : "it has one partition");
+                switch (topic.name()) {
+                    case OffsetsTopic.NAME -> "it has one partition for each coordination shard";
+                    case ShareStateTopic.NAME -> "its partition count cannot change";
+                    default -> "it has one partition";
+                });
     }
 
     static RejectedException reserved(String topic, String rule) {
         String purpose =
-                topic.equals(OffsetsTopic.NAME)
-                        ? "is a read-only copy of the committed offsets"
-                        : "stores the schema registry";
+                switch (topic) {
+                    case OffsetsTopic.NAME -> "is a read-only copy of the committed offsets";
+                    case ShareStateTopic.NAME -> "stores the state of share groups";
+                    default -> "stores the schema registry";
+                };
         return new RejectedException(
                 ErrorCode.INVALID_ARGUMENT, "Topic '" + topic + "' " + purpose + ": " + rule + ".");
     }

@@ -2,6 +2,7 @@ package io.kq.metadata.group;
 
 import io.kq.metadata.group.MemberInfo.Subscription;
 import io.kq.protocol.OffsetsTopic;
+import io.kq.protocol.ShareStateTopic;
 import io.kq.protocol.acl.AclRules;
 import io.kq.protocol.schema.RegistryRecord;
 import java.util.BitSet;
@@ -115,7 +116,8 @@ public record TopicIndex(
                 .filter(
                         name ->
                                 !name.equals(RegistryRecord.TOPIC)
-                                        && !name.equals(OffsetsTopic.NAME))
+                                        && !name.equals(OffsetsTopic.NAME)
+                                        && !name.equals(ShareStateTopic.NAME))
                 .filter(visible)
                 .forEach(name -> addIfExists(name, counts));
         return counts;

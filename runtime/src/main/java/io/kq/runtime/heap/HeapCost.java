@@ -23,5 +23,11 @@ public final class HeapCost {
     /** With the name of its topic. */
     public static final int FETCH_SESSION_PARTITION = 512;
 
+    /** Without its partitions. */
+    public static final int SHARE_SESSION = 1024;
+
+    /** An unfinished record of a share group whose neighbours are in another state. */
+    public static final int SHARE_RECORD = 64;
+
     private HeapCost() {}
 }

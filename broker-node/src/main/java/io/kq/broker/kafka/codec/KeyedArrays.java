@@ -33,6 +33,8 @@ final class KeyedArrays {
             case CREATE_TOPICS -> Map.of("topics", NAME, "assignments", PARTITION, "configs", NAME);
             case CREATE_PARTITIONS, DESCRIBE_PRODUCERS -> Map.of("topics", NAME);
             case ALTER_SHARE_GROUP_OFFSETS -> Map.of("topics", List.of("topic_name"));
+            case SHARE_FETCH, SHARE_ACKNOWLEDGE ->
+                    Map.of("topics", List.of("topic_id"), "partitions", PARTITION);
             case ALTER_CONFIGS -> Map.of("resources", RESOURCE, "configs", NAME);
             case INCREMENTAL_ALTER_CONFIGS ->
                     Map.of("resources", RESOURCE, "configs", List.of("name", "config_operation"));

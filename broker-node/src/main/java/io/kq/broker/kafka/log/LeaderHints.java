@@ -15,25 +15,25 @@ import org.jspecify.annotations.Nullable;
  * The leaders that one response points its client to, so that it need not refresh its metadata
  * before it retries (KIP-951).
  */
-final class LeaderHints {
+public final class LeaderHints {
 
     /** A broker on the client's listener. */
-    record Node(int id, String host, int port, @Nullable String rack) {}
+    public record Node(int id, String host, int port, @Nullable String rack) {}
 
     /** A partition's leader. */
-    record Hint(int nodeId, int leaderEpoch) {}
+    public record Hint(int nodeId, int leaderEpoch) {}
 
     private final MetadataImage image;
     private final String listener;
     private final Map<Integer, Node> nodes = new TreeMap<>();
 
-    LeaderHints(MetadataImage image, String listener) {
+    public LeaderHints(MetadataImage image, String listener) {
         this.image = image;
         this.listener = listener;
     }
 
     /** The hint that goes with an error; empty if it needs none or no leader can be reached. */
-    Optional<Hint> of(PartitionRef ref, Errors error) {
+    public Optional<Hint> of(PartitionRef ref, Errors error) {
         if (error != Errors.NOT_LEADER_OR_FOLLOWER && error != Errors.FENCED_LEADER_EPOCH) {
             return Optional.empty();
         }
@@ -58,7 +58,7 @@ final class LeaderHints {
     }
 
     /** The brokers of all hints so far. */
-    Collection<Node> nodes() {
+    public Collection<Node> nodes() {
         return nodes.values();
     }
 }

@@ -11,6 +11,7 @@ import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.OffsetsTopic;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.ShareStateTopic;
 import io.kq.protocol.TopicName;
 import java.time.Duration;
 import java.util.HashMap;
@@ -39,7 +40,7 @@ final class AutoCreation {
             Set.of(
                     OffsetsTopic.NAME,
                     "__transaction_state",
-                    "__share_group_state",
+                    ShareStateTopic.NAME,
                     "__cluster_metadata");
 
     private final LiveSettings settings;

@@ -183,6 +183,11 @@ public final class LogOperations implements AutoCloseable {
         return resources.reads().readAhead(loop);
     }
 
+    /** For the parts of the request layer that authorize and route their own reads. */
+    public PartitionReads reads() {
+        return resources.reads();
+    }
+
     /** An empty set of offset lookups. */
     public OffsetLookups offsets(RequestContext context) {
         return new OffsetLookups(resources, context);

@@ -5,6 +5,7 @@ import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.Retries;
 import io.kq.broker.request.admin.MetadataChanges;
 import io.kq.broker.request.admin.TopicCreator;
+import io.kq.broker.request.route.LeaderRole;
 import io.kq.broker.request.route.Router;
 import io.kq.broker.schema.PartitionRegistryLog;
 import io.kq.broker.schema.PendingRestore;
@@ -79,7 +80,7 @@ final class RegistryRouter implements AutoCloseable {
 
     private final RegistryHost host;
     private final Router router;
-    private final RegistryLeader leaderRole;
+    private final LeaderRole leaderRole;
     private final RequestContext self;
     private final RegistryReplica replica;
     private final RegistryWriter writer;
@@ -97,7 +98,8 @@ final class RegistryRouter implements AutoCloseable {
     RegistryRouter(RegistryHost host) {
         this.host = host;
         this.router = new Router(host.partitions().timers(), host.clock());
-        this.leaderRole = new RegistryLeader(host);
+        this.leaderRole =
+                new LeaderRole(host.metadata(), host.partitions(), RegistryRecord.TOPIC, 0);
         this.self = RequestContext.internal("schema registry", host.clock());
         this.replica = new RegistryReplica(host.parsing());
         this.writer = new RegistryWriter(replica, host.capacity()::checkGrowth);

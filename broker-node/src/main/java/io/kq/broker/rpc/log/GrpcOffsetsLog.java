@@ -9,8 +9,6 @@ import io.kq.internal.v1.AppendOffsetsTopicRequest;
 import io.kq.internal.v1.AppendOffsetsTopicResponse;
 import io.kq.internal.v1.OffsetsTopicServiceGrpc;
 import io.kq.internal.v1.ReadOffsetsTopicRequest;
-import io.kq.protocol.ErrorCode;
-import io.kq.protocol.RejectedException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -51,15 +49,6 @@ public record GrpcOffsetsLog(NodeChannels channels, int nodeId) implements Offse
     }
 
     private <Q, A> CompletableFuture<A> ask(MethodDescriptor<Q, A> method, Q request) {
-        return channels.toNode(nodeId)
-                .map(channel -> UnaryCall.ask(channel, method, request, TIMEOUT))
-                .orElseGet(
-                        () ->
-                                CompletableFuture.failedFuture(
-                                        new RejectedException(
-                                                ErrorCode.UNREACHABLE,
-                                                "The address of node "
-                                                        + nodeId
-                                                        + " is not known.")));
+        return UnaryCall.askNode(channels, nodeId, method, request, TIMEOUT);
     }
 }

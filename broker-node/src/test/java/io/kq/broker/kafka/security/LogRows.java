@@ -19,6 +19,8 @@ import io.kq.kafka.shaded.common.message.InitProducerIdRequestData;
 import io.kq.kafka.shaded.common.message.ListOffsetsRequestData;
 import io.kq.kafka.shaded.common.message.OffsetForLeaderEpochRequestData;
 import io.kq.kafka.shaded.common.message.ProduceRequestData;
+import io.kq.kafka.shaded.common.message.ShareAcknowledgeRequestData;
+import io.kq.kafka.shaded.common.message.ShareFetchRequestData;
 import io.kq.kafka.shaded.common.protocol.ApiKeys;
 import io.kq.kafka.shaded.common.protocol.ApiMessage;
 import io.kq.kafka.shaded.common.record.internal.MemoryRecords;
@@ -34,6 +36,12 @@ final class LogRows {
         return List.of(
                 row(ApiKeys.PRODUCE, version -> produce(topicId), topic(WRITE)),
                 row(ApiKeys.FETCH, version -> fetch(topicId), topic(READ)),
+                row(
+                        ApiKeys.SHARE_FETCH,
+                        version -> shareFetch(topicId),
+                        ApiRow.group(READ),
+                        topic(READ)),
+                row(ApiKeys.SHARE_ACKNOWLEDGE, version -> shareAcknowledge(), ApiRow.group(READ)),
                 row(ApiKeys.LIST_OFFSETS, version -> listOffsets(), topic(DESCRIBE)),
                 row(ApiKeys.OFFSET_FOR_LEADER_EPOCH, version -> epochEnd(), topic(DESCRIBE)),
                 row(ApiKeys.DELETE_RECORDS, version -> deleteRecords(), topic(DELETE)),
@@ -69,6 +77,26 @@ final class LogRows {
                                                 List.of(
                                                         new FetchRequestData.FetchPartition()
                                                                 .setPartitionMaxBytes(1024)))));
+    }
+
+    private static ApiMessage shareFetch(Uuid topicId) {
+        var topic = new ShareFetchRequestData.FetchTopic().setTopicId(topicId);
+        topic.partitions().add(new ShareFetchRequestData.FetchPartition());
+        var request =
+                new ShareFetchRequestData()
+                        .setGroupId(ApiRow.GROUP)
+                        .setMemberId("m")
+                        .setMaxRecords(1);
+        request.topics().add(topic);
+        return request;
+    }
+
+    /** Its topics are checked only within a session. */
+    private static ApiMessage shareAcknowledge() {
+        return new ShareAcknowledgeRequestData()
+                .setGroupId(ApiRow.GROUP)
+                .setMemberId("m")
+                .setShareSessionEpoch(1);
     }
 
     private static ApiMessage listOffsets() {

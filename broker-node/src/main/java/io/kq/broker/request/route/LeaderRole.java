@@ -1,35 +1,31 @@
-package io.kq.broker.request.schema;
+package io.kq.broker.request.route;
 
 import io.kq.broker.partition.PartitionLeader;
+import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.partition.PartitionRoute;
 import io.kq.broker.partition.RemoteLeader;
-import io.kq.broker.request.route.Role;
+import io.kq.metadata.MetadataSource;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
-import io.kq.protocol.schema.RegistryRecord;
 import java.util.Optional;
 
-/** The leader of the only partition of the registry's topic. Any thread. */
-final class RegistryLeader implements Role<PartitionLeader> {
+/** The leader of one partition. Any thread. */
+public record LeaderRole(
+        MetadataSource metadata, PartitionRegistry partitions, String topic, int index)
+        implements Role<PartitionLeader> {
 
-    private final RegistryHost host;
-
-    RegistryLeader(RegistryHost host) {
-        this.host = host;
-    }
-
-    /** Empty until the first schema is registered. */
-    Optional<PartitionImage> partition() {
-        return host.metadata()
-                .image()
-                .topic(RegistryRecord.TOPIC)
-                .map(topic -> topic.partitions().get(0));
+    /** Empty while the topic does not exist. */
+    public Optional<PartitionImage> partition() {
+        return metadata.image()
+                .topic(topic)
+                .filter(known -> index < known.partitions().size())
+                .map(known -> known.partitions().get(index));
     }
 
     @Override
     public Location<PartitionLeader> locate() {
-        PartitionRoute route = host.partitions().route(RegistryRecord.TOPIC, 0, null);
+        PartitionRoute route = partitions.route(topic, index, null);
         return route instanceof RemoteLeader remote
                 ? new Remote<>(remote.nodeId(), remote::notLeader)
                 : new Local<>((PartitionLeader) route);

@@ -1,0 +1,134 @@
+package io.kq.broker.partition.core.share;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * One fetch's pass over the batches that were read for it. It acquires records in the order of
+ * their offsets, and finishes the offsets that have nothing to deliver.
+ */
+final class Acquisition {
+
+    private final AcquireRequest request;
+    private final List<LogBatch> batches;
+    private final ShareRules rules;
+    private final long deadlineMillis;
+    private final List<AcquiredRange> acquired = new ArrayList<>();
+    private int batchIndex;
+    private long count;
+    private long redelivered;
+    private boolean full;
+
+    Acquisition(AcquireRequest request, List<LogBatch> batches, ShareRules rules, long nowMillis) {
+        this.request = request;
+        this.batches = batches;
+        this.rules = rules;
+        this.deadlineMillis = nowMillis + rules.lockMillis();
+    }
+
+    long readEnd() {
+        return batches.get(batches.size() - 1).nextOffset();
+    }
+
+    /** Acquires from an unfinished range, and puts what remains of it into {@code target}. */
+    void redeliver(Range range, Rewrite target) {
+        boolean throttled = rules.throttles(range.deliveryCount());
+        if (range.state() != Range.State.AVAILABLE || full) {
+            target.add(range);
+            return;
+        }
+        if (throttled && count > 0) {
+            full = true;
+            target.add(range);
+            return;
+        }
+        long before = count;
+        long hardMax =
+                throttled
+                        ? rules.throttledCount(range.deliveryCount(), range.firstFetchCount())
+                        : Long.MAX_VALUE;
+        long reached = walk(range, request.recordsMax(), hardMax, target::add);
+        if (reached < range.end()) {
+            target.add(range.over(reached, range.end()));
+        }
+        full |= throttled && count > 0;
+        redelivered += range.deliveryCount() > 0 ? count - before : 0;
+    }
+
+    /**
+     * Acquires records that were never delivered.
+     *
+     * @param softRoom may be exceeded to finish a batch
+     * @return the first offset that remains undelivered
+     */
+    long deliver(long from, long softRoom, long hardRoom, Rewrite target) {
+        if (full || from >= readEnd()) {
+            return from;
+        }
+        long before = count;
+        List<Range> taken = new ArrayList<>();
+        Range fresh = new Range(from, readEnd(), Range.State.AVAILABLE, 0, 0, "", 0);
+        long softMax = Math.min(request.recordsMax(), count + softRoom);
+        long reached = walk(fresh, softMax, count + hardRoom, taken::add);
+        taken.forEach(range -> target.add(range.withFirstFetchCount((int) (count - before))));
+        return reached;
+    }
+
+    /** Returns the offset up to which the range is acquired or finished. */
+    private long walk(Range range, long softMax, long hardMax, Consumer<Range> target) {
+        long countMax = request.exact() ? Math.min(softMax, hardMax) : hardMax;
+        long at = range.start();
+        while (at < range.end() && !full) {
+            while (batches.get(batchIndex).nextOffset() <= at) {
+                batchIndex++;
+            }
+            LogBatch batch = batches.get(batchIndex);
+            long stop = Math.min(range.end(), batch.nextOffset());
+            if (at < batch.baseOffset()) {
+                at = Math.min(range.end(), batch.baseOffset());
+            } else if (!delivers(batch, range)) {
+                at = stop;
+            } else if (count >= Math.min(softMax, hardMax)) {
+                full = true;
+            } else {
+                long taken = Math.min(stop - at, countMax - count);
+                Range part =
+                        range.over(at, at + taken).acquiredBy(request.memberId(), deadlineMillis);
+                target.accept(part);
+                report(part);
+                at += taken;
+            }
+        }
+        return at;
+    }
+
+    /** A marker is delivered once at most, so that it never reaches the delivery limit. */
+    private boolean delivers(LogBatch batch, Range range) {
+        return switch (batch.content()) {
+            case RECORDS -> true;
+            case MARKER -> request.acquiresMarkers() && range.deliveryCount() == 0;
+            case NOTHING -> false;
+        };
+    }
+
+    private void report(Range part) {
+        count += part.count();
+        long first = part.start();
+        if (!acquired.isEmpty()) {
+            AcquiredRange last = acquired.get(acquired.size() - 1);
+            if (last.lastOffset() + 1 == first && last.deliveryCount() == part.deliveryCount()) {
+                first = acquired.remove(acquired.size() - 1).firstOffset();
+            }
+        }
+        acquired.add(new AcquiredRange(first, part.end() - 1, part.deliveryCount()));
+    }
+
+    List<AcquiredRange> acquired() {
+        return acquired;
+    }
+
+    long redelivered() {
+        return redelivered;
+    }
+}

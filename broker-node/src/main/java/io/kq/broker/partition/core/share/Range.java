@@ -1,0 +1,83 @@
+package io.kq.broker.partition.core.share;
+
+/**
+ * Unfinished records {@code [start, end)} that are in the same state.
+ *
+ * @param firstFetchCount how many records were first delivered with them; 0 in a snapshot
+ * @param holder the member that has acquired them; else empty
+ * @param deadlineMillis the end of the lock or the backoff; else 0
+ */
+public record Range(
+        long start,
+        long end,
+        State state,
+        int deliveryCount,
+        int firstFetchCount,
+        String holder,
+        long deadlineMillis) {
+
+    /** The states of an unfinished record. */
+    public enum State {
+        AVAILABLE,
+        ACQUIRED,
+        /** For the end of its backoff. */
+        WAITING,
+        /** By a member. It waits for its dead letter to be written. */
+        REJECTED,
+        /** It has reached the delivery limit, and waits likewise. */
+        EXHAUSTED;
+
+        public boolean isArchiving() {
+            return this == REJECTED || this == EXHAUSTED;
+        }
+
+        boolean hasDeadline() {
+            return this == ACQUIRED || this == WAITING;
+        }
+    }
+
+    public long count() {
+        return end - start;
+    }
+
+    /** The same state for other offsets. */
+    public Range over(long from, long to) {
+        return new Range(from, to, state, deliveryCount, firstFetchCount, holder, deadlineMillis);
+    }
+
+    boolean isHeldBy(String memberId) {
+        return state == State.ACQUIRED && holder.equals(memberId);
+    }
+
+    /** In a state without a holder. */
+    Range in(State next, long deadline) {
+        return new Range(start, end, next, deliveryCount, firstFetchCount, "", deadline);
+    }
+
+    Range lockedUntil(long deadline) {
+        return new Range(start, end, state, deliveryCount, firstFetchCount, holder, deadline);
+    }
+
+    Range acquiredBy(String memberId, long deadline) {
+        return new Range(
+                start, end, State.ACQUIRED, deliveryCount + 1, firstFetchCount, memberId, deadline);
+    }
+
+    /** As it was before its acquisition. */
+    Range unacquired() {
+        return new Range(start, end, State.AVAILABLE, deliveryCount - 1, firstFetchCount, "", 0);
+    }
+
+    Range withFirstFetchCount(int count) {
+        return new Range(start, end, state, deliveryCount, count, holder, deadlineMillis);
+    }
+
+    boolean isContinuedBy(Range next) {
+        return end == next.start
+                && state == next.state
+                && deliveryCount == next.deliveryCount
+                && firstFetchCount == next.firstFetchCount
+                && deadlineMillis == next.deadlineMillis
+                && holder.equals(next.holder);
+    }
+}

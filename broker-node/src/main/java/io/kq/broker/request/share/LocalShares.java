@@ -1,0 +1,154 @@
+package io.kq.broker.request.share;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.kq.broker.capacity.Store;
+import io.kq.broker.capacity.StoreBudget;
+import io.kq.broker.partition.PartitionLeader;
+import io.kq.broker.share.ShareBacklog;
+import io.kq.broker.share.ShareDescription;
+import io.kq.broker.share.ShareEnvironment;
+import io.kq.broker.share.SharePartitions;
+import io.kq.broker.share.state.LedStates;
+import io.kq.broker.share.state.ShareKey;
+import io.kq.broker.share.state.StateCommand;
+import io.kq.broker.statelog.StateLog;
+import io.kq.metadata.group.ShareStart;
+import io.kq.metadata.image.TopicImage;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.ShareStateTopic;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.TopicPartition;
+import io.kq.protocol.config.TopicConfig;
+import io.kq.runtime.Threads;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+
+/** This node's part in share groups: the share partitions and the states that it leads. */
+final class LocalShares implements ShareNode, AutoCloseable {
+
+    /** Each of the stores of share groups may take this fraction of the heap. */
+    private static final int HEAP_FRACTION = 32;
+
+    private static final int WAITING_MAX = 100_000;
+
+    private final ShareHost host;
+    private final ExecutorService disk = Threads.refusing("kq-share-load", 2, WAITING_MAX);
+    private final ExecutorService deadLetters = Threads.refusing("kq-dead-letters", 1, WAITING_MAX);
+    private final StoreBudget memory;
+    private final LedStates states;
+    private final ShareRouter router;
+    private final SharePartitions partitions;
+
+    LocalShares(ShareHost host) {
+        this.host = host;
+        this.memory = budget(Store.SHARE_PARTITIONS, Long.MAX_VALUE);
+        this.states =
+                new LedStates(
+                        id -> host.metadata().image().topicNames().containsKey(id),
+                        budget(Store.SHARE_STATES, Long.MAX_VALUE),
+                        disk,
+                        host.clock());
+        this.router = new ShareRouter(host, this);
+        ShareEnvironment environment =
+                new ShareEnvironment(
+                        router,
+                        budget(Store.SHARE_RECORDS, Long.MAX_VALUE),
+                        host.timers(),
+                        host.clock(),
+                        host.random());
+        this.partitions =
+                new SharePartitions(
+                        new SharePartitions.Host(
+                                environment, host::group, router, memory, disk, deadLetters));
+    }
+
+    /** Registers a store, whose limit is also bounded by the heap. */
+    StoreBudget budget(Store store, long limit) {
+        long fitting = Runtime.getRuntime().maxMemory() / HEAP_FRACTION / store.heapBytesEach();
+        StoreBudget budget =
+                new StoreBudget(
+                        store, Math.min(limit, fitting), host.stores().sharedHeap(), host.clock());
+        host.stores().register(store, budget::usage);
+        return budget;
+    }
+
+    StoreBudget memory() {
+        return memory;
+    }
+
+    SharePartitions partitions() {
+        return partitions;
+    }
+
+    LedStates states() {
+        return states;
+    }
+
+    ShareRouter router() {
+        return router;
+    }
+
+    @Override
+    public CompletableFuture<List<StateCommand.Result>> apply(
+            int statePartition, List<StateCommand> commands) {
+        return states.of(host.leader(ShareStateTopic.NAME, statePartition, null))
+                .thenCompose(loaded -> loaded.apply(commands));
+    }
+
+    @Override
+    public CompletableFuture<Map<TopicIdPartition, ShareDescription>> describe(
+            String groupId, Map<TopicIdPartition, ShareStart> starts) {
+        Map<TopicIdPartition, ShareDescription> found = new ConcurrentHashMap<>();
+        List<CompletableFuture<?>> lookups = new ArrayList<>();
+        starts.forEach(
+                (id, start) ->
+                        lookups.add(
+                                completedFuture(new ShareKey(groupId, id))
+                                        .thenCompose(key -> describe(key, start))
+                                        .thenApply(ShareDescription::of)
+                                        .exceptionally(ShareDescription::failed)
+                                        .thenAccept(one -> found.put(id, one))));
+        return CompletableFuture.allOf(lookups.toArray(CompletableFuture[]::new))
+                .thenApply(done -> found);
+    }
+
+    private CompletableFuture<ShareBacklog> describe(ShareKey key, ShareStart start) {
+        TopicIdPartition id = key.partition();
+        return partitions.describe(
+                key, host.leader(host.topicName(id), id.partition(), id.topicId()), start);
+    }
+
+    @Override
+    public CompletableFuture<Void> appendDeadLetters(TopicPartition partition, ByteBuffer batch) {
+        PartitionLeader leader = host.leader(partition.topic(), partition.partition(), null);
+        TopicImage topic = host.metadata().image().topic(leader.topicId()).orElse(null);
+        if (topic == null
+                || topic.internal()
+                || !TopicConfig.DEAD_LETTER_ENABLE.flag(topic.configs())) {
+            throw new RejectedException(
+                    ErrorCode.INVALID_CONFIG,
+                    "The dead-letter topic '"
+                            + partition.topic()
+                            + "' does not have "
+                            + TopicConfig.DEAD_LETTER_ENABLE.key()
+                            + "=true.");
+        }
+        // Validation may decompress and recompress the batch.
+        return completedFuture(batch)
+                .thenComposeAsync(new StateLog(leader, host.clock())::append, deadLetters);
+    }
+
+    /** Lets running work end by itself: an interrupt would close the log's files. */
+    @Override
+    public void close() {
+        disk.shutdown();
+        deadLetters.shutdown();
+    }
+}

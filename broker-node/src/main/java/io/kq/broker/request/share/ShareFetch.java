@@ -1,0 +1,119 @@
+package io.kq.broker.request.share;
+
+import io.kq.broker.request.Operation;
+import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.Resource;
+import io.kq.broker.share.Failures;
+import io.kq.broker.share.SharePass;
+import io.kq.broker.share.ShareRead;
+import io.kq.protocol.RejectedException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** One fetch, from its wait for records until they may be sent. */
+final class ShareFetch {
+
+    private final ShareHost host;
+    private final RequestContext context;
+    private final String groupId;
+    private final Duration lockDuration;
+    private final Object aclVersion;
+    private final long beganNanos;
+    private final CompletableFuture<ShareFetchResult> result = new CompletableFuture<>();
+
+    ShareFetch(ShareHost host, RequestContext context, String groupId, Duration lockDuration) {
+        this.host = host;
+        this.context = context;
+        this.groupId = groupId;
+        this.lockDuration = lockDuration;
+        this.aclVersion = context.aclVersion();
+        this.beganNanos = host.clock().nanoTime();
+    }
+
+    /** Completing the result from outside ends the wait, and gives back what was acquired. */
+    CompletableFuture<ShareFetchResult> start(SharePass pass, Duration waitMax) {
+        CompletableFuture<List<SharePass.Taken>> poll = host.logs().reads().poll(pass, waitMax);
+        var unusedCancellation = result.whenComplete((done, failure) -> poll.cancel(false));
+        var unused =
+                poll.thenCompose(this::confirm)
+                        .thenApply(this::finish)
+                        .whenComplete(
+                                (fetched, failure) -> {
+                                    if (failure != null) {
+                                        result.completeExceptionally(failure);
+                                    } else if (!result.complete(fetched)) {
+                                        fetched.giveBack();
+                                    }
+                                });
+        return result;
+    }
+
+    private CompletableFuture<List<SharePass.Taken>> confirm(List<SharePass.Taken> taken) {
+        List<CompletableFuture<SharePass.Taken>> checks = new ArrayList<>(taken.size());
+        for (SharePass.Taken one : taken) {
+            checks.add(
+                    one.confirmed(beganNanos)
+                            .handle(
+                                    (done, failure) ->
+                                            failure == null ? one : failed(one, failure)));
+        }
+        return CompletableFuture.allOf(checks.toArray(CompletableFuture[]::new))
+                .thenApply(
+                        done ->
+                                checks.stream()
+                                        .map(CompletableFuture::join)
+                                        .map(this::reauthorized)
+                                        .toList());
+    }
+
+    /** The poll may have waited for minutes, and a permission may be gone. */
+    private SharePass.Taken reauthorized(SharePass.Taken taken) {
+        if (context.aclVersion() == aclVersion || taken.read().failure() != null) {
+            return taken;
+        }
+        try {
+            context.require(Operation.GROUP_MEMBERSHIP, Resource.group(groupId));
+            context.require(
+                    Operation.FETCH, Resource.topic(host.topicName(taken.read().partition())));
+            return taken;
+        } catch (RejectedException denial) {
+            return failed(taken, denial);
+        }
+    }
+
+    private static SharePass.Taken failed(SharePass.Taken taken, Throwable failure) {
+        taken.giveBack();
+        RejectedException error = Failures.rejection(failure);
+        // Whatever became of the state write, this fetch has had no effect.
+        RejectedException definite =
+                new RejectedException(error.code(), error.getMessage(), true, error.metadata());
+        return new SharePass.Taken(
+                ShareRead.failed(taken.read().partition(), definite), "", null, false);
+    }
+
+    private ShareFetchResult finish(List<SharePass.Taken> taken) {
+        List<ShareRead> reads = new ArrayList<>(taken.size());
+        long bytes = 0;
+        for (SharePass.Taken one : taken) {
+            reads.add(one.read());
+            bytes += count(one.read());
+        }
+        return new ShareFetchResult(
+                reads,
+                lockDuration,
+                context.charge(Operation.FETCH, bytes),
+                () -> taken.forEach(SharePass.Taken::giveBack));
+    }
+
+    private int count(ShareRead read) {
+        int bytes = read.slice().sizeBytes();
+        String topic = host.metadata().image().topicNames().get(read.partition().topicId());
+        if (bytes > 0 && topic != null) {
+            host.logs().traffic().all().fetched(read.recordCount(), bytes);
+            host.logs().traffic().topic(topic).fetched(read.recordCount(), bytes);
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,89 @@
+package io.kq.broker.request.share;
+
+import io.kq.broker.capacity.Stores;
+import io.kq.broker.config.Settings;
+import io.kq.broker.partition.PartitionLeader;
+import io.kq.broker.partition.PartitionRegistry;
+import io.kq.broker.partition.PartitionRoute;
+import io.kq.broker.partition.RemoteLeader;
+import io.kq.broker.request.Operation;
+import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.Resource;
+import io.kq.broker.request.admin.AdminOperations;
+import io.kq.broker.request.group.ShareStarts;
+import io.kq.broker.request.log.LogOperations;
+import io.kq.broker.share.GroupRules;
+import io.kq.metadata.MetadataSource;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.runtime.Clock;
+import io.kq.runtime.EventLoop;
+import io.kq.runtime.RandomSource;
+import java.util.UUID;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What share partitions need from their node.
+ *
+ * @param nodes another node, by its id
+ * @param random for any thread
+ */
+public record ShareHost(
+        int nodeId,
+        MetadataSource metadata,
+        PartitionRegistry partitions,
+        LogOperations logs,
+        AdminOperations admin,
+        ShareStarts starts,
+        IntFunction<ShareNode> nodes,
+        Supplier<Settings> settings,
+        Stores stores,
+        Clock clock,
+        RandomSource random) {
+
+    EventLoop timers() {
+        return partitions.timers();
+    }
+
+    GroupRules group(String groupId) {
+        return new GroupRules(groupId, metadata::image, settings);
+    }
+
+    /**
+     * The partition's leader on this node.
+     *
+     * @throws RejectedException NOT_LEADER, and what routing throws
+     */
+    PartitionLeader leader(String topic, int partition, @Nullable UUID topicId) {
+        PartitionRoute route = partitions.route(topic, partition, topicId);
+        if (route instanceof PartitionLeader leader) {
+            return leader;
+        }
+        throw ((RemoteLeader) route).notLeader();
+    }
+
+    /** The same for a client, which must be allowed to read the topic. */
+    PartitionLeader leader(RequestContext context, TopicIdPartition partition) {
+        String topic = topicName(partition);
+        context.require(Operation.FETCH, Resource.topic(topic));
+        return leader(topic, partition.partition(), partition.topicId());
+    }
+
+    /**
+     * The name of the partition's topic.
+     *
+     * @throws RejectedException TOPIC_NOT_FOUND
+     */
+    String topicName(TopicIdPartition partition) {
+        String name = metadata.image().topicNames().get(partition.topicId());
+        if (name == null) {
+            throw new RejectedException(
+                    ErrorCode.TOPIC_NOT_FOUND,
+                    "There is no topic with the id " + partition.topicId() + ".");
+        }
+        return name;
+    }
+}

@@ -1,0 +1,28 @@
+package io.kq.broker.request.share;
+
+import io.kq.broker.share.ShareDescription;
+import io.kq.broker.share.state.StateCommand;
+import io.kq.metadata.group.ShareStart;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.TopicPartition;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * What one node does for the share partitions of others. Not authorized. Any thread; never blocks.
+ */
+public interface ShareNode {
+
+    /** At the leader of this partition of the state topic: {@link StatePartition#apply}. */
+    CompletableFuture<List<StateCommand.Result>> apply(
+            int statePartition, List<StateCommand> commands);
+
+    /** At the leader of the partitions. */
+    CompletableFuture<Map<TopicIdPartition, ShareDescription>> describe(
+            String groupId, Map<TopicIdPartition, ShareStart> starts);
+
+    /** At the leader of the partition. Completes when the batch is committed. */
+    CompletableFuture<Void> appendDeadLetters(TopicPartition partition, ByteBuffer batch);
+}

@@ -1,0 +1,269 @@
+package io.kq.broker.request.share;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.kq.broker.partition.PartitionLeader;
+import io.kq.broker.partition.core.share.Acknowledgement;
+import io.kq.broker.partition.core.share.AcquiredRange;
+import io.kq.broker.partition.core.share.ShareQueue;
+import io.kq.broker.request.Operation;
+import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.Resource;
+import io.kq.broker.request.group.GroupLimits;
+import io.kq.broker.request.group.ShareProgress;
+import io.kq.broker.request.log.LogOperations;
+import io.kq.broker.share.Failures;
+import io.kq.broker.share.ShareBacklog;
+import io.kq.broker.share.ShareDescription;
+import io.kq.broker.share.ShareReport;
+import io.kq.broker.share.state.ShareKey;
+import io.kq.metadata.group.ShareStart;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The entry to the records of share groups, for all listeners. Fetching and acknowledging need Read
+ * on the group and on the topic, and the partition's leader. Any thread; never blocks.
+ */
+public final class ShareRequests implements AutoCloseable {
+
+    private static final Duration CLEAN_UP_INTERVAL = Duration.ofSeconds(30);
+    private static final int MEMBER_ID_CHARS_MAX = 512;
+
+    private final ShareHost host;
+    private final LocalShares local;
+    private final ShareSessions sessions;
+
+    /** Timers' loop only. */
+    private CompletableFuture<Void> sweep = completedFuture(null);
+
+    public ShareRequests(ShareHost host) {
+        this.host = host;
+        this.local = new LocalShares(host);
+        this.sessions = new ShareSessions(host, local);
+        scheduleCleanUp();
+    }
+
+    /**
+     * Opens a session that the caller closes. It replaces the member's earlier one on this node,
+     * and takes over its records.
+     *
+     * @throws RejectedException SHARE_SESSION_LIMIT_REACHED, and as {@link #authorize}
+     */
+    public ShareSession open(RequestContext context, String groupId, String memberId) {
+        authorize(context, groupId, memberId);
+        return sessions.replace(new ShareSessions.Key(groupId, memberId));
+    }
+
+    /**
+     * The member's session, or else a new one that expires when it is idle. Throws as {@link
+     * #open}.
+     */
+    public ShareSession session(RequestContext context, String groupId, String memberId) {
+        authorize(context, groupId, memberId);
+        return sessions.find(new ShareSessions.Key(groupId, memberId));
+    }
+
+    /** Closes the member's session, and releases all that it holds on this node. */
+    public void release(RequestContext context, String groupId, String memberId) {
+        authorize(context, groupId, memberId);
+        sessions.close(new ShareSessions.Key(groupId, memberId));
+    }
+
+    /** Undoes the acquisition of records that were not sent, so that no delivery is counted. */
+    public void giveBack(
+            RequestContext context,
+            String groupId,
+            String memberId,
+            TopicIdPartition partition,
+            List<AcquiredRange> acquired) {
+        authorize(context, groupId, memberId);
+        local.partitions()
+                .find(new ShareKey(groupId, partition))
+                .ifPresent(share -> share.giveBack(memberId, acquired));
+    }
+
+    /**
+     * Applies each partition's acknowledgements, all of them or none, and completes when they are
+     * stored.
+     *
+     * @return the error of each partition that has one
+     * @throws RejectedException as {@link #authorize}
+     */
+    public CompletableFuture<Map<TopicIdPartition, RejectedException>> acknowledge(
+            RequestContext context,
+            String groupId,
+            String memberId,
+            Map<TopicIdPartition, List<Acknowledgement>> acknowledgements) {
+        authorize(context, groupId, memberId);
+        LogOperations.requireFewPartitions(acknowledgements.size());
+        Map<TopicIdPartition, RejectedException> errors = new ConcurrentHashMap<>();
+        List<CompletableFuture<?>> stored = new ArrayList<>(acknowledgements.size());
+        acknowledgements.forEach(
+                (id, ranges) ->
+                        stored.add(
+                                completedFuture(new ShareKey(groupId, id))
+                                        .thenCompose(
+                                                key -> acknowledge(context, key, memberId, ranges))
+                                        .exceptionally(
+                                                failure -> {
+                                                    errors.put(id, Failures.rejection(failure));
+                                                    return null;
+                                                })));
+        return CompletableFuture.allOf(stored.toArray(CompletableFuture[]::new))
+                .thenApply(done -> errors);
+    }
+
+    private CompletableFuture<Void> acknowledge(
+            RequestContext context, ShareKey key, String memberId, List<Acknowledgement> ranges) {
+        PartitionLeader unused = host.leader(context, key.partition());
+        if (ranges.isEmpty()) {
+            return completedFuture(null);
+        }
+        Acknowledgement.requireOrdered(ranges);
+        return local.partitions()
+                .find(key)
+                .orElseThrow(() -> ShareQueue.notHeld(ranges.get(0).firstOffset()))
+                .acknowledge(memberId, ranges);
+    }
+
+    /**
+     * Checks what every request of a member needs.
+     *
+     * @throws RejectedException INVALID_ARGUMENT, PERMISSION_DENIED, UPGRADE_NEEDED
+     */
+    public void authorize(RequestContext context, String groupId, String memberId) {
+        context.require(Operation.GROUP_MEMBERSHIP, Resource.group(GroupLimits.groupId(groupId)));
+        if (GroupLimits.text("member_id", memberId, MEMBER_ID_CHARS_MAX).isEmpty()) {
+            throw GroupLimits.invalid("member_id", "The member id must not be empty.");
+        }
+        FeatureLevel.require(
+                FeatureLevel.METADATA_0_3, image().cluster().metadataVersion(), "A share group");
+    }
+
+    /** How long the group's records are locked. */
+    public Duration lockDuration(String groupId) {
+        return Duration.ofMillis(host.group(groupId).config().lockDurationMillis());
+    }
+
+    /**
+     * Asks the group's coordinator and the partitions' leaders, from any node. The caller
+     * authorizes the request.
+     */
+    public CompletableFuture<Map<TopicIdPartition, ShareDescription>> describe(
+            String groupId, Set<TopicIdPartition> partitions) {
+        return host.starts()
+                .find(groupId, partitions)
+                .thenCompose(starts -> local.router().describe(groupId, starts))
+                .thenApply(
+                        found -> {
+                            Map<TopicIdPartition, ShareDescription> all = new HashMap<>(found);
+                            partitions.forEach(
+                                    id ->
+                                            all.computeIfAbsent(
+                                                    id,
+                                                    absent ->
+                                                            ShareDescription.failed(
+                                                                    notAssigned(
+                                                                            new ShareKey(
+                                                                                    groupId,
+                                                                                    id)))));
+                            return all;
+                        });
+    }
+
+    /** Start offsets and lags, for the group's coordinator. */
+    public ShareProgress progress() {
+        return (groupId, starts) ->
+                local.router().describe(groupId, starts).thenApply(ShareRequests::positions);
+    }
+
+    private static Map<TopicIdPartition, ShareProgress.Position> positions(
+            Map<TopicIdPartition, ShareDescription> described) {
+        Map<TopicIdPartition, ShareProgress.Position> positions = new HashMap<>();
+        described.forEach(
+                (id, description) -> {
+                    ShareBacklog known = description.backlog();
+                    if (known != null) {
+                        positions.put(
+                                id,
+                                new ShareProgress.Position(
+                                        known.startOffset(), known.leaderEpoch(), known.backlog()));
+                    }
+                });
+        return positions;
+    }
+
+    static ShareStart startOf(ShareKey key, Map<TopicIdPartition, ShareStart> starts) {
+        ShareStart start = starts.get(key.partition());
+        if (start == null) {
+            throw notAssigned(key);
+        }
+        return start;
+    }
+
+    private static RejectedException notAssigned(ShareKey key) {
+        return new RejectedException(
+                ErrorCode.GROUP_NOT_FOUND,
+                "There is no share group '"
+                        + key.groupId()
+                        + "' that has been assigned partition "
+                        + key.partition()
+                        + ".");
+    }
+
+    /** The share partitions that are loaded on this node. */
+    public List<ShareReport> reports() {
+        return local.partitions().reports();
+    }
+
+    /** What this node serves to the others. */
+    public ShareNode node() {
+        return local;
+    }
+
+    /** The newest metadata, by which requests are routed. */
+    public MetadataImage image() {
+        return host.metadata().image();
+    }
+
+    private void scheduleCleanUp() {
+        host.timers()
+                .schedule(
+                        CLEAN_UP_INTERVAL,
+                        () -> {
+                            if (sweep.isDone()) {
+                                sweep = cleanUp();
+                            }
+                            scheduleCleanUp();
+                        });
+    }
+
+    /** Drops what is no longer needed, in memory and in the state topic. */
+    CompletableFuture<Void> cleanUp() {
+        sessions.expireIdle();
+        local.states().dropResigned();
+        local.partitions()
+                .cleanUp(
+                        (groupId, ids) ->
+                                completedFuture(ids)
+                                        .thenCompose(asked -> host.starts().find(groupId, asked)));
+        return new StateSweep(host, local).run();
+    }
+
+    @Override
+    public void close() {
+        local.close();
+    }
+}

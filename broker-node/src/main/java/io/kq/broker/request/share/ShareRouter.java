@@ -1,0 +1,246 @@
+package io.kq.broker.request.share;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.kq.broker.config.Settings;
+import io.kq.broker.config.ShareGroupConfig;
+import io.kq.broker.config.ShareGroupKeys;
+import io.kq.broker.partition.PartitionLeader;
+import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.admin.TopicCreator;
+import io.kq.broker.request.route.LeaderRole;
+import io.kq.broker.request.route.Router;
+import io.kq.broker.share.DeadLetterTopics;
+import io.kq.broker.share.Failures;
+import io.kq.broker.share.ShareDescription;
+import io.kq.broker.share.codec.StoredState;
+import io.kq.broker.share.state.ShareStates;
+import io.kq.broker.share.state.StateCommand;
+import io.kq.broker.share.state.StateLane;
+import io.kq.metadata.decision.MetadataOperation.CreateTopic;
+import io.kq.metadata.group.ShareStart;
+import io.kq.metadata.image.PartitionImage;
+import io.kq.metadata.image.TopicImage;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.MessageLimits;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.ShareStateTopic;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.TopicPartition;
+import io.kq.protocol.config.TopicConfig;
+import io.kq.runtime.Invariant;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/**
+ * Takes state commands, dead letters and queries to the leader of their partition, and creates the
+ * topics that they need. Each call is one attempt.
+ */
+final class ShareRouter implements ShareStates, DeadLetterTopics {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private final ShareHost host;
+    private final ShareNode local;
+    private final Router router;
+    private final Map<Integer, StateLane> lanes = new ConcurrentHashMap<>();
+
+    /** The creations in progress, by topic. */
+    private final Map<String, CompletableFuture<?>> creations = new ConcurrentHashMap<>();
+
+    ShareRouter(ShareHost host, ShareNode local) {
+        this.host = host;
+        this.local = local;
+        this.router = new Router(host.timers(), host.clock());
+    }
+
+    @Override
+    public CompletableFuture<StoredState> apply(StateCommand command) {
+        TopicImage topic = host.metadata().image().topics().get(ShareStateTopic.NAME);
+        if (topic == null) {
+            return command.kind() == StateCommand.Kind.CLAIM
+                    ? create(stateTopic()).thenCompose(created -> apply(command))
+                    : withoutTopic(command);
+        }
+        if (!topic.internal()) {
+            return failedFuture(
+                    new RejectedException(
+                            ErrorCode.FAILED_PRECONDITION,
+                            "Share groups need the name "
+                                    + ShareStateTopic.NAME
+                                    + ", which an ordinary topic has. Delete that topic."));
+        }
+        return lanes.computeIfAbsent(
+                        command.key().statePartition(topic.partitions().size()), this::lane)
+                .apply(command);
+    }
+
+    private static CompletableFuture<StoredState> withoutTopic(StateCommand command) {
+        Invariant.check(command.kind() == StateCommand.Kind.READ, "the state topic has gone");
+        return completedFuture(StoredState.NONE);
+    }
+
+    private StateLane lane(int partition) {
+        return new StateLane(
+                commands ->
+                        atLeader(
+                                ShareStateTopic.NAME,
+                                partition,
+                                node -> node.apply(partition, commands)));
+    }
+
+    private CreateTopic stateTopic() {
+        Settings settings = host.settings().get();
+        int brokers = Math.max(1, host.metadata().image().replicaHosts().size());
+        int replicas = Math.min(settings.get(ShareGroupKeys.STATE_TOPIC_REPLICAS), brokers);
+        Map<String, String> configs = new HashMap<>();
+        configs.put(
+                TopicConfig.SEGMENT_BYTES.key(),
+                settings.get(ShareGroupKeys.STATE_TOPIC_SEGMENT_BYTES).toString());
+        int minIsr = Math.min(settings.get(ShareGroupKeys.STATE_TOPIC_MIN_ISR), replicas);
+        // Without the config, the minimum rises when the topic gets replicas on new brokers.
+        if (replicas == settings.get(ShareGroupKeys.STATE_TOPIC_REPLICAS) || minIsr > 2) {
+            configs.put(TopicConfig.MIN_INSYNC_REPLICAS.key(), Integer.toString(minIsr));
+        }
+        int partitions = settings.get(ShareGroupKeys.STATE_TOPIC_PARTITIONS);
+        return new CreateTopic(
+                ShareStateTopic.NAME, partitions, replicas, List.of(), configs, false, true);
+    }
+
+    @Override
+    public CompletableFuture<Void> append(
+            ShareGroupConfig.DeadLetters target, int sourcePartition, ByteBuffer batch) {
+        String name = target.topic();
+        if (!name.startsWith(target.requiredPrefix())) {
+            throw new RejectedException(
+                    ErrorCode.INVALID_CONFIG,
+                    "The name of the dead-letter topic '"
+                            + name
+                            + "' must start with '"
+                            + target.requiredPrefix()
+                            + "' (errors.deadletterqueue.topic.name.prefix).");
+        }
+        TopicImage topic = host.metadata().image().topics().get(name);
+        if (topic == null) {
+            return createDeadLetterTopic(target)
+                    .thenCompose(created -> append(target, sourcePartition, batch));
+        }
+        TopicPartition partition =
+                new TopicPartition(name, sourcePartition % topic.partitions().size());
+        return atLeader(
+                name, partition.partition(), node -> node.appendDeadLetters(partition, batch));
+    }
+
+    private CompletableFuture<?> createDeadLetterTopic(ShareGroupConfig.DeadLetters target) {
+        String optIn = TopicConfig.DEAD_LETTER_ENABLE.key();
+        if (!target.autoCreate()) {
+            throw new RejectedException(
+                    ErrorCode.TOPIC_NOT_FOUND,
+                    "The dead-letter topic '"
+                            + target.topic()
+                            + "' does not exist. Create it with "
+                            + optIn
+                            + "=true.");
+        }
+        // A dead letter is larger than its record.
+        String bytesMax = Integer.toString(MessageLimits.ORDINARY_BATCH_BYTES_MAX);
+        Map<String, String> configs =
+                Map.of(optIn, "true", TopicConfig.MAX_MESSAGE_BYTES.key(), bytesMax);
+        return create(new CreateTopic(target.topic(), 0, 0, List.of(), configs, false, true));
+    }
+
+    /** Completes when this node's metadata has the topic. */
+    private CompletableFuture<?> create(CreateTopic topic) {
+        RequestContext self =
+                RequestContext.internal("share groups", host.clock()).withTimeout(TIMEOUT);
+        TopicCreator.Request request =
+                new TopicCreator.Request(host.admin().changes().newRequestId(), topic);
+        CompletableFuture<?> creation =
+                creations.computeIfAbsent(
+                        topic.name(),
+                        name ->
+                                completedFuture(request)
+                                        .thenCompose(
+                                                one -> host.admin().creator().create(self, one)));
+        return creation.whenComplete((created, failure) -> creations.remove(topic.name(), creation))
+                .thenRun(
+                        () -> {
+                            if (host.metadata().image().topic(topic.name()).isEmpty()) {
+                                throw new RejectedException(
+                                        ErrorCode.NOT_READY,
+                                        "Topic '" + topic.name() + "' is being created.");
+                            }
+                        });
+    }
+
+    /** An error that only says that the other node's metadata lags, or that it is slow, passes. */
+    private <T> CompletableFuture<T> atLeader(
+            String topic, int partition, Function<ShareNode, CompletableFuture<T>> call) {
+        return router.once(
+                        new LeaderRole(host.metadata(), host.partitions(), topic, partition),
+                        new Router.Call<PartitionLeader, T>(
+                                leader -> call.apply(local),
+                                (nodeId, timeout) -> call.apply(host.nodes().apply(nodeId))),
+                        TIMEOUT)
+                .exceptionally(
+                        failure -> {
+                            RejectedException error = Failures.rejection(failure);
+                            throw error.code().isUnknownPartition()
+                                            || error.code() == ErrorCode.DEADLINE_EXCEEDED
+                                    ? new RejectedException(
+                                            ErrorCode.NOT_READY,
+                                            error.getMessage(),
+                                            error.definite(),
+                                            Map.of())
+                                    : error;
+                        });
+    }
+
+    /** Asks each partition's leader. Never fails as a whole. */
+    CompletableFuture<Map<TopicIdPartition, ShareDescription>> describe(
+            String groupId, Map<TopicIdPartition, ShareStart> starts) {
+        Map<TopicIdPartition, ShareDescription> found = new ConcurrentHashMap<>();
+        Map<Integer, Map<TopicIdPartition, ShareStart>> byLeader = new HashMap<>();
+        starts.forEach(
+                (id, start) ->
+                        byLeader.computeIfAbsent(leaderOf(id), node -> new HashMap<>())
+                                .put(id, start));
+        List<CompletableFuture<?>> calls = new ArrayList<>();
+        byLeader.forEach(
+                (nodeId, led) ->
+                        calls.add(
+                                (nodeId == host.nodeId() ? local : host.nodes().apply(nodeId))
+                                        .describe(groupId, led)
+                                        .thenAccept(found::putAll)
+                                        .exceptionally(
+                                                failure -> {
+                                                    ShareDescription failed =
+                                                            ShareDescription.failed(failure);
+                                                    led.keySet()
+                                                            .forEach(id -> found.put(id, failed));
+                                                    return null;
+                                                })));
+        return CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new))
+                .thenApply(done -> found);
+    }
+
+    /** This node if there is none, so that its routing gives the error. */
+    private int leaderOf(TopicIdPartition id) {
+        return host.metadata()
+                .image()
+                .topic(id.topicId())
+                .filter(topic -> id.partition() < topic.partitions().size())
+                .map(topic -> topic.partitions().get(id.partition()))
+                .filter(PartitionImage::hasLeader)
+                .map(PartitionImage::leader)
+                .orElse(host.nodeId());
+    }
+}

@@ -1,0 +1,308 @@
+package io.kq.broker.request.share;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.kq.broker.partition.PartitionLeader;
+import io.kq.broker.partition.core.share.AcquireRequest;
+import io.kq.broker.request.Operation;
+import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.Resource;
+import io.kq.broker.request.log.LogOperations;
+import io.kq.broker.share.Failures;
+import io.kq.broker.share.GroupRules;
+import io.kq.broker.share.LedShare;
+import io.kq.broker.share.SharePass;
+import io.kq.broker.share.ShareRead;
+import io.kq.broker.share.state.ShareKey;
+import io.kq.metadata.group.ShareStart;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+
+/**
+ * One member's fetches from this node. It asks the group's coordinator once about each partition
+ * that it adds: offsets change only while a group is empty, so that is how a leader learns of it.
+ * Any thread; never blocks.
+ */
+public final class ShareSession {
+
+    /** The heap for each of its partitions. */
+    private static final int PARTITION_BYTES = 192;
+
+    /** Keeps a client that repeats its fetch at once from flooding the coordinator. */
+    private static final Duration FAILURE_DELAY = Duration.ofMillis(200);
+
+    /** Stands for the share partition until the next fetch looks it up. */
+    private static final CompletableFuture<LedShare> UNKNOWN = new CompletableFuture<>();
+
+    private final ShareHost host;
+    private final LocalShares local;
+    private final ShareSessions.Key key;
+    private final GroupRules group;
+    private final Consumer<ShareSession> onClose;
+
+    /** The fetches in progress. */
+    private final Queue<Wait> waits = new ConcurrentLinkedQueue<>();
+
+    // Guarded by this.
+    private final Map<TopicIdPartition, CompletableFuture<LedShare>> partitions =
+            new LinkedHashMap<>();
+    private int fetchCount;
+
+    private volatile long usedNanos;
+    private volatile boolean ended;
+
+    /** A partition whose start must be looked up. */
+    private record Lookup(
+            PartitionLeader leader, long highWatermark, CompletableFuture<LedShare> share) {}
+
+    private record Wait(CompletableFuture<?> result) {}
+
+    ShareSession(
+            ShareHost host,
+            LocalShares local,
+            ShareSessions.Key key,
+            Consumer<ShareSession> onClose) {
+        this.host = host;
+        this.local = local;
+        this.key = key;
+        this.group = host.group(key.groupId());
+        this.onClose = onClose;
+        this.usedNanos = host.clock().nanoTime();
+    }
+
+    ShareSessions.Key key() {
+        return key;
+    }
+
+    /** False once it is closed, or another session of the member has replaced it. */
+    public boolean isOpen() {
+        return !ended;
+    }
+
+    /** How long the group's records are locked. */
+    public Duration lockDuration() {
+        return Duration.ofMillis(group.config().lockDurationMillis());
+    }
+
+    /**
+     * Changes the partitions of a client that sends only the differences, and returns them all.
+     *
+     * @throws RejectedException SHARE_SESSION_LIMIT_REACHED
+     */
+    public synchronized List<TopicIdPartition> update(
+            Collection<TopicIdPartition> added, Collection<TopicIdPartition> removed) {
+        for (TopicIdPartition id : removed) {
+            if (partitions.remove(id) != null) {
+                local.memory().add(-PARTITION_BYTES);
+            }
+        }
+        try {
+            for (TopicIdPartition id : added) {
+                var unused = add(id);
+            }
+        } catch (RejectedException full) {
+            throw new RejectedException(ErrorCode.SHARE_SESSION_LIMIT_REACHED, full.getMessage());
+        }
+        return List.copyOf(partitions.keySet());
+    }
+
+    private CompletableFuture<LedShare> add(TopicIdPartition id) {
+        CompletableFuture<LedShare> known = partitions.get(id);
+        if (known != null) {
+            return known;
+        }
+        if (ended) {
+            throw closed();
+        }
+        LogOperations.requireFewPartitions(partitions.size() + 1);
+        if (!local.memory().tryAdd(PARTITION_BYTES)) {
+            throw local.memory().exceeded();
+        }
+        partitions.put(id, UNKNOWN);
+        return UNKNOWN;
+    }
+
+    /**
+     * Acquires records from partitions that this node leads. Cancelling the result ends the wait
+     * and gives back what was acquired.
+     *
+     * @throws RejectedException the caller may not read the group, or names too many partitions
+     */
+    public CompletableFuture<ShareFetchResult> fetch(
+            RequestContext context, List<TopicIdPartition> ids, ShareFetchLimits limits) {
+        ShareFetch fetch = new ShareFetch(host, context, key.groupId(), lockDuration());
+        context.require(Operation.GROUP_MEMBERSHIP, Resource.group(key.groupId()));
+        // Otherwise a consumer could escape its throttle by reconnecting.
+        boolean empty = limits.recordsMax() < 1 || !context.charge(Operation.FETCH, 0).isZero();
+        SharePass pass =
+                new SharePass(
+                        empty ? List.of() : sources(context, ids),
+                        new AcquireRequest(
+                                key.memberId(),
+                                Math.max(0, limits.recordsMax()),
+                                limits.exact(),
+                                limits.acquiresMarkers()),
+                        limits.bytesMin(),
+                        Math.max(1, Math.min(limits.bytesMax(), context.fetchBytesMax())));
+        CompletableFuture<ShareFetchResult> result =
+                fetch.start(pass, empty ? Duration.ZERO : limits.waitMax());
+        var unused = result.thenAccept(fetched -> forgetFailed(fetched.reads()));
+        return tracked(result);
+    }
+
+    /**
+     * Waits until a fetch would get records or an error, and acquires nothing. Cancelling the
+     * result ends the wait.
+     *
+     * @return false if the time was up first
+     */
+    public CompletableFuture<Boolean> awaitRecords(
+            RequestContext context, List<TopicIdPartition> ids, Duration waitMax) {
+        context.require(Operation.GROUP_MEMBERSHIP, Resource.group(key.groupId()));
+        SharePass pass =
+                new SharePass(
+                        sources(context, ids),
+                        new AcquireRequest(key.memberId(), 0, true, false),
+                        1,
+                        1);
+        CompletableFuture<?> poll = host.logs().reads().poll(pass, waitMax);
+        CompletableFuture<Boolean> result = poll.thenApply(none -> pass.hasNews());
+        var unused = result.whenComplete((done, failure) -> poll.cancel(false));
+        return tracked(result);
+    }
+
+    private <T> CompletableFuture<T> tracked(CompletableFuture<T> wait) {
+        Wait entry = new Wait(wait);
+        waits.add(entry);
+        var unused =
+                wait.whenComplete(
+                        (done, failure) -> {
+                            usedNanos = host.clock().nanoTime();
+                            waits.remove(entry);
+                        });
+        if (ended) {
+            wait.completeExceptionally(closed());
+        }
+        return wait;
+    }
+
+    /** Each fetch starts at another partition, so that none is starved. */
+    private List<SharePass.Source> sources(RequestContext context, List<TopicIdPartition> ids) {
+        LogOperations.requireFewPartitions(ids.size());
+        List<SharePass.Source> sources = new ArrayList<>(ids.size());
+        Map<TopicIdPartition, Lookup> lookups = new HashMap<>();
+        synchronized (this) {
+            if (ended) {
+                throw closed();
+            }
+            for (TopicIdPartition id : ids) {
+                sources.add(new SharePass.Source(id, share(context, id, lookups)));
+            }
+            Collections.rotate(sources, -fetchCount++);
+        }
+        if (!lookups.isEmpty()) {
+            CompletableFuture<Map<TopicIdPartition, ShareStart>> starts =
+                    completedFuture(lookups.keySet())
+                            .thenCompose(asked -> host.starts().find(key.groupId(), asked));
+            lookups.forEach((id, lookup) -> open(id, lookup, starts));
+        }
+        return sources;
+    }
+
+    private CompletableFuture<LedShare> share(
+            RequestContext context, TopicIdPartition id, Map<TopicIdPartition, Lookup> lookups) {
+        try {
+            PartitionLeader leader = host.leader(context, id);
+            CompletableFuture<LedShare> known = add(id);
+            boolean loaded = known.isDone() && !known.isCompletedExceptionally();
+            if (known != UNKNOWN && !(loaded && known.join().partition().ended() != null)) {
+                return known;
+            }
+            Lookup lookup =
+                    new Lookup(leader, leader.reads().readableEnd(), new CompletableFuture<>());
+            lookups.put(id, lookup);
+            partitions.put(id, lookup.share());
+            return lookup.share();
+        } catch (RejectedException rejection) {
+            return failedFuture(rejection);
+        }
+    }
+
+    private void open(
+            TopicIdPartition id,
+            Lookup lookup,
+            CompletableFuture<Map<TopicIdPartition, ShareStart>> starts) {
+        ShareKey shareKey = new ShareKey(key.groupId(), id);
+        var unused =
+                starts.thenCompose(
+                                found ->
+                                        local.partitions()
+                                                .open(
+                                                        shareKey,
+                                                        lookup.leader(),
+                                                        ShareRequests.startOf(shareKey, found),
+                                                        lookup.highWatermark()))
+                        .whenComplete(
+                                (share, failure) -> {
+                                    if (failure == null) {
+                                        lookup.share().complete(share);
+                                    } else {
+                                        RejectedException error = Failures.rejection(failure);
+                                        host.timers()
+                                                .schedule(
+                                                        FAILURE_DELAY,
+                                                        () ->
+                                                                lookup.share()
+                                                                        .completeExceptionally(
+                                                                                error));
+                                    }
+                                });
+    }
+
+    /** A failed lookup is kept until a fetch has reported it. */
+    private synchronized void forgetFailed(List<ShareRead> reads) {
+        for (ShareRead read : reads) {
+            if (read.failure() != null) {
+                partitions.replace(read.partition(), UNKNOWN);
+            }
+        }
+    }
+
+    boolean isIdleFor(Duration time) {
+        return waits.isEmpty() && host.clock().nanoTime() - usedNanos >= time.toNanos();
+    }
+
+    /** Ends its fetches and releases all that the member holds, unless it has been replaced. */
+    public void close() {
+        onClose.accept(this);
+    }
+
+    /** Ends its fetches. The member keeps its records. */
+    void end() {
+        synchronized (this) {
+            ended = true;
+            local.memory().add(-(long) PARTITION_BYTES * partitions.size());
+            partitions.clear();
+        }
+        waits.forEach(wait -> wait.result().completeExceptionally(closed()));
+    }
+
+    private static RejectedException closed() {
+        return new RejectedException(
+                ErrorCode.NOT_READY, "The member's share session has been closed or replaced.");
+    }
+}

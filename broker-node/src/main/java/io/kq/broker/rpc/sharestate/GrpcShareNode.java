@@ -1,0 +1,88 @@
+package io.kq.broker.rpc.sharestate;
+
+import com.google.protobuf.ByteString;
+import io.grpc.MethodDescriptor;
+import io.kq.broker.request.share.ShareNode;
+import io.kq.broker.rpc.NodeChannels;
+import io.kq.broker.rpc.UnaryCall;
+import io.kq.broker.rpc.UuidBytes;
+import io.kq.broker.share.ShareDescription;
+import io.kq.broker.share.state.StateCommand;
+import io.kq.internal.v1.AppendDeadLettersRequest;
+import io.kq.internal.v1.ApplyShareStateRequest;
+import io.kq.internal.v1.DescribeSharePartitionsRequest;
+import io.kq.internal.v1.ShareStateServiceGrpc;
+import io.kq.metadata.group.ShareStart;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.TopicPartition;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** Calls the {@link ShareStateService} of one other node. */
+public record GrpcShareNode(NodeChannels channels, int nodeId) implements ShareNode {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    @Override
+    public CompletableFuture<List<StateCommand.Result>> apply(
+            int statePartition, List<StateCommand> commands) {
+        ApplyShareStateRequest.Builder request =
+                ApplyShareStateRequest.newBuilder().setPartition(statePartition);
+        commands.forEach(command -> request.addCommands(ShareStateMessages.toProto(command)));
+        return ask(ShareStateServiceGrpc.getApplyShareStateMethod(), request.build())
+                .thenApply(
+                        response ->
+                                response.getResultsList().stream()
+                                        .map(ShareStateMessages::result)
+                                        .toList());
+    }
+
+    @Override
+    public CompletableFuture<Map<TopicIdPartition, ShareDescription>> describe(
+            String groupId, Map<TopicIdPartition, ShareStart> starts) {
+        DescribeSharePartitionsRequest.Builder request =
+                DescribeSharePartitionsRequest.newBuilder().setGroupId(groupId);
+        List<TopicIdPartition> order = new ArrayList<>();
+        starts.forEach(
+                (id, start) -> {
+                    order.add(id);
+                    request.addPartitionsBuilder()
+                            .setTopicId(UuidBytes.of(id.topicId()))
+                            .setPartition(id.partition())
+                            .setStateEpoch(start.stateEpoch())
+                            .setInitialOffset(start.offset());
+                });
+        return ask(ShareStateServiceGrpc.getDescribeSharePartitionsMethod(), request.build())
+                .thenApply(
+                        response -> {
+                            Map<TopicIdPartition, ShareDescription> found = new HashMap<>();
+                            for (int i = 0; i < order.size(); i++) {
+                                found.put(
+                                        order.get(i),
+                                        ShareStateMessages.description(response.getPartitions(i)));
+                            }
+                            return found;
+                        });
+    }
+
+    @Override
+    public CompletableFuture<Void> appendDeadLetters(TopicPartition partition, ByteBuffer batch) {
+        AppendDeadLettersRequest request =
+                AppendDeadLettersRequest.newBuilder()
+                        .setTopic(partition.topic())
+                        .setPartition(partition.partition())
+                        .setBatch(ByteString.copyFrom(batch.duplicate()))
+                        .build();
+        return ask(ShareStateServiceGrpc.getAppendDeadLettersMethod(), request)
+                .thenAccept(response -> {});
+    }
+
+    private <Q, A> CompletableFuture<A> ask(MethodDescriptor<Q, A> method, Q request) {
+        return UnaryCall.askNode(channels, nodeId, method, request, TIMEOUT);
+    }
+}

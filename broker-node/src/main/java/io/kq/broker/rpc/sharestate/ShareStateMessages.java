@@ -1,0 +1,101 @@
+package io.kq.broker.rpc.sharestate;
+
+import static java.util.Objects.requireNonNull;
+
+import io.kq.broker.share.ShareBacklog;
+import io.kq.broker.share.ShareDescription;
+import io.kq.broker.share.codec.SnapshotCodec;
+import io.kq.broker.share.codec.StateCodec;
+import io.kq.broker.share.state.ShareKey;
+import io.kq.broker.share.state.StateCommand;
+import io.kq.internal.v1.DescribeSharePartitionsResponse;
+import io.kq.internal.v1.ShareStateCommand;
+import io.kq.internal.v1.ShareStateResult;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.rpc.RejectionCodec;
+
+/** Translates the messages of {@code share_state.proto}. */
+final class ShareStateMessages {
+
+    private ShareStateMessages() {}
+
+    static ShareStateCommand toProto(StateCommand command) {
+        ShareStateCommand.Kind kind =
+                switch (command.kind()) {
+                    case READ -> ShareStateCommand.Kind.KIND_READ;
+                    case CLAIM -> ShareStateCommand.Kind.KIND_CLAIM;
+                    case WRITE -> ShareStateCommand.Kind.KIND_WRITE;
+                    case DELETE -> ShareStateCommand.Kind.KIND_DELETE;
+                };
+        return ShareStateCommand.newBuilder()
+                .setKind(kind)
+                .setKey(command.key().text())
+                .setState(StateCodec.toProto(command.state()))
+                .build();
+    }
+
+    static StateCommand command(ShareStateCommand proto) {
+        StateCommand.Kind kind =
+                switch (proto.getKind()) {
+                    case KIND_READ -> StateCommand.Kind.READ;
+                    case KIND_CLAIM -> StateCommand.Kind.CLAIM;
+                    case KIND_WRITE -> StateCommand.Kind.WRITE;
+                    case KIND_DELETE -> StateCommand.Kind.DELETE;
+                    case KIND_UNSPECIFIED, UNRECOGNIZED ->
+                            throw new RejectedException(
+                                    ErrorCode.UNSUPPORTED,
+                                    "This node does not know the share state command.");
+                };
+        return new StateCommand(
+                kind, ShareKey.parse(proto.getKey()), StateCodec.fromProto(proto.getState()));
+    }
+
+    static ShareStateResult toProto(StateCommand.Result result) {
+        RejectedException failure = result.failure();
+        return failure == null
+                ? ShareStateResult.newBuilder().setState(StateCodec.toProto(result.state())).build()
+                : ShareStateResult.newBuilder().setError(RejectionCodec.toProto(failure)).build();
+    }
+
+    static StateCommand.Result result(ShareStateResult proto) {
+        return new StateCommand.Result(
+                StateCodec.fromProto(proto.getState()),
+                proto.hasError() ? RejectionCodec.fromProto(proto.getError()) : null);
+    }
+
+    static DescribeSharePartitionsResponse.Partition toProto(ShareDescription description) {
+        DescribeSharePartitionsResponse.Partition.Builder proto =
+                DescribeSharePartitionsResponse.Partition.newBuilder();
+        ShareBacklog known = description.backlog();
+        if (known == null) {
+            return proto.setError(RejectionCodec.toProto(requireNonNull(description.failure())))
+                    .build();
+        }
+        return proto.setStartOffset(known.startOffset())
+                .setEndOffset(known.endOffset())
+                .setLeaderEpoch(known.leaderEpoch())
+                .setBacklog(known.backlog())
+                .setAcquired(known.acquired())
+                .setWaiting(known.waiting())
+                .setArchiving(known.archiving())
+                .setTotals(SnapshotCodec.toProto(known.totals()))
+                .build();
+    }
+
+    static ShareDescription description(DescribeSharePartitionsResponse.Partition proto) {
+        if (proto.hasError()) {
+            return ShareDescription.failed(RejectionCodec.fromProto(proto.getError()));
+        }
+        return ShareDescription.of(
+                new ShareBacklog(
+                        proto.getStartOffset(),
+                        proto.getEndOffset(),
+                        proto.getLeaderEpoch(),
+                        proto.getBacklog(),
+                        proto.getAcquired(),
+                        proto.getWaiting(),
+                        proto.getArchiving(),
+                        SnapshotCodec.fromProto(proto.getTotals())));
+    }
+}

@@ -1,0 +1,86 @@
+package io.kq.broker.rpc.sharestate;
+
+import static java.util.Objects.requireNonNull;
+
+import io.grpc.stub.StreamObserver;
+import io.kq.broker.request.share.ShareNode;
+import io.kq.broker.rpc.Answers;
+import io.kq.broker.rpc.UuidBytes;
+import io.kq.broker.share.state.StateCommand;
+import io.kq.internal.v1.AppendDeadLettersRequest;
+import io.kq.internal.v1.AppendDeadLettersResponse;
+import io.kq.internal.v1.ApplyShareStateRequest;
+import io.kq.internal.v1.ApplyShareStateResponse;
+import io.kq.internal.v1.DescribeSharePartitionsRequest;
+import io.kq.internal.v1.DescribeSharePartitionsResponse;
+import io.kq.internal.v1.ShareStateServiceGrpc.ShareStateServiceImplBase;
+import io.kq.metadata.group.ShareStart;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.TopicPartition;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Serves this node's {@link ShareNode}, on the node port only. */
+public final class ShareStateService extends ShareStateServiceImplBase {
+
+    private final ShareNode node;
+
+    public ShareStateService(ShareNode node) {
+        this.node = node;
+    }
+
+    @Override
+    public void applyShareState(
+            ApplyShareStateRequest request, StreamObserver<ApplyShareStateResponse> observer) {
+        List<StateCommand> commands =
+                request.getCommandsList().stream().map(ShareStateMessages::command).toList();
+        Answers.unary(
+                observer,
+                () -> node.apply(request.getPartition(), commands),
+                results -> {
+                    ApplyShareStateResponse.Builder response = ApplyShareStateResponse.newBuilder();
+                    results.forEach(
+                            result -> response.addResults(ShareStateMessages.toProto(result)));
+                    return response.build();
+                });
+    }
+
+    @Override
+    public void describeSharePartitions(
+            DescribeSharePartitionsRequest request,
+            StreamObserver<DescribeSharePartitionsResponse> observer) {
+        Map<TopicIdPartition, ShareStart> starts = new LinkedHashMap<>();
+        for (DescribeSharePartitionsRequest.Partition one : request.getPartitionsList()) {
+            starts.put(
+                    new TopicIdPartition(
+                            UuidBytes.parse(one.getTopicId(), "topic_id"), one.getPartition()),
+                    new ShareStart(one.getStateEpoch(), one.getInitialOffset()));
+        }
+        Answers.unary(
+                observer,
+                () -> node.describe(request.getGroupId(), starts),
+                found -> {
+                    DescribeSharePartitionsResponse.Builder response =
+                            DescribeSharePartitionsResponse.newBuilder();
+                    for (TopicIdPartition id : starts.keySet()) {
+                        response.addPartitions(
+                                ShareStateMessages.toProto(requireNonNull(found.get(id))));
+                    }
+                    return response.build();
+                });
+    }
+
+    @Override
+    public void appendDeadLetters(
+            AppendDeadLettersRequest request, StreamObserver<AppendDeadLettersResponse> observer) {
+        Answers.unary(
+                observer,
+                () ->
+                        node.appendDeadLetters(
+                                new TopicPartition(request.getTopic(), request.getPartition()),
+                                ByteBuffer.wrap(request.getBatch().toByteArray())),
+                done -> AppendDeadLettersResponse.getDefaultInstance());
+    }
+}

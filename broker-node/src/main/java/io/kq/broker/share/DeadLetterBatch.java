@@ -1,0 +1,125 @@
+package io.kq.broker.share;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.kq.broker.partition.core.share.Range;
+import io.kq.broker.share.state.ShareKey;
+import io.kq.protocol.DeadLetterHeaders;
+import io.kq.protocol.MessageLimits;
+import io.kq.protocol.record.BatchRecord;
+import io.kq.protocol.record.CompressionCodec;
+import io.kq.protocol.record.RecordBatchBuilder;
+import io.kq.protocol.record.RecordReader;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Builds one batch with a dead letter for each of the first offsets of some ranges. One thread. */
+final class DeadLetterBatch {
+
+    /** Unless its only record is larger. */
+    private static final int BYTES_MAX = 256 << 10;
+
+    /** A larger copy might not fit into a message between nodes. */
+    private static final int COPY_BYTES_MAX = MessageLimits.ORDINARY_BATCH_BYTES_MAX - (64 << 10);
+
+    private final ShareKey key;
+    private final String topic;
+    private final Iterator<Range> ranges;
+    private final long nowMillis;
+    private final RecordBatchBuilder builder = new RecordBatchBuilder(0);
+    private CompressionCodec codec = CompressionCodec.NONE;
+    private Range range;
+    private long offset;
+    private boolean full;
+
+    DeadLetterBatch(ShareKey key, String topic, List<Range> records, long nowMillis) {
+        this.key = key;
+        this.topic = topic;
+        this.ranges = records.iterator();
+        this.nowMillis = nowMillis;
+        this.range = ranges.next();
+        this.offset = range.start();
+    }
+
+    boolean hasRoom() {
+        return !full && offset < range.end();
+    }
+
+    /** Of the next dead letter. All before it are in the batch. */
+    long offset() {
+        return offset;
+    }
+
+    /** Adds the wanted records of a source batch, and returns {@link #hasRoom}. */
+    boolean copyFrom(RecordReader source) {
+        // A record that fitted into its topic only because it was compressed must fit again.
+        codec = CompressionCodec.ofId(source.header().codecId());
+        while (hasRoom() && !source.isControl() && source.advance()) {
+            addWithoutCopiesBefore(source.offset());
+            if (hasRoom() && offset == source.offset()) {
+                add(source.recordSizeBytes() <= COPY_BYTES_MAX ? source.record() : null);
+            }
+        }
+        return hasRoom();
+    }
+
+    void addWithoutCopiesBefore(long end) {
+        while (hasRoom() && offset < end) {
+            add(null);
+        }
+    }
+
+    private void add(@Nullable BatchRecord copy) {
+        List<BatchRecord.Header> headers = headers(copy);
+        byte[] recordKey = copy == null ? null : copy.key();
+        byte[] value = copy == null ? null : copy.value();
+        full =
+                !builder.isEmpty()
+                        && builder.sizeBytes()
+                                        + RecordBatchBuilder.sizeBytesMax(recordKey, value, headers)
+                                > BYTES_MAX;
+        if (full) {
+            return;
+        }
+        builder.append(nowMillis, recordKey, value, headers);
+        offset++;
+        if (offset == range.end() && ranges.hasNext()) {
+            range = ranges.next();
+            offset = range.start();
+        }
+    }
+
+    private List<BatchRecord.Header> headers(@Nullable BatchRecord copy) {
+        List<BatchRecord.Header> headers = new ArrayList<>();
+        if (copy != null) {
+            headers.addAll(copy.headers());
+            // A record that was a dead letter before would have them twice.
+            headers.removeIf(header -> header.key().startsWith(DeadLetterHeaders.PREFIX));
+            headers.add(header(DeadLetterHeaders.COPY, true));
+        }
+        headers.add(header(DeadLetterHeaders.TOPIC, topic));
+        headers.add(header(DeadLetterHeaders.TOPIC_ID, key.partition().topicId()));
+        headers.add(header(DeadLetterHeaders.PARTITION, key.partition().partition()));
+        headers.add(header(DeadLetterHeaders.OFFSET, offset));
+        headers.add(header(DeadLetterHeaders.GROUP, key.groupId()));
+        headers.add(header(DeadLetterHeaders.DELIVERY_COUNT, range.deliveryCount()));
+        headers.add(
+                header(
+                        DeadLetterHeaders.MESSAGE,
+                        range.state() == Range.State.REJECTED
+                                ? "The record was rejected by a consumer."
+                                : "The record reached the delivery limit."));
+        return headers;
+    }
+
+    private static BatchRecord.Header header(String name, Object value) {
+        return new BatchRecord.Header(name, value.toString().getBytes(UTF_8));
+    }
+
+    ByteBuffer build() {
+        return builder.build(codec);
+    }
+}

@@ -1,0 +1,96 @@
+package io.kq.broker.share;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.kq.broker.config.ShareGroupConfig;
+import io.kq.broker.fetch.BatchScan;
+import io.kq.broker.partition.Isolation;
+import io.kq.broker.partition.PartitionLeader;
+import io.kq.broker.partition.core.share.Range;
+import io.kq.broker.share.state.ShareKey;
+import io.kq.log.compaction.BatchLook;
+import io.kq.log.slice.LogSlice;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.record.RecordBatchHeader;
+import io.kq.runtime.Clock;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/** Reads the records that a group gave up on, and writes their dead letters. */
+record DeadLetterCopier(
+        ShareKey key,
+        PartitionLeader leader,
+        GroupRules group,
+        DeadLetterTopics topics,
+        Executor thread,
+        Clock clock)
+        implements DeadLetterWriter {
+
+    @Override
+    public CompletableFuture<Long> write(List<Range> records) {
+        return completedFuture(records).thenComposeAsync(this::writeNow, thread);
+    }
+
+    private CompletableFuture<Long> writeNow(List<Range> records) {
+        ShareGroupConfig.DeadLetters target =
+                group.config()
+                        .deadLetters()
+                        .orElseThrow(
+                                () ->
+                                        new RejectedException(
+                                                ErrorCode.NOT_READY,
+                                                "The group has no dead-letter topic."));
+        DeadLetterBatch batch =
+                new DeadLetterBatch(key, leader.partition().topic(), records, clock.epochMillis());
+        while (target.copyRecord() && batch.hasRoom()) {
+            copyNextBatch(batch);
+        }
+        batch.addWithoutCopiesBefore(Long.MAX_VALUE);
+        ByteBuffer bytes = batch.build();
+        long end = batch.offset();
+        return topics.append(target, key.partition().partition(), bytes).thenApply(done -> end);
+    }
+
+    /** A record that is deleted or cannot be decoded gets a dead letter without a copy. */
+    private void copyNextBatch(DeadLetterBatch batch) {
+        long offset = batch.offset();
+        long logStart = leader.reads().logStartOffset();
+        if (offset < logStart) {
+            batch.addWithoutCopiesBefore(logStart);
+            return;
+        }
+        ByteBuffer source = read(offset);
+        try {
+            boolean unused = BatchLook.into(source, batch::copyFrom);
+        } catch (RejectedException rejection) {
+            if (rejection.code().isRetriable()) {
+                throw rejection;
+            }
+        }
+        batch.addWithoutCopiesBefore(RecordBatchHeader.read(source, 0).nextOffset());
+    }
+
+    private ByteBuffer read(long offset) {
+        try (BatchScan scan =
+                BatchScan.read(leader.readReplica(), offset, Isolation.READ_UNCOMMITTED, 1)) {
+            if (scan.headers().isEmpty()) {
+                throw new RejectedException(
+                        ErrorCode.OFFSET_NOT_AVAILABLE,
+                        "The leader does not know its high watermark yet.");
+            }
+            try (LogSlice slice = scan.take(0, Long.MAX_VALUE)) {
+                ByteBuffer bytes = ByteBuffer.allocate(slice.sizeBytes());
+                slice.read(0, bytes);
+                return bytes.clear();
+            }
+        } catch (IOException e) {
+            throw new RejectedException(
+                    ErrorCode.STORAGE_FAULT,
+                    leader.partition() + " cannot be read: " + e.getMessage());
+        }
+    }
+}

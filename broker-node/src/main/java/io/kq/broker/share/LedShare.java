@@ -1,0 +1,183 @@
+package io.kq.broker.share;
+
+import io.kq.broker.fetch.BatchScan;
+import io.kq.broker.partition.Isolation;
+import io.kq.broker.partition.LeaderLog;
+import io.kq.broker.partition.PartitionLeader;
+import io.kq.broker.partition.PartitionWatcher;
+import io.kq.broker.partition.ReadReplica;
+import io.kq.broker.partition.Watermarks;
+import io.kq.broker.partition.core.share.AcquireRequest;
+import io.kq.broker.partition.core.share.AcquiredRange;
+import io.kq.broker.partition.core.share.LogBatch;
+import io.kq.broker.share.state.ShareKey;
+import io.kq.log.slice.LogSlice;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.record.RecordBatchHeader;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A share partition with the log that it delivers. Any thread. */
+public final class LedShare implements PartitionWatcher {
+
+    private static final int READ_BYTES_MIN = 32 << 10;
+    private static final int FIRST_READ_BYTES = 1 << 20;
+
+    private final ShareKey key;
+    private final SharePartition partition;
+    private final PartitionLeader leader;
+    private final GroupRules group;
+
+    /**
+     * Of the last read, so that the next one is not much larger than needed; 0 before the first.
+     */
+    private volatile long bytesPerOffset;
+
+    LedShare(ShareKey key, SharePartition partition, PartitionLeader leader, GroupRules group) {
+        this.key = key;
+        this.partition = partition;
+        this.leader = leader;
+        this.group = group;
+    }
+
+    public SharePartition partition() {
+        return partition;
+    }
+
+    long logEndOffset() {
+        return leader.reads().logEndOffset();
+    }
+
+    /** Where a fetch would read now; -1: it has to wait. */
+    long nextOffset() {
+        return partition.nextOffset(readableEnd(group.isolation()));
+    }
+
+    private long readableEnd(Isolation isolation) {
+        Watermarks marks = leader.reads().committedWatermarks();
+        partition.trim(marks.logStartOffset());
+        return marks.end(isolation);
+    }
+
+    boolean needsDisk() {
+        long offset = nextOffset();
+        return offset >= 0
+                && !BatchScan.isInMemory(leader.readReplica(), offset, group.isolation());
+    }
+
+    /** About how much a fetch could get, up to {@code bytesMax}. May block as {@link #acquire}. */
+    int availableBytes(int bytesMax, boolean mayBlock) {
+        long offset = nextOffset();
+        if (offset < 0) {
+            return 0;
+        }
+        ReadReplica replica = leader.readReplica();
+        return mayBlock || BatchScan.isInMemory(replica, offset, group.isolation())
+                ? BatchScan.sizeBytes(replica, offset, group.isolation(), bytesMax)
+                : bytesMax;
+    }
+
+    /**
+     * Reads once and acquires from it. Null if that gave no records.
+     *
+     * @param first whether one batch may exceed {@code bytesMax} (KIP-74)
+     * @throws RejectedException the log cannot be read
+     */
+    @Nullable ShareRead acquire(
+            AcquireRequest request, int bytesMax, boolean first, boolean mayBlock) {
+        Isolation isolation = group.isolation();
+        long offset = partition.beginRead(readableEnd(isolation));
+        if (offset < 0) {
+            return null;
+        }
+        BatchScan read = null;
+        try {
+            read = scan(offset, isolation, Math.min(bytesMax, readBytes(request)), mayBlock);
+        } finally {
+            if (read == null) {
+                partition.endRead(request, offset, List.of());
+            }
+        }
+        if (read == null) {
+            return null;
+        }
+        try (BatchScan scan = read) {
+            boolean fits = first || scan.sizeBytes() <= bytesMax;
+            List<AcquiredRange> acquired =
+                    partition.endRead(request, offset, fits ? batches(scan) : List.of());
+            if (acquired.isEmpty()) {
+                return null;
+            }
+            LogSlice slice =
+                    scan.take(
+                            acquired.get(0).firstOffset(),
+                            acquired.get(acquired.size() - 1).lastOffset());
+            bytesPerOffset = slice.sizeBytes() / (slice.nextOffset() - slice.baseOffset()) + 1;
+            return new ShareRead(key.partition(), slice, acquired, null);
+        }
+    }
+
+    private @Nullable BatchScan scan(
+            long offset, Isolation isolation, int bytesMax, boolean mayBlock) {
+        ReadReplica replica = leader.readReplica();
+        try {
+            return mayBlock || BatchScan.isInMemory(replica, offset, isolation)
+                    ? BatchScan.read(replica, offset, isolation, bytesMax)
+                    : null;
+        } catch (RejectedException rejection) {
+            if (rejection.code() == ErrorCode.OFFSET_OUT_OF_RANGE) {
+                // Retention has just passed the offset, and the next read starts after it.
+                return null;
+            }
+            throw rejection;
+        }
+    }
+
+    private int readBytes(AcquireRequest request) {
+        long each = bytesPerOffset;
+        long expected = each * request.recordsMax() * 3 / 2 + READ_BYTES_MIN;
+        return each == 0 ? FIRST_READ_BYTES : (int) Math.min(Integer.MAX_VALUE, expected);
+    }
+
+    private static List<LogBatch> batches(BatchScan scan) {
+        List<LogBatch> batches = new ArrayList<>(scan.headers().size());
+        for (RecordBatchHeader header : scan.headers()) {
+            LogBatch.Content content =
+                    header.isControl() ? LogBatch.Content.MARKER : LogBatch.Content.RECORDS;
+            batches.add(
+                    new LogBatch(
+                            header.baseOffset(),
+                            header.nextOffset(),
+                            header.recordCount() == 0 ? LogBatch.Content.NOTHING : content));
+        }
+        return batches;
+    }
+
+    ShareBacklog backlog() {
+        LeaderLog log = leader.reads();
+        partition.trim(log.logStartOffset());
+        return ShareBacklog.of(
+                partition.status(), Math.max(0, log.recordsEnd()), leader.leaderEpoch());
+    }
+
+    ShareReport report() {
+        return new ShareReport(
+                key.groupId(),
+                leader.partition(),
+                backlog(),
+                partition.counted(),
+                partition.deadLetterProblem());
+    }
+
+    @Override
+    public void onAdvanced() {
+        partition.wake();
+    }
+
+    @Override
+    public void onResigned(RejectedException reason) {
+        partition.end(reason);
+    }
+}

@@ -1,0 +1,36 @@
+package io.kq.broker.share;
+
+import io.kq.broker.partition.core.share.ShareStatus;
+import io.kq.broker.partition.core.share.ShareTotals;
+
+/**
+ * How far a share group is in one partition.
+ *
+ * @param startOffset every record before it is finished; -1 until the group has chosen it
+ * @param endOffset the high watermark, without transaction markers at the end
+ * @param backlog the offsets between them that are not finished; -1 without a start offset
+ * @param waiting for the end of their backoff
+ * @param archiving waiting for their dead letters to be written
+ */
+public record ShareBacklog(
+        long startOffset,
+        long endOffset,
+        int leaderEpoch,
+        long backlog,
+        long acquired,
+        long waiting,
+        long archiving,
+        ShareTotals totals) {
+
+    static ShareBacklog of(ShareStatus status, long endOffset, int leaderEpoch) {
+        return new ShareBacklog(
+                status.startOffset(),
+                endOffset,
+                leaderEpoch,
+                status.backlog(endOffset),
+                status.acquired(),
+                status.waiting(),
+                status.archiving(),
+                status.totals());
+    }
+}

@@ -1,0 +1,154 @@
+package io.kq.broker.share;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.kq.broker.config.ShareGroupConfig;
+import io.kq.broker.partition.Isolation;
+import io.kq.broker.partition.LeaderLog;
+import io.kq.broker.partition.PartitionLeader;
+import io.kq.broker.partition.core.share.ShareSnapshot;
+import io.kq.broker.partition.core.share.StateOwner;
+import io.kq.broker.share.codec.SnapshotCodec;
+import io.kq.broker.share.codec.StoredState;
+import io.kq.broker.share.state.ShareKey;
+import io.kq.broker.share.state.StateCommand;
+import io.kq.log.PartitionLog.EpochEnd;
+import io.kq.metadata.group.ShareStart;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/** Claims a share partition's stored state, and fits it to the log. Any thread; never blocks. */
+final class ShareLoader {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration RETRY = Duration.ofMillis(20);
+
+    private final ShareEnvironment environment;
+    private final Executor disk;
+    private final ShareKey key;
+    private final ShareStart start;
+    private final PartitionLeader leader;
+    private final GroupRules group;
+
+    /** What {@code latest} means: records that arrive during the load are delivered. */
+    private final long firstSeenEnd;
+
+    private final long deadlineNanos;
+    private final CompletableFuture<SharePartition.Claim> result = new CompletableFuture<>();
+
+    ShareLoader(
+            ShareEnvironment environment,
+            Executor disk,
+            ShareKey key,
+            ShareStart start,
+            PartitionLeader leader,
+            GroupRules group,
+            long firstSeenEnd) {
+        this.environment = environment;
+        this.disk = disk;
+        this.key = key;
+        this.start = start;
+        this.leader = leader;
+        this.group = group;
+        this.firstSeenEnd = firstSeenEnd;
+        this.deadlineNanos = environment.clock().nanoTime() + TIMEOUT.toNanos();
+    }
+
+    /** Retries while the state topic is created or its leader changes. */
+    CompletableFuture<SharePartition.Claim> load() {
+        attempt();
+        return result;
+    }
+
+    private void attempt() {
+        long sentNanos = environment.clock().nanoTime();
+        var unused =
+                environment
+                        .states()
+                        .apply(StateCommand.claim(key, start.stateEpoch(), leader.leaderEpoch()))
+                        .thenComposeAsync(stored -> fit(stored, sentNanos), disk)
+                        .whenComplete(
+                                (claim, failure) -> {
+                                    if (failure == null) {
+                                        result.complete(claim);
+                                    } else {
+                                        onFailed(Failures.rejection(failure));
+                                    }
+                                });
+    }
+
+    private void onFailed(RejectedException error) {
+        boolean passes =
+                error.code() != ErrorCode.FENCED_STATE_EPOCH
+                        && error.code() != ErrorCode.STORAGE_FAULT
+                        && (error.code().isRetriable() || !error.definite());
+        if (passes && leader.isLeading() && environment.clock().nanoTime() - deadlineNanos < 0) {
+            environment.timers().schedule(RETRY, this::attempt);
+        } else if (passes || error.code() == ErrorCode.FENCED_STATE_EPOCH) {
+            result.completeExceptionally(
+                    new RejectedException(
+                            ErrorCode.NOT_READY,
+                            "The state of the share partition could not be loaded: "
+                                    + error.getMessage()));
+        } else {
+            result.completeExceptionally(error);
+        }
+    }
+
+    /** A snapshot that differs from the stored one is stored before any record is delivered. */
+    private CompletableFuture<SharePartition.Claim> fit(StoredState stored, long sentNanos) {
+        ShareSnapshot snapshot =
+                stored.isStarted() ? SnapshotCodec.snapshot(stored.snapshot()) : null;
+        ShareSnapshot fitted =
+                snapshot == null
+                        ? ShareSnapshot.startingAt(initialOffset(), leader.leaderEpoch())
+                        : withoutLostRecords(snapshot);
+        StateOwner owner = stored.owner().at(1);
+        SharePartition.Claim claim =
+                new SharePartition.Claim(key, owner, sentNanos, fitted, stored.isStarted());
+        return fitted.equals(snapshot)
+                ? completedFuture(claim)
+                : environment
+                        .states()
+                        .apply(StateCommand.write(key, owner, SnapshotCodec.bytes(fitted)))
+                        .thenApply(done -> claim);
+    }
+
+    /** After an unclean election, other records have the offsets of those that were lost. */
+    private ShareSnapshot withoutLostRecords(ShareSnapshot snapshot) {
+        LeaderLog log = leader.reads();
+        long sharedEnd =
+                log.divergence(snapshot.endOffset(), snapshot.leaderEpoch())
+                        .map(EpochEnd::endOffset)
+                        .orElse(log.logEndOffset());
+        return sharedEnd < snapshot.endOffset() ? snapshot.truncatedTo(sharedEnd) : snapshot;
+    }
+
+    private long initialOffset() {
+        LeaderLog log = leader.reads();
+        long end = log.latestOffset();
+        long wanted = start.offset() == ShareStart.BY_CONFIG ? byConfig(log, end) : start.offset();
+        return Math.max(log.logStartOffset(), Math.min(wanted, end));
+    }
+
+    private long byConfig(LeaderLog log, long end) {
+        ShareGroupConfig.OffsetReset reset = group.config().offsetReset();
+        long latest = firstSeenEnd < 0 ? end : firstSeenEnd;
+        return switch (reset.kind()) {
+            case EARLIEST -> 0;
+            case LATEST -> latest;
+            case BY_DURATION ->
+                    log.findByTimestamp(
+                                    Math.max(
+                                            0,
+                                            environment.clock().epochMillis()
+                                                    - reset.age().toMillis()),
+                                    Isolation.READ_UNCOMMITTED)
+                            .map(found -> found.offset())
+                            .orElse(latest);
+        };
+    }
+}

@@ -1,0 +1,362 @@
+package io.kq.broker.share;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.kq.broker.partition.PartitionWatcher;
+import io.kq.broker.partition.core.share.Acknowledgement;
+import io.kq.broker.partition.core.share.AcquireRequest;
+import io.kq.broker.partition.core.share.AcquiredRange;
+import io.kq.broker.partition.core.share.LogBatch;
+import io.kq.broker.partition.core.share.Range;
+import io.kq.broker.partition.core.share.ShareQueue;
+import io.kq.broker.partition.core.share.ShareRules;
+import io.kq.broker.partition.core.share.ShareSnapshot;
+import io.kq.broker.partition.core.share.ShareStatus;
+import io.kq.broker.partition.core.share.ShareTotals;
+import io.kq.broker.partition.core.share.StateOwner;
+import io.kq.broker.share.state.ShareKey;
+import io.kq.protocol.RejectedException;
+import io.kq.runtime.Alarm;
+import io.kq.runtime.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One partition for one share group, from a claim of its stored state until it is {@linkplain #end
+ * ended}. It runs the {@link ShareQueue} with timers and stores its changes; it reads no log.
+ *
+ * <p>Any thread. Its monitor guards the queue, and is held only for a step of it.
+ */
+public final class SharePartition {
+
+    /** A share partition may have this many unfinished records even if the node has no room. */
+    static final int RECORDS_GUARANTEED = 32;
+
+    /**
+     * The result of a claim.
+     *
+     * @param sentNanos when the claim was sent
+     * @param snapshot as it is stored
+     * @param inherited whether an earlier owner may still be delivering records
+     */
+    public record Claim(
+            ShareKey key,
+            StateOwner owner,
+            long sentNanos,
+            ShareSnapshot snapshot,
+            boolean inherited) {}
+
+    private final ShareEnvironment environment;
+    private final Clock clock;
+    private final Supplier<ShareRules> rules;
+    private final int leaderEpoch;
+    private final StateWriter writer;
+    private final DeadLetterLoop deadLetters;
+    private final Alarm alarm;
+    private final ShareTotals totalsAtStart;
+    private final List<PartitionWatcher> watchers = new CopyOnWriteArrayList<>();
+
+    // The queue's time follows the monotonic clock from here on.
+    private final long startNanos;
+    private final long startMillis;
+
+    /** The end of the previous owner's lease. */
+    private final long confirmsFromNanos;
+
+    // Guarded by this.
+    private final ShareQueue queue;
+    private long chargedRecords;
+    private long usedNanos;
+
+    /** One fetch reads at a time, or all would read the same records. */
+    private boolean reading;
+
+    /** Whether another fetch must be woken after that read. */
+    private boolean turnedAway;
+
+    private volatile @Nullable RejectedException ended;
+
+    public SharePartition(
+            ShareEnvironment environment,
+            Claim claim,
+            Supplier<ShareRules> rules,
+            DeadLetterWriter deadLetterWriter) {
+        this.environment = environment;
+        this.clock = environment.clock();
+        this.rules = rules;
+        this.leaderEpoch = claim.owner().leaderEpoch();
+        this.queue = new ShareQueue(claim.snapshot(), environment.random());
+        this.totalsAtStart = claim.snapshot().totals();
+        this.startNanos = clock.nanoTime();
+        this.startMillis = clock.epochMillis();
+        this.usedNanos = startNanos;
+        this.confirmsFromNanos = startNanos + (claim.inherited() ? StateWriter.LEASE.toNanos() : 0);
+        this.alarm = new Alarm(environment.timers(), this::advance);
+        this.writer =
+                new StateWriter(
+                        environment,
+                        claim.key(),
+                        claim.owner(),
+                        claim.sentNanos(),
+                        this::revision,
+                        this::end);
+        this.deadLetters = new DeadLetterLoop(this, deadLetterWriter, environment.timers());
+    }
+
+    /** Starts the timers and dead letters, and applies what is due. */
+    public void advance() {
+        change((now, millis) -> {});
+    }
+
+    /** Gives up the records before the log start offset. */
+    public void trim(long logStartOffset) {
+        synchronized (this) {
+            if (!queue.losesRecordsBefore(logStartOffset)) {
+                return;
+            }
+        }
+        change((now, millis) -> queue.trim(logStartOffset));
+    }
+
+    /** Where a fetch would read now, below {@code logEnd}; -1: it must wait for a wake-up. */
+    public synchronized long nextOffset(long logEnd) {
+        usedNanos = clock.nanoTime();
+        turnedAway |= reading;
+        long offset = reading || ended != null ? -1 : queue.nextFetchOffset(rules.get(), room());
+        return offset < logEnd ? offset : -1;
+    }
+
+    /** The same, and unless it is -1, keeps other fetches waiting until {@link #endRead}. */
+    public synchronized long beginRead(long logEnd) {
+        long offset = nextOffset(logEnd);
+        reading |= offset >= 0;
+        return offset;
+    }
+
+    /**
+     * Acquires from what was read, and lets other fetches read.
+     *
+     * @param batches empty if the read failed
+     */
+    public List<AcquiredRange> endRead(
+            AcquireRequest request, long offset, List<LogBatch> batches) {
+        List<AcquiredRange> acquired = List.of();
+        Effects effects;
+        boolean wakes;
+        synchronized (this) {
+            reading = false;
+            wakes = turnedAway;
+            turnedAway = false;
+            long before = queue.unfinished();
+            if (ended == null && !batches.isEmpty()) {
+                acquired =
+                        queue.acquire(request, offset, batches, rules.get(), room(), nowMillis());
+            }
+            wakes |= queue.unfinished() < before;
+            effects = effects();
+        }
+        apply(effects, wakes);
+        return acquired;
+    }
+
+    private long room() {
+        return Math.max(RECORDS_GUARANTEED - queue.unfinished(), environment.records().room());
+    }
+
+    /**
+     * Completes when it is known that no other leader had confirmed an acknowledgement at {@code
+     * sinceNanos}. A fetch that began then must wait for this before it sends older records.
+     */
+    public CompletableFuture<Void> confirmOwner(long sinceNanos) {
+        return writer.await(0, sinceNanos);
+    }
+
+    /** Applies all of the acknowledgements or none, and completes when they are stored. */
+    public CompletableFuture<Void> acknowledge(
+            String memberId, List<Acknowledgement> acknowledgements) {
+        long arrivedNanos = clock.nanoTime();
+        long revision;
+        try {
+            revision =
+                    change(
+                            (now, millis) ->
+                                    queue.acknowledge(memberId, acknowledgements, now, millis));
+        } catch (RejectedException rejection) {
+            return failedFuture(rejection);
+        }
+        if (revision < 0) {
+            return failedFuture(requireNonNull(ended));
+        }
+        CompletableFuture<Void> stored = writer.await(revision, arrivedNanos);
+        if (confirmsFromNanos - arrivedNanos <= 0) {
+            return stored;
+        }
+        CompletableFuture<Void> leaseOver = new CompletableFuture<>();
+        environment
+                .timers()
+                .schedule(
+                        Duration.ofNanos(confirmsFromNanos - arrivedNanos),
+                        () -> leaseOver.complete(null));
+        return stored.thenCompose(done -> leaseOver);
+    }
+
+    /** Releases all that the member holds. */
+    public void releaseAll(String memberId) {
+        change((now, millis) -> queue.releaseAll(memberId, now, millis));
+    }
+
+    /** Undoes an acquisition whose records were not sent. The ranges ascend. */
+    public void giveBack(String memberId, List<AcquiredRange> acquired) {
+        change((now, millis) -> queue.giveBack(memberId, acquired));
+    }
+
+    synchronized List<Range> archiving(long fromOffset, int countMax) {
+        return ended == null ? queue.archiving(fromOffset, countMax) : List.of();
+    }
+
+    /** Completes when all changes so far are stored. */
+    CompletableFuture<Void> stored() {
+        long revision = change((now, millis) -> {});
+        return revision < 0
+                ? failedFuture(requireNonNull(ended))
+                : writer.await(revision, clock.nanoTime());
+    }
+
+    void deadLettered(List<Range> written, long beforeOffset) {
+        change((now, millis) -> queue.deadLettered(written, beforeOffset));
+    }
+
+    private interface Step {
+        void run(ShareRules rules, long nowMillis);
+    }
+
+    /** What a step leaves to do without the lock. */
+    private record Effects(long revision, long deadlineMillis, boolean archiving) {}
+
+    /** Returns the revision after the step; -1 if the share partition has ended. */
+    private long change(Step step) {
+        Effects effects;
+        RejectedException rejection = null;
+        synchronized (this) {
+            if (ended != null) {
+                return -1;
+            }
+            ShareRules now = rules.get();
+            long millis = nowMillis();
+            queue.advance(now, millis);
+            try {
+                step.run(now, millis);
+            } catch (RejectedException e) {
+                rejection = e;
+            }
+            effects = effects();
+        }
+        apply(effects, true);
+        if (rejection != null) {
+            throw rejection;
+        }
+        return effects.revision();
+    }
+
+    private Effects effects() {
+        charge(ended == null ? queue.unfinished() : 0);
+        return new Effects(
+                queue.revision(), queue.nextDeadlineMillis(), queue.status().archiving() > 0);
+    }
+
+    private void charge(long records) {
+        environment.records().add(records - chargedRecords);
+        chargedRecords = records;
+    }
+
+    private void apply(Effects effects, boolean wakes) {
+        writer.store(effects.revision());
+        if (effects.deadlineMillis() != Long.MAX_VALUE && ended == null) {
+            long dueNanos =
+                    startNanos
+                            + TimeUnit.MILLISECONDS.toNanos(effects.deadlineMillis() - startMillis);
+            alarm.arm(dueNanos, clock.nanoTime());
+        }
+        if (effects.archiving()) {
+            deadLetters.start();
+        }
+        if (wakes) {
+            wake();
+        }
+    }
+
+    private long nowMillis() {
+        return startMillis + TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - startNanos);
+    }
+
+    private synchronized StateWriter.Revision revision() {
+        return new StateWriter.Revision(queue.revision(), queue.snapshot(leaderEpoch));
+    }
+
+    /** Tells the watcher of every change after which a fetch may get more. */
+    public void addWatcher(PartitionWatcher watcher) {
+        watchers.add(watcher);
+    }
+
+    public void removeWatcher(PartitionWatcher watcher) {
+        watchers.remove(watcher);
+    }
+
+    /** Not under the lock. */
+    void wake() {
+        for (PartitionWatcher watcher : watchers) {
+            watcher.onAdvanced();
+        }
+    }
+
+    public synchronized ShareStatus status() {
+        return queue.status();
+    }
+
+    /** What was counted under this claim. */
+    public ShareTotals counted() {
+        return status().totals().since(totalsAtStart);
+    }
+
+    /** Why its dead letters keep failing; empty if they do not. */
+    public Optional<String> deadLetterProblem() {
+        return deadLetters.problem();
+    }
+
+    /** Whether ending it would lose nothing, and no fetch has used it for this long. */
+    synchronized boolean isIdleFor(Duration time) {
+        ShareStatus status = queue.status();
+        return clock.nanoTime() - usedNanos >= time.toNanos()
+                && watchers.isEmpty()
+                && status.acquired() + status.archiving() == 0
+                && writer.isIdle();
+    }
+
+    /** Why it has ended; null if it has not. */
+    public @Nullable RejectedException ended() {
+        return ended;
+    }
+
+    /**
+     * Drops the locks. Acknowledgements in progress are still stored if they can be. Idempotent.
+     */
+    public void end(RejectedException reason) {
+        synchronized (this) {
+            if (ended != null) {
+                return;
+            }
+            ended = reason;
+            charge(0);
+        }
+        writer.close();
+        alarm.cancel();
+        wake();
+    }
+}

@@ -1,0 +1,295 @@
+package io.kq.broker.share;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.kq.broker.capacity.StoreBudget;
+import io.kq.broker.partition.Isolation;
+import io.kq.broker.partition.PartitionLeader;
+import io.kq.broker.partition.core.share.ShareQueue;
+import io.kq.broker.partition.core.share.ShareSnapshot;
+import io.kq.broker.partition.core.share.ShareTotals;
+import io.kq.broker.share.codec.SnapshotCodec;
+import io.kq.broker.share.codec.StoredState;
+import io.kq.broker.share.state.ShareKey;
+import io.kq.broker.share.state.StateCommand;
+import io.kq.metadata.group.ShareStart;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The share partitions that are loaded on this node. One is loaded on first use, and dropped when
+ * its leader epoch or state epoch ends or it is idle. Any thread; never blocks.
+ */
+public final class SharePartitions {
+
+    /** The heap of a share partition with its guaranteed records. */
+    private static final int PARTITION_BYTES = 4096;
+
+    private static final Duration IDLE_MAX = Duration.ofMinutes(5);
+
+    /**
+     * What the share partitions need from their node.
+     *
+     * @param memory in bytes
+     * @param disk runs what may block
+     */
+    public record Host(
+            ShareEnvironment environment,
+            Function<String, GroupRules> groups,
+            DeadLetterTopics deadLetterTopics,
+            StoreBudget memory,
+            Executor disk,
+            Executor deadLetterThread) {}
+
+    private record Slot(
+            ShareKey key,
+            PartitionLeader leader,
+            long stateEpoch,
+            CompletableFuture<LedShare> share) {
+
+        @Nullable LedShare loaded() {
+            return share.isDone() && !share.isCompletedExceptionally() ? share.join() : null;
+        }
+
+        boolean isOver() {
+            LedShare loaded = loaded();
+            return !leader.isLeading()
+                    || share.isCompletedExceptionally()
+                    || (loaded != null && loaded.partition().ended() != null);
+        }
+    }
+
+    private final Host host;
+
+    /** By group. Changed only under the lock of this. */
+    private final Map<String, Map<TopicIdPartition, Slot>> slots = new ConcurrentHashMap<>();
+
+    public SharePartitions(Host host) {
+        this.host = host;
+    }
+
+    /**
+     * The share partition of this state epoch or a later one.
+     *
+     * @param firstSeenEnd the high watermark when the fetch arrived; -1: not known
+     */
+    public CompletableFuture<LedShare> open(
+            ShareKey key, PartitionLeader leader, ShareStart start, long firstSeenEnd) {
+        Slot slot = new Slot(key, leader, start.stateEpoch(), new CompletableFuture<>());
+        Slot old;
+        synchronized (this) {
+            old = slot(key);
+            if (!leader.isLeading()) {
+                return failedFuture(
+                        new RejectedException(
+                                ErrorCode.NOT_LEADER,
+                                "This node no longer leads " + leader.partition() + "."));
+            }
+            if (old != null && !old.isOver() && old.stateEpoch() >= start.stateEpoch()) {
+                return old.share();
+            }
+            if (old == null && !host.memory().tryAdd(PARTITION_BYTES)) {
+                return failedFuture(host.memory().exceeded());
+            }
+            slots.computeIfAbsent(key.groupId(), group -> new ConcurrentHashMap<>())
+                    .put(key.partition(), slot);
+        }
+        if (old != null) {
+            end(old);
+        }
+        GroupRules group = host.groups().apply(key.groupId());
+        var unused =
+                new ShareLoader(
+                                host.environment(),
+                                host.disk(),
+                                key,
+                                start,
+                                leader,
+                                group,
+                                firstSeenEnd)
+                        .load()
+                        .thenApply(claim -> start(claim, leader, group))
+                        .whenComplete(
+                                (share, failure) -> {
+                                    if (failure == null) {
+                                        slot.share().complete(share);
+                                    } else {
+                                        drop(slot);
+                                        slot.share().completeExceptionally(failure);
+                                    }
+                                });
+        return slot.share();
+    }
+
+    private LedShare start(SharePartition.Claim claim, PartitionLeader leader, GroupRules group) {
+        DeadLetterWriter deadLetters =
+                new DeadLetterCopier(
+                        claim.key(),
+                        leader,
+                        group,
+                        host.deadLetterTopics(),
+                        host.deadLetterThread(),
+                        host.environment().clock());
+        SharePartition partition =
+                new SharePartition(host.environment(), claim, group::rules, deadLetters);
+        LedShare share = new LedShare(claim.key(), partition, leader, group);
+        leader.readReplica().addWatcher(share);
+        partition.advance();
+        return share;
+    }
+
+    private @Nullable Slot slot(ShareKey key) {
+        return slots.getOrDefault(key.groupId(), Map.of()).get(key.partition());
+    }
+
+    /** The share partition, if it is loaded and has not ended. */
+    public Optional<SharePartition> find(ShareKey key) {
+        return Optional.ofNullable(slot(key))
+                .filter(slot -> !slot.isOver())
+                .map(Slot::loaded)
+                .map(LedShare::partition);
+    }
+
+    /** Releases all that a member holds on this node. */
+    public void releaseAll(String groupId, String memberId) {
+        for (Slot slot : slots.getOrDefault(groupId, Map.of()).values()) {
+            LedShare share = slot.loaded();
+            if (share != null) {
+                share.partition().releaseAll(memberId);
+            }
+        }
+    }
+
+    /** The figures of a share partition. It is loaded only if dead letters wait to be written. */
+    public CompletableFuture<ShareBacklog> describe(
+            ShareKey key, PartitionLeader leader, ShareStart start) {
+        long end = leader.reads().recordsEnd(Isolation.READ_UNCOMMITTED);
+        Slot slot = slot(key);
+        LedShare share =
+                slot == null || slot.isOver() || slot.stateEpoch() < start.stateEpoch()
+                        ? null
+                        : slot.loaded();
+        if (share != null) {
+            return completedFuture(share.backlog());
+        }
+        return host.environment()
+                .states()
+                .apply(StateCommand.read(key))
+                .thenApply(stored -> describeStored(key, leader, start, stored, end));
+    }
+
+    private ShareBacklog describeStored(
+            ShareKey key, PartitionLeader leader, ShareStart start, StoredState stored, long end) {
+        boolean started = stored.isStarted() && stored.owner().stateEpoch() >= start.stateEpoch();
+        if (!started && start.offset() == ShareStart.BY_CONFIG) {
+            return new ShareBacklog(-1, end, leader.leaderEpoch(), -1, 0, 0, 0, ShareTotals.ZERO);
+        }
+        long logStart = leader.reads().logStartOffset();
+        ShareQueue queue =
+                new ShareQueue(
+                        started
+                                ? SnapshotCodec.snapshot(stored.snapshot())
+                                : ShareSnapshot.startingAt(
+                                        Math.max(logStart, start.offset()), leader.leaderEpoch()),
+                        host.environment().random());
+        queue.advance(
+                host.groups().apply(key.groupId()).rules(),
+                host.environment().clock().epochMillis());
+        queue.trim(logStart);
+        if (queue.status().archiving() > 0) {
+            var unused = open(key, leader, start, -1);
+        }
+        return ShareBacklog.of(queue.status(), end, leader.leaderEpoch());
+    }
+
+    /** Those that are loaded now. */
+    public List<ShareReport> reports() {
+        return slots.values().stream()
+                .flatMap(group -> group.values().stream())
+                .filter(slot -> !slot.isOver())
+                .flatMap(slot -> Stream.ofNullable(slot.loaded()))
+                .map(LedShare::report)
+                .toList();
+    }
+
+    /**
+     * Drops those that have ended or are idle, and those that their group has reset or deleted.
+     *
+     * @param starts asks a group's coordinator
+     */
+    public void cleanUp(
+            BiFunction<
+                            String,
+                            Set<TopicIdPartition>,
+                            CompletableFuture<Map<TopicIdPartition, ShareStart>>>
+                    starts) {
+        slots.forEach(
+                (groupId, group) -> {
+                    group.values().stream().filter(SharePartitions::isUnused).forEach(this::drop);
+                    Map<TopicIdPartition, Slot> before = Map.copyOf(group);
+                    if (!before.isEmpty()) {
+                        var unused =
+                                starts.apply(groupId, before.keySet())
+                                        .thenAccept(now -> dropStale(before.values(), now));
+                    }
+                });
+    }
+
+    private static boolean isUnused(Slot slot) {
+        LedShare share = slot.loaded();
+        return slot.isOver() || (share != null && share.partition().isIdleFor(IDLE_MAX));
+    }
+
+    private void dropStale(Collection<Slot> candidates, Map<TopicIdPartition, ShareStart> starts) {
+        for (Slot slot : candidates) {
+            ShareStart start = starts.get(slot.key().partition());
+            if (start == null || start.stateEpoch() > slot.stateEpoch()) {
+                drop(slot);
+            }
+        }
+    }
+
+    private void drop(Slot slot) {
+        synchronized (this) {
+            Map<TopicIdPartition, Slot> group = slots.get(slot.key().groupId());
+            if (group == null || !group.remove(slot.key().partition(), slot)) {
+                return;
+            }
+            host.memory().add(-PARTITION_BYTES);
+            if (group.isEmpty()) {
+                slots.remove(slot.key().groupId());
+            }
+        }
+        end(slot);
+    }
+
+    private static void end(Slot slot) {
+        var unused =
+                slot.share()
+                        .thenAccept(
+                                share -> {
+                                    slot.leader().readReplica().removeWatcher(share);
+                                    share.partition()
+                                            .end(
+                                                    new RejectedException(
+                                                            ErrorCode.NOT_READY,
+                                                            "The share partition is being"
+                                                                    + " reloaded."));
+                                });
+    }
+}

@@ -1,0 +1,238 @@
+package io.kq.broker.share;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.kq.broker.fetch.PartitionPoll;
+import io.kq.broker.partition.PartitionWatcher;
+import io.kq.broker.partition.ReadReplica;
+import io.kq.broker.partition.core.share.AcquireRequest;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One fetch's attempts to acquire records from its share partitions, some of which may still be
+ * loading. It has a result as soon as a partition has records or an error.
+ */
+public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>> {
+
+    /** One partition of the fetch. */
+    public record Source(TopicIdPartition partition, CompletableFuture<LedShare> share) {
+
+        /** Null while it is loading, and after a failure. */
+        @Nullable LedShare loaded() {
+            return share.isDone() && !share.isCompletedExceptionally() ? share.join() : null;
+        }
+
+        @Nullable RejectedException failure() {
+            if (share.isCompletedExceptionally()) {
+                return share.handle((none, failure) -> Failures.rejection(failure)).join();
+            }
+            LedShare loaded = loaded();
+            return loaded == null ? null : loaded.partition().ended();
+        }
+    }
+
+    /**
+     * A read that can still be undone.
+     *
+     * @param from null after a failure
+     * @param existed whether some of its records were in the log when the fetch began
+     */
+    public record Taken(
+            ShareRead read, String memberId, @Nullable SharePartition from, boolean existed) {
+
+        /** Closes the slice and undoes the acquisition. */
+        public void giveBack() {
+            read.slice().close();
+            if (from != null) {
+                from.giveBack(memberId, read.acquired());
+            }
+        }
+
+        /**
+         * Completes when no other leader can have had the records accepted before the fetch began.
+         */
+        public CompletableFuture<Void> confirmed(long beganNanos) {
+            return from != null && existed ? from.confirmOwner(beganNanos) : completedFuture(null);
+        }
+    }
+
+    private final List<Source> sources;
+    private final AcquireRequest wanted;
+    private final int bytesMin;
+    private final int bytesMax;
+
+    /** Of each source, when the fetch began. */
+    private final long[] logEnds;
+
+    /** Guarded by this. Not null while the poll waits. */
+    private @Nullable PartitionWatcher watcher;
+
+    /** With a {@code recordsMax} of 0 it acquires nothing, and ends when it could. */
+    public SharePass(List<Source> sources, AcquireRequest wanted, int bytesMin, int bytesMax) {
+        this.sources = sources;
+        this.wanted = wanted;
+        this.bytesMin = Math.min(bytesMin, bytesMax);
+        this.bytesMax = bytesMax;
+        this.logEnds = new long[sources.size()];
+        for (int i = 0; i < logEnds.length; i++) {
+            LedShare share = sources.get(i).loaded();
+            logEnds[i] = share == null ? Long.MAX_VALUE : share.logEndOffset();
+        }
+    }
+
+    /** The share partitions pass on their logs' wake-ups. */
+    @Override
+    public List<ReadReplica> replicas() {
+        return List.of();
+    }
+
+    @Override
+    public void watch(PartitionWatcher poll) {
+        synchronized (this) {
+            watcher = poll;
+        }
+        for (Source source : sources) {
+            LedShare loaded = source.loaded();
+            if (loaded != null) {
+                attach(loaded);
+            } else {
+                var unused =
+                        source.share()
+                                .whenComplete(
+                                        (share, failure) -> {
+                                            if (failure == null) {
+                                                attach(share);
+                                            }
+                                            poll.onAdvanced();
+                                        });
+            }
+        }
+    }
+
+    private synchronized void attach(LedShare share) {
+        if (watcher != null) {
+            share.partition().addWatcher(watcher);
+        }
+    }
+
+    @Override
+    public synchronized void unwatch(PartitionWatcher poll) {
+        watcher = null;
+        for (Source source : sources) {
+            LedShare share = source.loaded();
+            if (share != null) {
+                share.partition().removeWatcher(poll);
+            }
+        }
+    }
+
+    @Override
+    public boolean hasNews() {
+        for (Source source : sources) {
+            LedShare share = source.loaded();
+            if (source.failure() != null || (share != null && share.nextOffset() >= 0)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public boolean mayBlock(boolean last) {
+        for (Source source : sources) {
+            LedShare share = source.loaded();
+            if (share != null && wanted.recordsMax() > 0 && share.needsDisk()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public Optional<List<Taken>> read(boolean last, boolean inBackground) {
+        if (wanted.recordsMax() == 0) {
+            return last || hasNews() ? Optional.of(List.of()) : Optional.empty();
+        }
+        if (!last && bytesMin > 1 && !hasEnoughBytes(inBackground)) {
+            return Optional.empty();
+        }
+        List<Taken> taken = acquire(inBackground);
+        if (!taken.isEmpty() || last) {
+            return Optional.of(taken);
+        }
+        // The read found only offsets to skip, or needs another thread.
+        PartitionWatcher poll = currentWatcher();
+        if (poll != null && hasNews()) {
+            poll.onAdvanced();
+        }
+        return Optional.empty();
+    }
+
+    private synchronized @Nullable PartitionWatcher currentWatcher() {
+        return watcher;
+    }
+
+    private boolean hasEnoughBytes(boolean inBackground) {
+        long bytes = 0;
+        for (Source source : sources) {
+            LedShare share = source.loaded();
+            try {
+                bytes += share == null ? 0 : share.availableBytes(bytesMax, inBackground);
+            } catch (RejectedException reportedByTheRead) {
+                return true;
+            }
+            if (source.failure() != null || bytes >= bytesMin) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private List<Taken> acquire(boolean inBackground) {
+        List<Taken> taken = new ArrayList<>(1);
+        long records = 0;
+        int bytes = 0;
+        for (int i = 0; i < sources.size(); i++) {
+            Source source = sources.get(i);
+            LedShare share = source.loaded();
+            RejectedException failure = source.failure();
+            boolean hasRoom = records == 0 || (records < wanted.recordsMax() && bytes < bytesMax);
+            if (failure == null && share != null && hasRoom) {
+                AcquireRequest rest =
+                        new AcquireRequest(
+                                wanted.memberId(),
+                                wanted.recordsMax() - records,
+                                wanted.exact(),
+                                wanted.acquiresMarkers());
+                try {
+                    ShareRead read =
+                            share.acquire(rest, bytesMax - bytes, records == 0, inBackground);
+                    if (read != null) {
+                        records += read.recordCount();
+                        bytes += read.slice().sizeBytes();
+                        boolean existed = read.acquired().get(0).firstOffset() < logEnds[i];
+                        taken.add(new Taken(read, wanted.memberId(), share.partition(), existed));
+                    }
+                } catch (RejectedException rejection) {
+                    failure = rejection;
+                }
+            }
+            if (failure != null) {
+                taken.add(
+                        new Taken(ShareRead.failed(source.partition(), failure), "", null, false));
+            }
+        }
+        return taken;
+    }
+
+    @Override
+    public void discard(List<Taken> taken) {
+        taken.forEach(Taken::giveBack);
+    }
+}

@@ -1,0 +1,199 @@
+package io.kq.broker.share;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.kq.broker.partition.core.share.ShareSnapshot;
+import io.kq.broker.partition.core.share.StateOwner;
+import io.kq.broker.share.codec.SnapshotCodec;
+import io.kq.broker.share.state.ShareKey;
+import io.kq.broker.share.state.StateCommand;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.runtime.Invariant;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the snapshots of one share partition. One write is in flight, and the next one has all
+ * that changed meanwhile. A failed write is repeated with the newest snapshot. Any thread.
+ *
+ * <p>A successful write also shows that no other leader had claimed the state when it was sent.
+ * That is taken to hold for {@link #LEASE} more, and a new owner confirms no acknowledgement for as
+ * long. So a leader that does not know of its successor never delivers a record that was accepted
+ * there.
+ */
+final class StateWriter {
+
+    static final Duration LEASE = Duration.ofMillis(200);
+
+    private static final Duration RETRY = Duration.ofMillis(50);
+    private static final Duration WAIT_MAX = Duration.ofSeconds(15);
+
+    /** A snapshot with all changes up to a revision. */
+    record Revision(long number, ShareSnapshot snapshot) {}
+
+    private record Waiter(long revision, long sinceNanos, CompletableFuture<Void> stored) {}
+
+    private final ShareEnvironment environment;
+    private final ShareKey key;
+    private final Supplier<Revision> source;
+    private final Consumer<RejectedException> onFenced;
+
+    // Guarded by this.
+    private final List<Waiter> waiters = new ArrayList<>();
+    private StateOwner owner;
+    private long wantedRevision;
+    private long storedRevision;
+    private long leaseEndNanos;
+    private boolean writing;
+    private boolean closed;
+    private @Nullable RejectedException fenced;
+
+    /** {@code claimedNanos}: when the claim that made {@code owner} was sent. */
+    StateWriter(
+            ShareEnvironment environment,
+            ShareKey key,
+            StateOwner owner,
+            long claimedNanos,
+            Supplier<Revision> source,
+            Consumer<RejectedException> onFenced) {
+        this.environment = environment;
+        this.key = key;
+        this.owner = owner;
+        this.leaseEndNanos = claimedNanos + LEASE.toNanos();
+        this.source = source;
+        this.onFenced = onFenced;
+    }
+
+    /** Has the revision stored. Not under the share partition's lock. */
+    void store(long revision) {
+        synchronized (this) {
+            if (revision <= wantedRevision) {
+                return;
+            }
+            wantedRevision = revision;
+        }
+        write();
+    }
+
+    /**
+     * Completes when the revision is stored and this node is known to have owned the state at
+     * {@code sinceNanos}. After a failure the outcome is unknown. Not under the share partition's
+     * lock.
+     */
+    CompletableFuture<Void> await(long revision, long sinceNanos) {
+        Waiter waiter = new Waiter(revision, sinceNanos, new CompletableFuture<>());
+        synchronized (this) {
+            if (isSatisfied(waiter)) {
+                return completedFuture(null);
+            }
+            if (fenced != null) {
+                return failedFuture(fenced);
+            }
+            waiters.add(waiter);
+        }
+        write();
+        return waiter.stored();
+    }
+
+    private boolean isSatisfied(Waiter waiter) {
+        return waiter.revision() <= storedRevision && leaseEndNanos - waiter.sinceNanos() > 0;
+    }
+
+    synchronized boolean isIdle() {
+        return !writing;
+    }
+
+    /** From now on, a failed write is repeated only while an acknowledgement waits for it. */
+    synchronized void close() {
+        closed = true;
+    }
+
+    private void write() {
+        StateOwner next;
+        synchronized (this) {
+            if (writing
+                    || fenced != null
+                    || (waiters.isEmpty() && wantedRevision <= storedRevision)) {
+                return;
+            }
+            writing = true;
+            owner = owner.at(owner.sequence() + 1);
+            next = owner;
+        }
+        long sentNanos = environment.clock().nanoTime();
+        Revision revision = source.get();
+        var unused =
+                environment
+                        .states()
+                        .apply(
+                                StateCommand.write(
+                                        key, next, SnapshotCodec.bytes(revision.snapshot())))
+                        .whenComplete(
+                                (state, failure) -> {
+                                    if (failure == null) {
+                                        onStored(revision.number(), sentNanos);
+                                    } else {
+                                        onFailed(Failures.rejection(failure));
+                                    }
+                                });
+    }
+
+    private void onStored(long revision, long sentNanos) {
+        List<Waiter> done;
+        synchronized (this) {
+            Invariant.check(revision >= storedRevision, "an older snapshot replaced a newer one");
+            writing = false;
+            storedRevision = revision;
+            leaseEndNanos = sentNanos + LEASE.toNanos();
+            done = remove(this::isSatisfied);
+        }
+        write();
+        done.forEach(waiter -> waiter.stored().complete(null));
+    }
+
+    private void onFailed(RejectedException cause) {
+        boolean lost = cause.code() == ErrorCode.FENCED_STATE_EPOCH;
+        RejectedException error =
+                new RejectedException(
+                                ErrorCode.NOT_READY,
+                                "The state of the share partition could not be stored: "
+                                        + cause.getMessage())
+                        .indefinite();
+        long overdue = environment.clock().nanoTime() - WAIT_MAX.toNanos();
+        List<Waiter> failed;
+        boolean again;
+        synchronized (this) {
+            fenced = lost ? error : null;
+            failed = remove(waiter -> lost || waiter.sinceNanos() - overdue < 0);
+            again = !lost && !(closed && waiters.isEmpty());
+            writing = again;
+        }
+        if (lost) {
+            onFenced.accept(new RejectedException(ErrorCode.NOT_READY, cause.getMessage()));
+        } else if (again) {
+            environment.timers().schedule(RETRY, this::retry);
+        }
+        failed.forEach(waiter -> waiter.stored().completeExceptionally(error));
+    }
+
+    private void retry() {
+        synchronized (this) {
+            writing = false;
+        }
+        write();
+    }
+
+    private List<Waiter> remove(Predicate<Waiter> condition) {
+        List<Waiter> removed = new ArrayList<>();
+        waiters.removeIf(waiter -> condition.test(waiter) && removed.add(waiter));
+        return removed;
+    }
+}
