@@ -14,6 +14,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
@@ -25,13 +26,10 @@ import org.jspecify.annotations.Nullable;
 /** Passes a leader's appends to Ratis, around the faults of its followers. Any thread. */
 final class FollowerAppends {
 
-    private static final String RATIS_PACKAGE = "org.apache.ratis.server.impl.";
-
-    // Ratis has no public way to set a configuration. Looked up at every start of a voter, so a
-    // version with other methods fails every test.
-    private final Method getState = method("RaftServerImpl", "getState");
+    // Ratis has no public way to set a configuration.
+    private final Method getState = RatisMethods.find("RaftServerImpl", "getState");
     private final Method setRaftConf =
-            method("ServerState", "setRaftConf", RaftConfiguration.class);
+            RatisMethods.find("ServerState", "setRaftConf", RaftConfiguration.class);
 
     /**
      * Two streams can overlap after a reconnect or an election. Ratis then fails the second append
@@ -40,6 +38,12 @@ final class FollowerAppends {
     private final Map<RaftGroupId, Object> locks = new ConcurrentHashMap<>();
 
     private volatile @Nullable RaftServer server;
+
+    private final LeaderWatch leaders;
+
+    FollowerAppends(LeaderWatch leaders) {
+        this.leaders = leaders;
+    }
 
     /** Must be called before the server starts. */
     void attach(RaftServer built) {
@@ -76,6 +80,12 @@ final class FollowerAppends {
             ratis.accept(request);
             configurations.forEach(index -> restoreConfiguration(group, index));
         }
+    }
+
+    /** A stream of appends has ended, whose last request had this header and term. */
+    void onStreamEnded(RaftRpcRequestProto header, long leaderTerm) {
+        RaftPeerId sender = RaftPeerId.valueOf(header.getRequestorId());
+        division(header).ifPresent(group -> leaders.onStreamEnded(group, sender, leaderTerm));
     }
 
     /**
@@ -144,24 +154,11 @@ final class FollowerAppends {
             LogEntryProto entry = group.getRaftLog().get(index);
             if (entry != null && entry.hasConfigurationEntry()) {
                 synchronized (group) {
-                    setRaftConf.invoke(
-                            getState.invoke(group), LogProtoUtils.toRaftConfiguration(entry));
+                    RatisMethods.call(setRaftConf, RatisMethods.call(getState, group), LogProtoUtils.toRaftConfiguration(entry));
                 }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot restore the voter set at index " + index, e);
-        }
-    }
-
-    private static Method method(String type, String name, Class<?>... parameters) {
-        try {
-            Method method = Class.forName(RATIS_PACKAGE + type).getDeclaredMethod(name, parameters);
-            method.setAccessible(true);
-            return method;
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this Ratis version has no " + type + "." + name, e);
         }
     }
 }

@@ -92,6 +92,11 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
 
         private boolean rejected;
 
+        /** Of the last append on this call; null if there was none. */
+        private @Nullable RaftRpcRequestProto appendHeader;
+
+        private long appendTerm;
+
         NameCheck(
                 ServerCall.Listener<Q> listener,
                 ServerCall<Q, ?> call,
@@ -116,6 +121,8 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
                 rejected = true;
                 call.close(verdict, new Metadata());
             } else if (message instanceof AppendEntriesRequestProto append) {
+                appendHeader = append.getServerRequest();
+                appendTerm = append.getLeaderTerm();
                 appends.append(append, this::forward);
             } else {
                 if (message instanceof RequestVoteRequestProto vote) {
@@ -136,6 +143,21 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
             // Ratis would respond on the closed call.
             if (!rejected) {
                 super.onHalfClose();
+            }
+            onEnded();
+        }
+
+        @Override
+        public void onCancel() {
+            onEnded();
+            super.onCancel();
+        }
+
+        private void onEnded() {
+            RaftRpcRequestProto header = appendHeader;
+            appendHeader = null;
+            if (header != null) {
+                appends.onStreamEnded(header, appendTerm);
             }
         }
 

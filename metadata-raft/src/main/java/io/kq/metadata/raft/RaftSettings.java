@@ -98,6 +98,7 @@ final class RaftSettings {
         Log.setSegmentCacheNumMax(properties, 0);
         Log.setWriteBufferSize(properties, SizeInBytes.valueOf(ENTRY_MAX.getSize() + (64 << 10)));
         Log.Appender.setBufferByteLimit(properties, ENTRY_MAX);
+        // For requests without entries only: see RewindingAppender.
         Log.Appender.setWaitTimeMin(properties, TimeDuration.ONE_MILLISECOND);
         // The default makes a voter that comes back wait for up to five seconds.
         Log.Appender.setRetryPolicy(properties, "1ms,10, 100ms,50, 500ms,1000");

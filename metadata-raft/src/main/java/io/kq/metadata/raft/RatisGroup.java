@@ -25,6 +25,7 @@ import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -112,8 +113,10 @@ public final class RatisGroup {
                         .setType(RaftClientRequest.writeRequestType())
                         .build();
         try {
-            return server.submitClientRequestAsync(request);
-        } catch (IOException e) {
+            // The server would hand the request to a pool thread, and block this one meanwhile.
+            return ((RaftClientAsynchronousProtocol) server.getDivision(groupId))
+                    .submitClientRequestAsync(request);
+        } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
     }

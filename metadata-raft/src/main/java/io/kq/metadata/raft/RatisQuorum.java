@@ -54,6 +54,7 @@ public final class RatisQuorum implements AutoCloseable {
     private final Path directory;
     private final RaftPeers peers;
     private final ElectionTimeouts timeouts;
+    private final LeaderWatch leaders;
     private final RatisMachines machines;
     private final String clusterId;
     private final ClientId clientId;
@@ -96,12 +97,14 @@ public final class RatisQuorum implements AutoCloseable {
             Path directory,
             RatisMachines machines,
             ElectionTimeouts timeouts,
+            LeaderWatch leaders,
             String clusterId,
             ClientId clientId) {
         this.server = server;
         this.directory = directory;
         this.peers = new RaftPeers(server);
         this.timeouts = timeouts;
+        this.leaders = leaders;
         this.machines = machines;
         this.clusterId = clusterId;
         this.clientId = clientId;
@@ -199,8 +202,9 @@ public final class RatisQuorum implements AutoCloseable {
         Parameters parameters = new Parameters();
         RaftPeerId self = RaftNames.peerId(member.nodeId(), member.directoryId());
         Optional<RaftPortTls> tls = config.tls().map(RaftPortTls::new);
-        FollowerAppends appends = new FollowerAppends();
         ElectionTimeouts timeouts = new ElectionTimeouts(config, Clock.system());
+        LeaderWatch leaders = new LeaderWatch(config.electionTimeoutMin(), timeouts);
+        FollowerAppends appends = new FollowerAppends(leaders);
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
                 new VoteSync(
@@ -221,7 +225,8 @@ public final class RatisQuorum implements AutoCloseable {
         appends.attach(server);
         RatisQuorum quorum =
                 new RatisQuorum(
-                        server, config.directory(), machines, timeouts, clusterId, clientId);
+                        server, config.directory(), machines, timeouts, leaders, clusterId, clientId);
+        leaders.attach(quorum.peers);
         try {
             // Before the first dial: in a copied cluster the logs have the original's addresses.
             quorum.peers.locate(member.addresses());
@@ -391,6 +396,7 @@ public final class RatisQuorum implements AutoCloseable {
         announcements.shutdownNow();
         calls.shutdownNow();
         elections.shutdownNow();
+        leaders.close();
         try {
             server.close();
         } catch (IOException e) {

@@ -100,6 +100,11 @@ final class RatisStateMachine extends BaseStateMachine {
         this.snapshots = new SnapshotWriter(storage, state.name(), faults);
     }
 
+    /** Whether clients read from followers too, as they do the metadata. */
+    boolean isReadOnFollowers() {
+        return state instanceof MetadataState;
+    }
+
     void stopping(Stopping how) {
         stopping = how;
     }

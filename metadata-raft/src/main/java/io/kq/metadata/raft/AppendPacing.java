@@ -1,0 +1,33 @@
+package io.kq.metadata.raft;
+
+import java.time.Duration;
+
+/**
+ * Lets a follower that commits are not waiting for receive its entries in batches. A message and a
+ * sync cost about the same for one small entry as for ten. Pure.
+ *
+ * <p>A majority has every committed entry, so enough followers for the next commit are never
+ * delayed. If one of those stalls, a delayed follower gets its batch, thereby completes the
+ * majority, and is not delayed any more.
+ */
+final class AppendPacing {
+
+    static final Duration INTERVAL = Duration.ofMillis(10);
+
+    /** A follower that lacks more committed entries is catching up, at full speed. */
+    static final int LAG_ENTRIES_MAX = 256;
+
+    private AppendPacing() {}
+
+    /**
+     * How much longer a follower's next entries wait, in whole milliseconds.
+     *
+     * @param matchIndex the last entry that the follower has acknowledged
+     */
+    static long delayMillis(long commitIndex, long matchIndex, long sinceLastSendMillis) {
+        long lag = commitIndex - matchIndex;
+        return lag <= 0 || lag > LAG_ENTRIES_MAX
+                ? 0
+                : Math.max(0, INTERVAL.toMillis() - sinceLastSendMillis);
+    }
+}

@@ -1,0 +1,36 @@
+package io.kq.metadata.raft;
+
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.util.AwaitForSignal;
+
+/**
+ * Wakes an appender's thread, also if it is only about to wait. Ratis' own class drops such a
+ * signal, and the entry is then sent with the next heartbeat. One thread waits; any may signal.
+ */
+final class AppenderSignal extends AwaitForSignal {
+
+    private final Semaphore signals = new Semaphore(0);
+
+    AppenderSignal(Object name) {
+        super(name);
+    }
+
+    @Override
+    public void await() throws InterruptedException {
+        signals.acquire();
+        signals.drainPermits();
+    }
+
+    @Override
+    public boolean await(long time, TimeUnit unit) throws InterruptedException {
+        boolean signalled = time > 0 && signals.tryAcquire(time, unit);
+        // The caller looks for work next, which covers every signal so far.
+        return signals.drainPermits() > 0 || signalled;
+    }
+
+    @Override
+    public void signal() {
+        signals.release();
+    }
+}

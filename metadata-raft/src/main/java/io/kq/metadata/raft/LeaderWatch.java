@@ -1,0 +1,211 @@
+package io.kq.metadata.raft;
+
+import io.kq.metadata.raft.Succession.Observation;
+import io.kq.metadata.raft.Succession.Step;
+import io.kq.metadata.record.VoterSet.Voter;
+import io.kq.runtime.Threads;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.FollowerInfoProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts an election without waiting for a timeout when a leader's process is gone: its stream of
+ * appends has ended, and its Raft port refuses connections. Any thread.
+ *
+ * <p>The follower forgets the leader, so that it grants pre-votes, and stands when its {@link
+ * Succession} says so. It begins with a pre-vote, which the leader and every follower that still
+ * has that leader reject. A follower that is mistaken therefore deposes nobody, and follows again
+ * with the next heartbeat.
+ */
+final class LeaderWatch implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderWatch.class);
+
+    /** Doubles with each dial: a killed process may close its streams before its port. */
+    private static final Duration REDIAL_PAUSE_MIN = Duration.ofMillis(5);
+
+    private static final int TURNS_PER_ELECTION_TIMEOUT = 5;
+
+    // Ratis' only public way to start an election skips the pre-vote.
+    private final Method getState = RatisMethods.find("RaftServerImpl", "getState");
+    private final Method setLeader =
+            RatisMethods.find("ServerState", "setLeader", RaftPeerId.class, Object.class);
+    private final Method changeToCandidate =
+            RatisMethods.find("RaftServerImpl", "changeToCandidate", boolean.class);
+
+    private final ScheduledExecutorService thread = Threads.scheduler("kq-raft-leader-watch");
+    private final Duration electionTimeout;
+    private final ElectionTimeouts timeouts;
+
+    private volatile @Nullable RaftPeers peers;
+
+    private enum Dial {
+        REFUSED,
+        /** Also if the connection was reset at once. */
+        ACCEPTED,
+        UNANSWERED
+    }
+
+    LeaderWatch(Duration electionTimeout, ElectionTimeouts timeouts) {
+        this.electionTimeout = electionTimeout;
+        this.timeouts = timeouts;
+    }
+
+    /** Must be called before the server starts. */
+    void attach(RaftPeers addresses) {
+        peers = addresses;
+    }
+
+    /** A stream on which {@code sender} appended to the group in {@code term} has ended. */
+    void onStreamEnded(RaftServer.Division group, RaftPeerId sender, long term) {
+        after(Duration.ZERO, () -> check(group, sender, term, REDIAL_PAUSE_MIN));
+    }
+
+    private void check(RaftServer.Division group, RaftPeerId leader, long term, Duration pause) {
+        RaftPeer peer = group.getRaftConf().getPeer(leader);
+        if (peer == null || !follows(group, leader, term)) {
+            return;
+        }
+        Dial dial = dial(Objects.requireNonNull(peers).voter(peer));
+        if (dial == Dial.REFUSED) {
+            onRefused(group, leader, term);
+        } else if (dial == Dial.ACCEPTED && pause.compareTo(electionTimeout) < 0) {
+            after(pause, () -> check(group, leader, term, pause.multipliedBy(2)));
+        }
+    }
+
+    private static boolean follows(RaftServer.Division group, RaftPeerId leader, long term) {
+        DivisionInfo info = group.getInfo();
+        return isRunningVoter(group)
+                && info.isFollower()
+                && info.getCurrentTerm() == term
+                && leader.equals(info.getLeaderId());
+    }
+
+    /** Ratis closes the group of a candidate that its log does not name as a voter. */
+    private static boolean isRunningVoter(RaftServer.Division group) {
+        return group.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING
+                && group.getRaftConf().getCurrentPeers().stream()
+                        .anyMatch(peer -> peer.getId().equals(group.getId()));
+    }
+
+    private Dial dial(Voter voter) {
+        InetSocketAddress address = new InetSocketAddress(voter.host(), voter.port());
+        if (address.isUnresolved()) {
+            return Dial.UNANSWERED;
+        }
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(address, Math.toIntExact(electionTimeout.toMillis()));
+            return Dial.ACCEPTED;
+        } catch (ConnectException refused) {
+            return Dial.REFUSED;
+        } catch (SocketTimeoutException | NoRouteToHostException silent) {
+            return Dial.UNANSWERED;
+        } catch (IOException reset) {
+            return Dial.ACCEPTED;
+        }
+    }
+
+    private void onRefused(RaftServer.Division group, RaftPeerId leader, long term) {
+        Succession succession;
+        synchronized (group) {
+            if (!follows(group, leader, term)) {
+                return;
+            }
+            RatisMethods.call(
+                    setLeader, RatisMethods.call(getState, group), null, "connection refused");
+            succession = successionOf(group, leader, term);
+        }
+        LOG.info(
+                "Raft leader refused a connection, starting an election group={} leader={} rank={}",
+                group.getMemberId().getGroupId(),
+                RaftNames.nodeId(leader),
+                succession.rank());
+        after(succession.turnStart(0), () -> takeTurn(group, succession, 0));
+    }
+
+    private Succession successionOf(RaftServer.Division group, RaftPeerId leader, long term) {
+        List<String> successors =
+                group.getRaftConf().getCurrentPeers().stream()
+                        .map(RaftPeer::getId)
+                        .filter(id -> !id.equals(leader))
+                        .map(RaftPeerId::toString)
+                        .toList();
+        var id = group.getMemberId().getGroupId();
+        Duration turn =
+                electionTimeout
+                        .multipliedBy(timeouts.factor(id))
+                        .dividedBy(TURNS_PER_ELECTION_TIMEOUT);
+        return Succession.of(
+                term, group.getId().toString(), successors, id.getUuid().hashCode(), turn);
+    }
+
+    private void takeTurn(RaftServer.Division group, Succession succession, int round) {
+        synchronized (group) {
+            Step step = isRunningVoter(group) ? succession.step(round, observe(group)) : Step.END;
+            if (step == Step.END) {
+                return;
+            }
+            if (step == Step.STAND) {
+                boolean skipPreVote = false;
+                RatisMethods.call(changeToCandidate, group, skipPreVote);
+            }
+        }
+        after(
+                succession.turnStart(round + 1).minus(succession.turnStart(round)),
+                () -> takeTurn(group, succession, round + 1));
+    }
+
+    private static Observation observe(RaftServer.Division group) {
+        DivisionInfo info = group.getInfo();
+        FollowerInfoProto follower = info.getRoleInfoProto().getFollowerInfo();
+        return new Observation(
+                info.getCurrentTerm(),
+                info.getLeaderId() != null,
+                !info.isFollower() || follower.getOutstandingOp() > 0,
+                Duration.ofMillis(follower.getLeaderInfo().getLastRpcElapsedTimeMs()));
+    }
+
+    private void after(Duration delay, Runnable task) {
+        try {
+            var unused =
+                    thread.schedule(() -> attempt(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException closed) {
+            LOG.debug("Stopped watching the Raft leaders, the server is closed");
+        }
+    }
+
+    private static void attempt(Runnable task) {
+        try {
+            task.run();
+        } catch (IllegalStateException e) {
+            LOG.warn("Failed to start an election early, waiting for the election timeout", e);
+        }
+    }
+
+    /** Does not interrupt: the thread may be inside Ratis. */
+    @Override
+    public void close() {
+        thread.shutdown();
+    }
+}

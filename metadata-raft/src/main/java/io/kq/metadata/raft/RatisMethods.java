@@ -1,0 +1,33 @@
+package io.kq.metadata.raft;
+
+import java.lang.reflect.Method;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Methods of Ratis' server that are not public. They are looked up at every start of a voter, so a
+ * version with other methods fails every test.
+ */
+final class RatisMethods {
+
+    private static final String RATIS_PACKAGE = "org.apache.ratis.server.impl.";
+
+    private RatisMethods() {}
+
+    static Method find(String type, String name, Class<?>... parameters) {
+        try {
+            Method method = Class.forName(RATIS_PACKAGE + type).getDeclaredMethod(name, parameters);
+            method.setAccessible(true);
+            return method;
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this Ratis version has no " + type + "." + name, e);
+        }
+    }
+
+    static Object call(Method method, Object target, @Nullable Object... arguments) {
+        try {
+            return method.invoke(target, arguments);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Ratis failed in " + method.getName(), e);
+        }
+    }
+}
