@@ -154,7 +154,10 @@ final class FollowerAppends {
             LogEntryProto entry = group.getRaftLog().get(index);
             if (entry != null && entry.hasConfigurationEntry()) {
                 synchronized (group) {
-                    RatisMethods.call(setRaftConf, RatisMethods.call(getState, group), LogProtoUtils.toRaftConfiguration(entry));
+                    RatisMethods.call(
+                            setRaftConf,
+                            RatisMethods.call(getState, group),
+                            LogProtoUtils.toRaftConfiguration(entry));
                 }
             }
         } catch (IOException e) {

@@ -91,9 +91,10 @@ final class RaftSettings {
         Log.setLogMetadataEnabled(properties, false);
         Log.setAppendEntriesComposeEnabled(properties, false);
         Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(budget.segmentBytes()));
-        // A file that grows costs milliseconds for each sync.
+        // A file that grows costs milliseconds for each sync. But every term begins a segment,
+        // and a new leader is not ready before its zeros are synced on a majority.
         Log.setPreallocatedSize(
-                properties, SizeInBytes.valueOf(Math.min(4 << 20, budget.segmentBytes())));
+                properties, SizeInBytes.valueOf(Math.min(1 << 20, budget.segmentBytes())));
         // Closed segments stay cached only while they are being applied or sent to a follower.
         Log.setSegmentCacheNumMax(properties, 0);
         Log.setWriteBufferSize(properties, SizeInBytes.valueOf(ENTRY_MAX.getSize() + (64 << 10)));

@@ -225,7 +225,13 @@ public final class RatisQuorum implements AutoCloseable {
         appends.attach(server);
         RatisQuorum quorum =
                 new RatisQuorum(
-                        server, config.directory(), machines, timeouts, leaders, clusterId, clientId);
+                        server,
+                        config.directory(),
+                        machines,
+                        timeouts,
+                        leaders,
+                        clusterId,
+                        clientId);
         leaders.attach(quorum.peers);
         try {
             // Before the first dial: in a copied cluster the logs have the original's addresses.

@@ -89,9 +89,7 @@ class LeaderWatchIT {
     void followerThatAloneIsRefusedDeposesNobody() {
         int first = firstSuccessor();
         disconnect(first);
-        eventually(
-                "its pre-vote is rejected",
-                () -> electionsEnded(first) > 0);
+        eventually("its pre-vote is rejected", () -> electionsEnded(first) > 0);
 
         assertThat(group(1 - first).view().leaderId()).isEqualTo(LEADER);
         lead(first);
