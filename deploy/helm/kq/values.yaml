@@ -64,6 +64,19 @@ controller:
 # Node settings (docs/reference/config.md), such as `log.retention: 3d`.
 config: {}
 
+# Tiered storage (docs/tiered-storage.md), for topics with remote.storage.enable=true.
+remoteStorage:
+  # s3://bucket/prefix, or file:///directory on a volume that all pods share (extraVolumes). "": none.
+  url: ""
+  # The address of an S3-compatible server. "": Amazon S3.
+  endpoint: ""
+  region: ""
+  # A Secret with an access key. "": the pod's role, such as the one that eks.amazonaws.com/role-arn names in
+  # serviceAccount.annotations.
+  existingSecret: ""
+  accessKeyKey: access-key
+  secretKeyKey: secret-key
+
 tls:
   # TLS between nodes, which every listener protocol but PLAINTEXT needs. Switching it takes a full stop.
   enabled: false

@@ -50,6 +50,11 @@ security.insecure: "true"
 {{- with $named }}
 named.listeners: {{ join "," . }}
 {{- end }}
+{{- range $name, $text := pick (.Values.remoteStorage | default dict) "url" "endpoint" "region" }}
+{{- if $text }}
+remote.storage.{{ $name }}: {{ include "kq.literal" $text }}
+{{- end }}
+{{- end }}
 {{- end }}
 
 {{- define "kq.securitySettings" -}}
@@ -131,6 +136,16 @@ must get the settings that its pod had, and Helm would have changed or deleted t
 {{- range $key, $text := $settings }}
 - name: KQ_CONF_{{ upper $key | replace "." "_" }}
   value: {{ toJson $text }}
+{{- end }}
+{{- $remote := $root.Values.remoteStorage | default dict }}
+{{- if $remote.existingSecret }}
+{{- range $variable, $key := dict "ACCESS_KEY" $remote.accessKeyKey "SECRET_KEY" $remote.secretKeyKey }}
+- name: KQ_CONF_REMOTE_STORAGE_{{ $variable }}
+  valueFrom:
+    secretKeyRef:
+      name: {{ toJson $remote.existingSecret }}
+      key: {{ toJson $key }}
+{{- end }}
 {{- end }}
 {{- if $root.Values.tls.enabled }}
 # For preStop and `kubectl exec`.

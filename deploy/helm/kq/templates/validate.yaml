@@ -48,14 +48,30 @@
   {{- end -}}
 {{- end -}}
 
+{{- /* A pattern in the schema would repeat a URL that has a password in its error. */ -}}
+{{- with .Values.remoteStorage -}}
+  {{- if not (regexMatch "^(s3://[^@?]+|file:///.+)?$" (.url | default "")) -}}
+    {{- fail "remoteStorage.url must be s3://bucket/prefix or file:///directory, without credentials. Those go into remoteStorage.existingSecret." -}}
+  {{- end -}}
+  {{- if not (regexMatch "^(https?://[^@?]+)?$" (.endpoint | default "")) -}}
+    {{- fail "remoteStorage.endpoint must be an address such as https://s3.example.com:9000, without credentials. Those go into remoteStorage.existingSecret." -}}
+  {{- end -}}
+  {{- if and (not .url) (or .endpoint .region .existingSecret) -}}
+    {{- fail "remoteStorage has an endpoint, a region or a Secret, but no url. Set remoteStorage.url to s3://bucket/prefix." -}}
+  {{- end -}}
+{{- end -}}
+
 {{- $managed := include "kq.managedSettings" . | fromYaml -}}
 {{- $reserved := list "node.id.offset" "process.roles" "advertised.listeners" "advertised.node.listener" "default.listener.name" "named.listeners" "advertised.named.listeners" "listener.security.protocol.map" "tls.cert" "tls.key" "tls.ca" "tls.client.auth" "ssl.client.auth" "sasl.enabled.mechanisms" "auth.password.enabled" "authorization.enabled" "super.users" -}}
 {{- range $key, $_ := include "kq.flatten" .Values.config | fromJson -}}
   {{- if or (hasKey $managed $key) (has $key $reserved) (hasPrefix "listener.name.operator." $key) -}}
-    {{- fail (printf "config has %s, which the chart sets. Use the values quorum, controller, listeners, tls, sasl, authorization or externalAccess." $key) -}}
+    {{- fail (printf "config has %s, which the chart sets. Use the values quorum, controller, listeners, tls, sasl, authorization, externalAccess or remoteStorage." $key) -}}
   {{- end -}}
   {{- if regexMatch "^(tls\\.listener|ssl\\.keystore|ssl\\.truststore)\\." $key -}}
     {{- fail (printf "config has %s, which would also apply to the listener of the chart's Jobs. Set listener.name.client.%s or listener.name.external.%s." $key $key $key) -}}
+  {{- end -}}
+  {{- if regexMatch "^remote\\.storage\\.(access|secret)\\.key$" $key -}}
+    {{- fail (printf "config has %s, which is a secret. Put the access key into a Secret, and name that in remoteStorage.existingSecret." $key) -}}
   {{- end -}}
   {{- if regexMatch "(\\.password|keystore\\.key|bootstrap\\.users)$" $key -}}
     {{- fail (printf "config has %s, which is a secret. Set KQ_CONF_%s in extraEnvVars, with a secretKeyRef." $key (upper $key | replace "." "_")) -}}

@@ -22,6 +22,42 @@ class KafkaTranslationTest {
         return translated.settings();
     }
 
+    private static final String TIERED =
+            """
+            node.id=1
+            log.dirs=/data
+            remote.log.storage.system.enable=true
+            remote.log.storage.manager.class.name=io.aiven.kafka.tieredstorage.RemoteStorageManager
+            rsm.config.storage.s3.bucket.name=history
+            rsm.config.key.prefix=prod/
+            rsm.config.storage.s3.region=eu-west-1
+            rsm.config.storage.aws.access.key.id=TOPSECRET
+            rsm.config.storage.aws.secret.access.key=TOPSECRET
+            """;
+
+    @Test
+    void translatesTheBucketOfTieredStorageWithoutItsKeys() throws IOException {
+        assertThat(settings(TIERED))
+                .contains("remote.storage.url=s3://history/prod-kq", "remote.storage.region=eu-west-1");
+        assertThat(Translated.of(TIERED).text())
+                .contains("KQ_CONF_REMOTE_STORAGE_ACCESS_KEY", "KQ_CONF_REMOTE_STORAGE_SECRET_KEY")
+                .doesNotContain("TOPSECRET");
+        assertThat(settings(TIERED.replace("enable=true", "enable=false")))
+                .noneMatch(setting -> setting.startsWith("remote."));
+    }
+
+    @Test
+    void leavesTieredStorageUnresolvedThatItWouldWeakenOrLeak() throws IOException {
+        Translated translated =
+                Translated.of(
+                        TIERED
+                                + "rsm.config.encryption.enabled=true\n"
+                                + "rsm.config.storage.s3.endpoint.url=https://a:TOPSECRET@s3\n");
+
+        assertThat(translated.errors()).contains("does not encrypt", "has credentials");
+        assertThat(translated.text() + translated.errors()).doesNotContain("TOPSECRET");
+    }
+
     @Test
     void translatesAClusterNodeWithItsValues() throws IOException {
         assertThat(

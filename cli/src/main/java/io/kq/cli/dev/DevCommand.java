@@ -84,6 +84,11 @@ public final class DevCommand implements Callable<Integer> {
             description = "A setting for all nodes. Repeatable.")
     private List<String> overrides = new ArrayList<>();
 
+    @Option(
+            names = "--remote-storage",
+            description = "Enable tiered storage in DIR/remote. It stays enabled in later runs.")
+    private boolean remoteStorage;
+
     @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)
     @SuppressWarnings("UnusedVariable") // as every command: --help, and -v for a stack trace
     private GlobalOptions global = new GlobalOptions();
@@ -96,7 +101,7 @@ public final class DevCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         DevRun.Wish wish =
-                new DevRun.Wish(brokers, portBase, fresh, overrides, logLevel, controllers);
+                new DevRun.Wish(brokers, portBase, fresh, overrides, logLevel, controllers, remoteStorage);
         try (DevDirectory directory = DevDirectory.open(data)) {
             new DevRun(shell.terminal(), NodeLauncher.ofThisDistribution()).run(directory, wish);
         } catch (IOException e) {

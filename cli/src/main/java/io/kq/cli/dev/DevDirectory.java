@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * marks it, remembers the cluster's shape and tells scripts the process ids and ports of the
  * current run. One thread.
  *
- * <p>Deletes nothing but what {@code kq dev} made: {@code node-<i>} directories beside that mark.
+ * <p>Deletes nothing but what {@code kq dev} made: {@code node-<i>} and {@code remote} beside that mark.
  */
 final class DevDirectory implements AutoCloseable {
 
@@ -43,6 +43,10 @@ final class DevDirectory implements AutoCloseable {
     private static final Duration FORMER_NODE_BOUND = Duration.ofSeconds(10);
 
     private static final String LOCK = ".lock";
+    private static final String REMOTE = "remote";
+
+    /** In {@link #REMOTE}, to tell it from a directory that a user has given that name. */
+    private static final String REMOTE_MARK = ".kq-dev";
 
     private final Path directory;
     private final DirectoryLock lock;
@@ -126,11 +130,32 @@ final class DevDirectory implements AutoCloseable {
         }
     }
 
+    /** The directory of tiered storage, if this run or an earlier one has enabled that. */
+    Optional<Path> remoteStorage(boolean enable) throws IOException {
+        Path remote = directory.resolve(REMOTE).toAbsolutePath();
+        if (Files.exists(remote.resolve(REMOTE_MARK))) {
+            return Optional.of(remote);
+        }
+        if (!enable) {
+            return Optional.empty();
+        }
+        if (Files.exists(remote)) {
+            throw refused("FOREIGN_DIRECTORY", remote + " was not created by kq dev.")
+                    .next("move it, or use --override remote.storage.url=" + remote.toUri());
+        }
+        Files.createFile(Files.createDirectory(remote).resolve(REMOTE_MARK));
+        return Optional.of(remote);
+    }
+
     /** Deletes the cluster's data; answers how many nodes' directories there were. */
     int deleteCluster() throws IOException {
         List<Path> nodes = nodeDirectories();
         for (Path node : nodes) {
             deleteTree(node);
+        }
+        Optional<Path> remote = remoteStorage(false);
+        if (remote.isPresent()) {
+            deleteTree(remote.get());
         }
         DurableFile.delete(directory.resolve(MARK));
         return nodes.size();

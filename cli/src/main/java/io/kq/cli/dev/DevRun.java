@@ -1,5 +1,6 @@
 package io.kq.cli.dev;
 
+import java.util.ArrayList;
 import io.kq.cli.shell.Terminal;
 import java.io.IOException;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class DevRun {
 
     private static final double NANOS_PER_SECOND = 1e9;
+    private static final String REMOTE_URL = "remote.storage.url=";
 
     private final Terminal terminal;
     private final NodeLauncher launcher;
@@ -26,6 +28,7 @@ final class DevRun {
      * @param portBase null: as before
      * @param fresh whether the former data goes first
      * @param controllers null: as many as before
+     * @param remoteStorage false: as before
      */
     record Wish(
             @Nullable Integer brokers,
@@ -33,7 +36,8 @@ final class DevRun {
             boolean fresh,
             List<String> overrides,
             NodeLauncher.LogLevel logLevel,
-            @Nullable Integer controllers) {
+            @Nullable Integer controllers,
+            boolean remoteStorage) {
 
         Wish(
                 @Nullable Integer brokers,
@@ -41,7 +45,7 @@ final class DevRun {
                 boolean fresh,
                 List<String> overrides,
                 NodeLauncher.LogLevel logLevel) {
-            this(brokers, portBase, fresh, overrides, logLevel, null);
+            this(brokers, portBase, fresh, overrides, logLevel, null, false);
         }
 
         DevState state(Optional<DevState> former) {
@@ -88,7 +92,13 @@ final class DevRun {
                             terminal.errorLine("kq dev: stopping");
                             cluster.stop();
                         });
-        Map<String, String> facts = facts(cluster.start(nodes, wish.overrides(), wish.logLevel()));
+        List<String> overrides = new ArrayList<>(wish.overrides());
+        if (overrides.stream().noneMatch(setting -> setting.startsWith(REMOTE_URL))) {
+            directory
+                    .remoteStorage(wish.remoteStorage())
+                    .ifPresent(remote -> overrides.add(REMOTE_URL + remote.toUri()));
+        }
+        Map<String, String> facts = facts(cluster.start(nodes, overrides, wish.logLevel()));
         directory.remember(state, facts);
         Optional<String> clusterId = cluster.awaitReady();
         if (clusterId.isPresent()) {

@@ -80,6 +80,7 @@ public final class KafkaTranslation {
             access.translateShared();
         }
         access.translateKafkasOwn();
+        new RemoteTranslation(file, draft).run();
         GeneralTranslation general = new GeneralTranslation(file, addresses, draft);
         file.lines().forEach(line -> translateRest(line, general));
     }

@@ -23,7 +23,7 @@ final class SecuritySettings {
 
     private static final Pattern SECRET =
             Pattern.compile(
-                    ".*(\\.password|\\.secret|secret\\.key|master\\.key|jaas\\.config"
+                    ".*(\\.password|\\.secret|secret\\.key|access\\.key(\\.id)?|master\\.key|jaas\\.config"
                         + "|ssl\\.keystore\\.(key|certificate\\.chain)|auth\\.bootstrap\\.users)");
 
     private static final List<KeyGroup> HARMLESS =
@@ -47,10 +47,13 @@ final class SecuritySettings {
                             "kq does not have this feature",
                             """
                             delegation.token.expiry.* delegation.token.max.lifetime.ms
-                            group.streams.* remote.log.* rsm.config.* rlmm.config.*
+                            group.streams.*
                             sasl.kerberos.*
                             """),
                     group("kq's share groups do not need this setting", "group.share.*"),
+                    group(
+                            "kq has tiered storage without plug-ins; see remote.storage.url",
+                            "remote.log.* rsm.config.* rlmm.config.*"),
                     group("kq loads no config providers", "config.providers config.providers.*"),
                     group(
                             "kq does not need this setting of Kafka",
