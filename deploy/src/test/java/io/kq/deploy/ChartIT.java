@@ -124,6 +124,25 @@ class ChartIT {
     }
 
     @Test
+    void remoteStorageTakesItsKeysFromASecretOnly() throws Exception {
+        String yaml = render("remoteStorage.url=s3://bucket/a remoteStorage.existingSecret=s3");
+
+        assertThat(objects(yaml, kind("StatefulSet")).toString().replace("\"", ""))
+                .contains(
+                        "{name:KQ_CONF_REMOTE_STORAGE_URL,value:s3://bucket/a}",
+                        "{name:KQ_CONF_REMOTE_STORAGE_SECRET_KEY,"
+                                + "valueFrom:{secretKeyRef:{name:s3,key:secret-key}}}");
+        for (String value :
+                List.of(
+                        "remoteStorage.url=s3://id:TOPSECRET@bucket",
+                        "config.remote.storage.secret.key=TOPSECRET")) {
+            assertThat(helm("template kq helm/kq --kube-version=1.27.0", value).err())
+                    .contains("remoteStorage.existingSecret")
+                    .doesNotContain("TOPSECRET");
+        }
+    }
+
+    @Test
     void rendersTheSameEveryTimeAndNoSecret() throws Exception {
         String first = render(EVERYTHING);
 

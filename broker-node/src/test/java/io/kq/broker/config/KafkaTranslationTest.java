@@ -38,7 +38,9 @@ class KafkaTranslationTest {
     @Test
     void translatesTheBucketOfTieredStorageWithoutItsKeys() throws IOException {
         assertThat(settings(TIERED))
-                .contains("remote.storage.url=s3://history/prod-kq", "remote.storage.region=eu-west-1");
+                .contains(
+                        "remote.storage.url=s3://history/prod-kq",
+                        "remote.storage.region=eu-west-1");
         assertThat(Translated.of(TIERED).text())
                 .contains("KQ_CONF_REMOTE_STORAGE_ACCESS_KEY", "KQ_CONF_REMOTE_STORAGE_SECRET_KEY")
                 .doesNotContain("TOPSECRET");

@@ -101,7 +101,8 @@ public final class DevCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         DevRun.Wish wish =
-                new DevRun.Wish(brokers, portBase, fresh, overrides, logLevel, controllers, remoteStorage);
+                new DevRun.Wish(
+                        brokers, portBase, fresh, overrides, logLevel, controllers, remoteStorage);
         try (DevDirectory directory = DevDirectory.open(data)) {
             new DevRun(shell.terminal(), NodeLauncher.ofThisDistribution()).run(directory, wish);
         } catch (IOException e) {

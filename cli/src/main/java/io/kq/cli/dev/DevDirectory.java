@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * marks it, remembers the cluster's shape and tells scripts the process ids and ports of the
  * current run. One thread.
  *
- * <p>Deletes nothing but what {@code kq dev} made: {@code node-<i>} and {@code remote} beside that mark.
+ * <p>Deletes nothing but what {@code kq dev} made: {@code node-<i>} and {@code remote} beside that
+ * mark.
  */
 final class DevDirectory implements AutoCloseable {
 

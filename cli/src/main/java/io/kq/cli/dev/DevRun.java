@@ -1,8 +1,8 @@
 package io.kq.cli.dev;
 
-import java.util.ArrayList;
 import io.kq.cli.shell.Terminal;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -85,6 +85,22 @@ class DevDirectoryTest {
     }
 
     @Test
+    void remoteStorageStaysEnabledUntilTheClusterIsDeleted() throws IOException {
+        try (DevDirectory directory = DevDirectory.open(temporary)) {
+            assertThat(directory.remoteStorage(false)).isEmpty();
+            Path remote = directory.remoteStorage(true).orElseThrow();
+            assertThat(directory.remoteStorage(false)).contains(remote);
+
+            directory.deleteCluster();
+            assertThat(remote).doesNotExist();
+
+            Files.createDirectory(remote);
+            directory.deleteCluster();
+            assertThat(remote).as("the user's own directory of that name").exists();
+        }
+    }
+
+    @Test
     void saysWhichLineIsDamaged() throws IOException {
         Files.writeString(temporary.resolve(DevDirectory.MARK), "brokers=x\n");
 

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Translates tiered storage. Kafka leaves the store to a plug-in; these are the settings of Aiven's,
- * which is the usual one for S3.
+ * Translates tiered storage. Kafka leaves the store to a plug-in; these are the settings of
+ * Aiven's, which is the usual one for S3.
  */
 final class RemoteTranslation {
 
@@ -54,7 +54,9 @@ final class RemoteTranslation {
         } else {
             draft.note(
                     enabled.get(),
-                    "for tiered storage, set " + URL + " to s3://bucket/prefix or file:///directory");
+                    "for tiered storage, set "
+                            + URL
+                            + " to s3://bucket/prefix or file:///directory");
             return;
         }
         RENAMED.forEach((key, renamed) -> ofPlugin(key).ifPresent(line -> set(line, renamed)));
