@@ -75,8 +75,7 @@ final class ShareFetch {
         }
         try {
             context.require(Operation.GROUP_MEMBERSHIP, Resource.group(groupId));
-            context.require(
-                    Operation.FETCH, Resource.topic(host.topicName(taken.read().partition())));
+            ShareHost.requireRead(context, host.topicName(taken.read().partition()));
             return taken;
         } catch (RejectedException denial) {
             return failed(taken, denial);

@@ -68,8 +68,22 @@ public record ShareHost(
     /** The same for a client, which must be allowed to read the topic. */
     PartitionLeader leader(RequestContext context, TopicIdPartition partition) {
         String topic = topicName(partition);
-        context.require(Operation.FETCH, Resource.topic(topic));
+        requireRead(context, topic);
         return leader(topic, partition.partition(), partition.topicId());
+    }
+
+    /** Requests name topics by id, so a denial must not reveal the name. */
+    static void requireRead(RequestContext context, String topic) {
+        Resource resource = Resource.topic(topic);
+        RejectedException denial = context.check(Operation.FETCH, resource).orElse(null);
+        if (denial == null) {
+            return;
+        }
+        if (context.mayDescribe(resource)) {
+            throw denial;
+        }
+        throw new RejectedException(denial.code(), "The caller may not read the topic.")
+                .with("resource_type", "topic");
     }
 
     /**
