@@ -117,13 +117,14 @@ record NodeServices(
 
         NodeStores.start(this, storage);
         Balancer balancer = NodeBalancer.start(this, storage, partitions, stop);
-        LocalHealth health = localHealth(storage, partitions, lifecycle, balancer);
+
         GroupRequests groups = NodeGroups.start(this, partitions, stop);
 
         NodeTransactions transactions = NodeTransactions.of(this, groups);
         LogOperations logOperations = logOperations(partitions, transactions, lifecycle, stop);
         ShareRequests shares =
                 NodeShares.start(this, partitions, logOperations, admin, groups, stop);
+        LocalHealth health = localHealth(storage, partitions, lifecycle, balancer, shares);
         LogService logs = logService(logOperations);
 
         NodeAccess access = access(logs, stop);
@@ -241,7 +242,8 @@ record NodeServices(
             NodeStorage storage,
             PartitionRegistry partitions,
             BrokerLifecycle lifecycle,
-            Balancer balancer) {
+            Balancer balancer,
+            ShareRequests shares) {
         return new LocalHealth(
                 config.nodeId(),
                 knowledge.source(),
@@ -253,7 +255,8 @@ record NodeServices(
                 new PartitionCensus(config.nodeId(), knowledge.source()::image),
                 born.stores(),
                 balancer::stalledMoves,
-                config.access().listeners().needingUsers());
+                config.access().listeners().needingUsers(),
+                shares::reports);
     }
 
     private ClusterService clusterService(
@@ -360,7 +363,8 @@ record NodeServices(
                         served.refusals(),
                         served.health()::assess,
                         born.stores(),
-                        served.health().outOfTouch());
+                        served.health().outOfTouch(),
+                        served.requests().shares()::reports);
         NodeMetrics metrics =
                 new NodeMetrics(
                         sources,

@@ -1,17 +1,25 @@
 package io.kq.broker;
 
 import io.kq.broker.partition.PartitionRegistry;
+import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.admin.AdminOperations;
+import io.kq.broker.request.admin.TopicCreator;
 import io.kq.broker.request.group.GroupRequests;
 import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.share.ShareHost;
 import io.kq.broker.request.share.ShareRequests;
 import io.kq.broker.rpc.sharestate.GrpcShareNode;
 import io.kq.broker.rpc.sharestate.ShareStateService;
+import io.kq.metadata.decision.MetadataOperation.CreateTopic;
+import io.kq.runtime.Clock;
 import io.kq.runtime.RandomSource;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
 /** Wires up the records of a node's share groups. */
 final class NodeShares {
+
+    private static final Duration CREATION_TIMEOUT = Duration.ofSeconds(5);
 
     private NodeShares() {}
 
@@ -29,7 +37,7 @@ final class NodeShares {
                                 node.knowledge().source(),
                                 partitions,
                                 logs,
-                                admin,
+                                topic -> create(topic, admin, node.environment().clock()),
                                 groups.share().starts(),
                                 nodeId -> new GrpcShareNode(node.channels(), nodeId),
                                 node.settings()::now,
@@ -41,5 +49,13 @@ final class NodeShares {
         stop.add(StopSequence.Stage.REST, "share partitions", requests);
         node.born().server().serveNodesEarly(new ShareStateService(requests.node()));
         return requests;
+    }
+
+    private static CompletableFuture<?> create(
+            CreateTopic topic, AdminOperations admin, Clock clock) {
+        RequestContext self =
+                RequestContext.internal("share groups", clock).withTimeout(CREATION_TIMEOUT);
+        return admin.creator()
+                .create(self, new TopicCreator.Request(admin.changes().newRequestId(), topic));
     }
 }

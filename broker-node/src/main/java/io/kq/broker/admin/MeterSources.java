@@ -8,6 +8,7 @@ import io.kq.broker.net.NodeTls;
 import io.kq.broker.request.AccessRecord;
 import io.kq.broker.request.LogTraffic;
 import io.kq.broker.rpc.server.CallCounts;
+import io.kq.broker.share.ShareReport;
 import io.kq.log.disk.DirectoryReport;
 import io.kq.metadata.Coordination;
 import io.kq.metadata.MetadataQuorum;
@@ -37,6 +38,7 @@ import java.util.function.Supplier;
  * @param health the health model applied to this node's own facts
  * @param outOfTouch whether no controller has answered for a session timeout, so that other nodes
  *     may lead this one's partitions by now
+ * @param shares the share partitions that are loaded here
  */
 public record MeterSources(
         int nodeId,
@@ -57,7 +59,8 @@ public record MeterSources(
         AccessRecord refusals,
         Supplier<Assessment> health,
         Stores stores,
-        BooleanSupplier outOfTouch) {
+        BooleanSupplier outOfTouch,
+        Supplier<List<ShareReport>> shares) {
 
     /** Whether this node is the active controller. */
     boolean isController() {

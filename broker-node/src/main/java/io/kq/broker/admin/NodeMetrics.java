@@ -22,6 +22,7 @@ public final class NodeMetrics {
     private final PartitionMetrics offsets;
     private final Optional<KafkaExporterMetrics> kafka;
     private final GroupMetrics groups;
+    private final ShareMetrics shares;
     private final QuorumMetrics quorum;
     private final HealthMetrics health;
     private final StoreMetrics stores;
@@ -62,6 +63,7 @@ public final class NodeMetrics {
         health = new HealthMetrics(registry, sources.health());
         stores = new StoreMetrics(registry, sources.stores());
         groups = new GroupMetrics(registry, scraped, sources, omitted, labelsMax);
+        shares = new ShareMetrics(scraped, sources, omitted, labelsMax);
         new TransactionMetrics(sources).register(registry);
         BalancerMetrics.register(registry, sources.metadata());
         quorum =
@@ -95,6 +97,7 @@ public final class NodeMetrics {
         offsets.refresh(partitions);
         kafka.ifPresent(names -> names.refresh(partitions));
         groups.refresh();
+        shares.refresh();
         health.refresh();
         stores.refresh();
         return registry.scrape();

@@ -33,6 +33,7 @@ public enum FindingKind {
     LOGS_OPENING(Severity.WARNING, Area.NODES),
     UNDER_REPLICATED(Severity.WARNING, Area.PARTITIONS),
     MOVE_STALLED(Severity.WARNING, Area.PARTITIONS),
+    DEAD_LETTERS_FAILING(Severity.WARNING, Area.PARTITIONS),
     STORE_FULL(Severity.WARNING, Area.NODES),
     NO_USERS(Severity.NOTE, Area.NODES),
     STORE_NEARLY_FULL(Severity.NOTE, Area.NODES),

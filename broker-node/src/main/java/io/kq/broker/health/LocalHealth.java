@@ -4,6 +4,7 @@ import io.kq.broker.capacity.Stores;
 import io.kq.broker.census.PartitionCensus;
 import io.kq.broker.census.TopicPartitionImage;
 import io.kq.broker.partition.ReplicaCondition;
+import io.kq.broker.share.ShareReport;
 import io.kq.log.disk.DirectoryReport;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.MetadataSource;
@@ -39,7 +40,8 @@ public record LocalHealth(
         PartitionCensus census,
         Stores stores,
         Supplier<List<StalledMove>> stalledMoves,
-        List<String> passwordListeners) {
+        List<String> passwordListeners,
+        Supplier<List<ShareReport>> shares) {
 
     /** Bounds the size of a report. */
     private static final int HALTED_MAX = 10_000;
@@ -69,7 +71,8 @@ public record LocalHealth(
                                 quorum.get()
                                         .map(MetadataQuorum::unreachableNodes)
                                         .orElse(Map.of()))),
-                stores.read());
+                stores.read(),
+                DeadLetterFailure.of(shares.get()));
     }
 
     /** The health model applied to this node's report alone. */

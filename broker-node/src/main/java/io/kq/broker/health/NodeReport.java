@@ -21,11 +21,22 @@ public record NodeReport(
         int nodeId,
         List<Directory> directories,
         Optional<Details> details,
-        Map<Store, Usage> stores) {
+        Map<Store, Usage> stores,
+        List<DeadLetterFailure> deadLetterFailures) {
 
     public NodeReport {
         directories = List.copyOf(directories);
         stores = Map.copyOf(stores);
+        deadLetterFailures = List.copyOf(deadLetterFailures);
+    }
+
+    /** A report without failing dead letters. */
+    public NodeReport(
+            int nodeId,
+            List<Directory> directories,
+            Optional<Details> details,
+            Map<Store, Usage> stores) {
+        this(nodeId, directories, details, stores, List.of());
     }
 
     /** A report without stores. */

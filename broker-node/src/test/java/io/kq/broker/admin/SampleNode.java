@@ -8,9 +8,12 @@ import io.kq.broker.health.LocalHealth;
 import io.kq.broker.net.ClientConnections;
 import io.kq.broker.net.NodeTls;
 import io.kq.broker.partition.ReplicaCondition;
+import io.kq.broker.partition.core.share.ShareTotals;
 import io.kq.broker.request.LogTraffic;
 import io.kq.broker.rpc.access.SampleRefusals;
 import io.kq.broker.rpc.server.SampleCalls;
+import io.kq.broker.share.ShareBacklog;
+import io.kq.broker.share.ShareReport;
 import io.kq.log.disk.DirectoryReport;
 import io.kq.log.disk.DiskHealth;
 import io.kq.metadata.Coordination;
@@ -25,6 +28,7 @@ import io.kq.metadata.shard.ShardImage;
 import io.kq.metadata.shard.ShardRecord;
 import io.kq.metadata.shard.ShardRecord.OffsetsCommitted;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.TopicPartition;
 import io.kq.runtime.Durations;
 import io.kq.runtime.ManualClock;
 import io.kq.runtime.Usage;
@@ -119,10 +123,24 @@ final class SampleNode implements HostedPartitions, Coordination {
                                 new PartitionCensus(ID, metadata::image),
                                 stores,
                                 List::of,
-                                List.of())
+                                List.of(),
+                                List::of)
                         ::assess,
                 stores,
-                () -> outOfTouch);
+                () -> outOfTouch,
+                SampleNode::shares);
+    }
+
+    private static List<ShareReport> shares() {
+        ShareTotals totals = new ShareTotals(9, 4, 2, 0, 0);
+        ShareBacklog backlog = new ShareBacklog(11, 20, 0, 9, 3, 2, 1, totals);
+        return List.of(
+                new ShareReport(
+                        "workers",
+                        new TopicPartition("jobs", 0),
+                        backlog,
+                        totals,
+                        Optional.empty()));
     }
 
     private NodeTls.Status certificate() {

@@ -17,6 +17,7 @@ import io.kq.metadata.record.PartitionState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.pcollections.HashTreePMap;
@@ -109,14 +110,31 @@ public final class HandMadeMetadata implements MetadataSource {
     }
 
     /** A topic with one replica per partition, led by it; returns its id. */
-    public synchronized UUID topic(String name, Map<String, String> configs, int... leaders) {
+    public UUID topic(String name, Map<String, String> configs, int... leaders) {
+        return topic(name, configs, false, leaders);
+    }
+
+    /** The same for a topic that only nodes write to. */
+    public UUID internalTopic(String name, int... leaders) {
+        return topic(name, Map.of(), true, leaders);
+    }
+
+    /** Sets a config of a group. */
+    public void groupConfig(String groupId, String name, String value) {
+        MetadataRecord config =
+                new MetadataRecord.GroupConfigChanged(groupId, name, Optional.of(value));
+        change(i -> ImageTransition.applyStrictly(i, List.of(config)).after());
+    }
+
+    private synchronized UUID topic(
+            String name, Map<String, String> configs, boolean internal, int[] leaders) {
         UUID id = new UUID(0x4000, nextTopic++);
         List<PartitionImage> partitions = new ArrayList<>();
         for (int leader : leaders) {
             partitions.add(
                     new PartitionImage(List.of(leader), List.of(leader), List.of(), leader, 0, 0));
         }
-        TopicImage topic = new TopicImage(id, name, partitions, configs, false, 0);
+        TopicImage topic = new TopicImage(id, name, partitions, configs, internal, 0);
         change(i -> with(i, i.brokers(), i.topics().plus(name, topic)));
         return id;
     }

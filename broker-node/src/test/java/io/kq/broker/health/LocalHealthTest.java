@@ -36,7 +36,8 @@ class LocalHealthTest {
                         new PartitionCensus(1, metadata::image),
                         new Stores(),
                         List::of,
-                        List.of());
+                        List.of(),
+                        List::of);
 
         assertThat(health.report().details())
                 .hasValue(

@@ -9,11 +9,11 @@ import io.kq.broker.partition.RemoteLeader;
 import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.Resource;
-import io.kq.broker.request.admin.AdminOperations;
 import io.kq.broker.request.group.ShareStarts;
 import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.share.GroupRules;
 import io.kq.metadata.MetadataSource;
+import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
@@ -21,6 +21,8 @@ import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.RandomSource;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What share partitions need from their node.
  *
+ * @param topicCreator creates a topic with the node's identity, unless it exists
  * @param nodes another node, by its id
  * @param random for any thread
  */
@@ -36,7 +39,7 @@ public record ShareHost(
         MetadataSource metadata,
         PartitionRegistry partitions,
         LogOperations logs,
-        AdminOperations admin,
+        Function<CreateTopic, CompletableFuture<?>> topicCreator,
         ShareStarts starts,
         IntFunction<ShareNode> nodes,
         Supplier<Settings> settings,

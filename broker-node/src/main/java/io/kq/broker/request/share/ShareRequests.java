@@ -39,20 +39,22 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class ShareRequests implements AutoCloseable {
 
     private static final Duration CLEAN_UP_INTERVAL = Duration.ofSeconds(30);
+
+    /** A sweep costs each group's coordinator one Raft entry. */
+    private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(2);
+
     private static final int MEMBER_ID_CHARS_MAX = 512;
 
     private final ShareHost host;
     private final LocalShares local;
     private final ShareSessions sessions;
 
-    /** Timers' loop only. */
-    private CompletableFuture<Void> sweep = completedFuture(null);
-
     public ShareRequests(ShareHost host) {
         this.host = host;
         this.local = new LocalShares(host);
         this.sessions = new ShareSessions(host, local);
         scheduleCleanUp();
+        scheduleSweep();
     }
 
     /**
@@ -243,15 +245,22 @@ public final class ShareRequests implements AutoCloseable {
                 .schedule(
                         CLEAN_UP_INTERVAL,
                         () -> {
-                            if (sweep.isDone()) {
-                                sweep = cleanUp();
-                            }
+                            cleanUp();
                             scheduleCleanUp();
                         });
     }
 
-    /** Drops what is no longer needed, in memory and in the state topic. */
-    CompletableFuture<Void> cleanUp() {
+    private void scheduleSweep() {
+        host.timers()
+                .schedule(
+                        SWEEP_INTERVAL,
+                        () -> {
+                            var unused = sweep().whenComplete((done, failure) -> scheduleSweep());
+                        });
+    }
+
+    /** Frees the memory that is no longer needed. */
+    void cleanUp() {
         sessions.expireIdle();
         local.states().dropResigned();
         local.partitions()
@@ -259,6 +268,9 @@ public final class ShareRequests implements AutoCloseable {
                         (groupId, ids) ->
                                 completedFuture(ids)
                                         .thenCompose(asked -> host.starts().find(groupId, asked)));
+    }
+
+    CompletableFuture<Void> sweep() {
         return new StateSweep(host, local).run();
     }
 

@@ -7,8 +7,6 @@ import io.kq.broker.config.Settings;
 import io.kq.broker.config.ShareGroupConfig;
 import io.kq.broker.config.ShareGroupKeys;
 import io.kq.broker.partition.PartitionLeader;
-import io.kq.broker.request.RequestContext;
-import io.kq.broker.request.admin.TopicCreator;
 import io.kq.broker.request.route.LeaderRole;
 import io.kq.broker.request.route.Router;
 import io.kq.broker.share.DeadLetterTopics;
@@ -159,17 +157,12 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
 
     /** Completes when this node's metadata has the topic. */
     private CompletableFuture<?> create(CreateTopic topic) {
-        RequestContext self =
-                RequestContext.internal("share groups", host.clock()).withTimeout(TIMEOUT);
-        TopicCreator.Request request =
-                new TopicCreator.Request(host.admin().changes().newRequestId(), topic);
         CompletableFuture<?> creation =
                 creations.computeIfAbsent(
                         topic.name(),
                         name ->
-                                completedFuture(request)
-                                        .thenCompose(
-                                                one -> host.admin().creator().create(self, one)));
+                                completedFuture(topic)
+                                        .thenCompose(one -> host.topicCreator().apply(one)));
         return creation.whenComplete((created, failure) -> creations.remove(topic.name(), creation))
                 .thenRun(
                         () -> {

@@ -1,6 +1,7 @@
 package io.kq.broker.rpc.survey;
 
 import io.kq.broker.capacity.Store;
+import io.kq.broker.health.DeadLetterFailure;
 import io.kq.broker.health.NodeReport;
 import io.kq.broker.health.NodeReport.Directory;
 import io.kq.broker.health.RaftView;
@@ -63,6 +64,12 @@ final class NodeReportCodec {
                             }
                         });
         report.stores().forEach((store, usage) -> proto.addStores(toProto(store, usage)));
+        for (DeadLetterFailure failure : report.deadLetterFailures()) {
+            proto.addDeadLetterFailuresBuilder()
+                    .setGroupId(failure.groupId())
+                    .setRecordCount(failure.recordCount())
+                    .setReason(failure.reason());
+        }
         return proto.setControllerId(details.controllerId())
                 .putAllBrokenCodecs(details.brokenCodecs())
                 .setOpeningLogCount(details.openingLogCount())
@@ -105,7 +112,15 @@ final class NodeReportCodec {
                                         .map(NodeReportCodec::stalledMove)
                                         .toList(),
                                 unreachable(proto))),
-                stores(proto.getStoresList()));
+                stores(proto.getStoresList()),
+                proto.getDeadLetterFailuresList().stream()
+                        .map(
+                                one ->
+                                        new DeadLetterFailure(
+                                                one.getGroupId(),
+                                                one.getRecordCount(),
+                                                one.getReason()))
+                        .toList());
     }
 
     private static Map<Integer, Unreachable> unreachable(DescribeNodeResponse proto) {

@@ -1,0 +1,383 @@
+package io.kq.broker.request.share;
+
+import static io.kq.broker.partition.core.share.AcknowledgeType.ACCEPT;
+import static io.kq.broker.partition.core.share.AcknowledgeType.REJECT;
+import static io.kq.broker.partition.core.share.AcknowledgeType.RELEASE;
+import static io.kq.runtime.Eventually.eventually;
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kq.broker.capacity.Store;
+import io.kq.broker.capacity.Stores;
+import io.kq.broker.config.ConfigSources;
+import io.kq.broker.config.Settings;
+import io.kq.broker.doubles.HandMadeMetadata;
+import io.kq.broker.doubles.NoOtherNodes;
+import io.kq.broker.partition.PartitionLeader;
+import io.kq.broker.partition.PartitionRegistry;
+import io.kq.broker.partition.TopicSettings;
+import io.kq.broker.partition.core.share.AcknowledgeType;
+import io.kq.broker.partition.core.share.Acknowledgement;
+import io.kq.broker.partition.core.share.AcquiredRange;
+import io.kq.broker.partition.core.share.ShareTotals;
+import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.Resource;
+import io.kq.broker.request.TestPolicy;
+import io.kq.broker.request.log.LogOperations;
+import io.kq.broker.share.ShareBacklog;
+import io.kq.broker.share.ShareRead;
+import io.kq.broker.statelog.StateLog;
+import io.kq.log.LogStore;
+import io.kq.log.LogStoreConfig;
+import io.kq.metadata.group.ShareStart;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.acl.AclOperation;
+import io.kq.protocol.quota.QuotaKind;
+import io.kq.protocol.record.CompressionCodec;
+import io.kq.protocol.record.RecordBatchBuilder;
+import io.kq.runtime.Clock;
+import io.kq.runtime.FaultHandler;
+import io.kq.runtime.RandomSource;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The request layer over real logs on one node, with a coordinator that the test controls. */
+class ShareRequestsTest {
+
+    private static final String GROUP = "workers";
+    private static final Duration LONG = Duration.ofMinutes(5);
+
+    private final HandMadeMetadata metadata = new HandMadeMetadata();
+    private final TestPolicy policy = new TestPolicy();
+    private final RequestContext root = policy.context(TestPolicy.ROOT);
+    private final Stores stores = new Stores();
+    private final List<Throwable> faults = new CopyOnWriteArrayList<>();
+    private final Map<TopicIdPartition, ShareStart> starts = new ConcurrentHashMap<>();
+    private LogStore store;
+    private PartitionRegistry registry;
+    private LogOperations logs;
+    private ShareRequests shares;
+    private TopicIdPartition jobs;
+
+    @BeforeEach
+    void start(@TempDir Path directory) {
+        Clock clock = Clock.system();
+        FaultHandler collected = (where, cause) -> faults.add(cause);
+        store = LogStore.open(directory, LogStoreConfig.defaults(), clock, collected);
+        registry =
+                new PartitionRegistry(
+                        store,
+                        metadata,
+                        1,
+                        clock,
+                        collected,
+                        TopicSettings.BUILT_IN,
+                        NoOtherNodes.outside());
+        logs = new LogOperations(registry, metadata, () -> completedFuture(1L), clock);
+        metadata.broker(1, 2001, 1);
+        metadata.broker(2, 2002, 1);
+        metadata.metadataVersion(FeatureLevel.METADATA_0_3);
+        registry.registered(1);
+        Settings settings =
+                ConfigSources.ofNode()
+                        .read(
+                                Optional.empty(),
+                                Map.of(),
+                                List.of(
+                                        "group.share.max.share.sessions=2",
+                                        "group.share.partition.max.record.locks=100",
+                                        "group.share.min.record.lock.duration.ms=1000"));
+        shares =
+                new ShareRequests(
+                        new ShareHost(
+                                1,
+                                metadata,
+                                registry,
+                                logs,
+                                topic -> completedFuture(metadata.internalTopic(topic.name(), 1)),
+                                (groupId, ids) -> completedFuture(Map.copyOf(starts)),
+                                nodeId -> shares.node(),
+                                () -> settings,
+                                stores,
+                                clock,
+                                RandomSource.secure()));
+        jobs = new TopicIdPartition(metadata.topic("jobs", Map.of(), 1), 0);
+        starts.put(jobs, new ShareStart(1, 0));
+        eventually("a leader", () -> leader("jobs").isLeading());
+    }
+
+    @AfterEach
+    void stop() {
+        registry.close();
+        shares.close();
+        logs.close();
+        store.close();
+        assertThat(faults).isEmpty();
+    }
+
+    private PartitionLeader leader(String topic) {
+        return (PartitionLeader) registry.route(topic, 0, null);
+    }
+
+    private void produce(int count) {
+        RecordBatchBuilder batch = new RecordBatchBuilder(0);
+        for (int i = 0; i < count; i++) {
+            batch.append(1, null, new byte[100]);
+        }
+        new StateLog(leader("jobs"), Clock.system())
+                .append(batch.build(CompressionCodec.NONE))
+                .join();
+    }
+
+    private CompletableFuture<ShareFetchResult> startFetch(
+            RequestContext context, String member, int recordsMax, int bytesMin) {
+        return shares.session(context, GROUP, member)
+                .fetch(
+                        context,
+                        List.of(jobs),
+                        new ShareFetchLimits(recordsMax, false, bytesMin, 1 << 20, LONG, false));
+    }
+
+    private CompletableFuture<ShareFetchResult> startFetch(String member) {
+        return startFetch(root, member, 500, 1);
+    }
+
+    private static ShareRead read(CompletableFuture<ShareFetchResult> fetch) {
+        List<ShareRead> reads = fetch.orTimeout(1, TimeUnit.MINUTES).join().reads();
+        reads.forEach(read -> read.slice().close());
+        assertThat(reads).hasSize(1);
+        return reads.get(0);
+    }
+
+    private static void assertAcquired(
+            CompletableFuture<ShareFetchResult> fetch, long first, long last, int deliveries) {
+        ShareRead read = read(fetch);
+        assertThat(read.failure()).isNull();
+        assertThat(read.acquired()).containsExactly(new AcquiredRange(first, last, deliveries));
+    }
+
+    private Optional<ErrorCode> acknowledge(
+            String member, long first, long last, AcknowledgeType type) {
+        return shares
+                .acknowledge(
+                        root,
+                        GROUP,
+                        member,
+                        Map.of(jobs, List.of(new Acknowledgement(first, last, type))))
+                .join()
+                .values()
+                .stream()
+                .map(RejectedException::code)
+                .findAny();
+    }
+
+    private ShareBacklog backlog() {
+        return requireNonNull(
+                requireNonNull(shares.describe(GROUP, Set.of(jobs)).join().get(jobs)).backlog());
+    }
+
+    private long used(Store kind) {
+        return requireNonNull(stores.read().get(kind)).used();
+    }
+
+    @Test
+    void aWaitingFetchWakesOnRecordsAReleaseAFreedLimitAndAClosedSession() {
+        CompletableFuture<ShareFetchResult> first = startFetch("a");
+        produce(100);
+        assertAcquired(first, 0, 99, 1);
+        produce(5);
+        CompletableFuture<ShareFetchResult> second = startFetch("b");
+        assertThat(second).isNotDone();
+        assertThat(acknowledge("a", 3, 3, RELEASE)).isEmpty();
+        assertAcquired(second, 3, 3, 2);
+        CompletableFuture<ShareFetchResult> third = startFetch("b");
+        assertThat(acknowledge("a", 4, 99, ACCEPT)).isEmpty();
+        assertAcquired(third, 100, 104, 1);
+        CompletableFuture<ShareFetchResult> fourth = startFetch("b");
+        shares.release(root, GROUP, "a");
+        assertAcquired(fourth, 0, 2, 2);
+        assertThat(backlog())
+                .isEqualTo(
+                        new ShareBacklog(0, 105, 0, 9, 9, 0, 0, new ShareTotals(96, 4, 0, 0, 0)));
+    }
+
+    @Test
+    void anExpiredLockWakesAWaitingFetch() {
+        metadata.groupConfig(GROUP, "share.record.lock.duration.ms", "1000");
+        produce(1);
+        assertAcquired(startFetch("a"), 0, 0, 1);
+        assertAcquired(startFetch("b"), 0, 0, 2);
+        assertThat(acknowledge("a", 0, 0, ACCEPT)).contains(ErrorCode.INVALID_RECORD_STATE);
+    }
+
+    @Test
+    void aFetchSendsOnlyItsBatchesAndWaitsForItsMinimum() {
+        CompletableFuture<ShareFetchResult> fetch = startFetch(root, "a", 3, 1_000);
+        produce(2);
+        produce(2);
+        assertThat(fetch).isNotDone();
+        produce(20);
+        assertThat(read(fetch).slice().nextOffset()).isEqualTo(4);
+        assertThat(read(startFetch("a")).slice().baseOffset()).isEqualTo(4);
+    }
+
+    @Test
+    void aCancelledOrUnsentFetchCountsNoDelivery() {
+        startFetch("a").cancel(false);
+        CompletableFuture<Boolean> news =
+                shares.session(root, GROUP, "a").awaitRecords(root, List.of(jobs), LONG);
+        produce(2);
+        assertThat(news.join()).isTrue();
+        startFetch("a").join().giveBack();
+        assertAcquired(startFetch("b"), 0, 1, 1);
+    }
+
+    @Test
+    void aRevokedPermissionEndsAWaitingFetchWithoutRecords() {
+        policy.allow("ann", AclOperation.READ, Resource.group(GROUP))
+                .allow("ann", AclOperation.READ, Resource.topic("jobs"));
+        CompletableFuture<ShareFetchResult> fetch = startFetch(policy.context("ann"), "a", 10, 1);
+        policy.revoke("ann", AclOperation.READ, Resource.group(GROUP));
+        produce(1);
+        assertThat(requireNonNull(read(fetch).failure()).code())
+                .isEqualTo(ErrorCode.PERMISSION_DENIED);
+        assertAcquired(startFetch("b"), 0, 0, 1);
+    }
+
+    @Test
+    void aMemberOverItsQuotaAcquiresNothing() {
+        policy.quota(TestPolicy.ROOT, QuotaKind.CONSUMER_BYTE_RATE, 10);
+        produce(50);
+        produce(1);
+        assertAcquired(startFetch("a"), 0, 49, 1);
+        ShareFetchResult throttled = startFetch("a").join();
+        assertThat(throttled.reads()).isEmpty();
+        assertThat(throttled.throttle()).isPositive();
+    }
+
+    @Test
+    void sessionsAreLimitedAndAReplacedOneKeepsItsRecords() {
+        produce(1);
+        ShareSession old = shares.open(root, GROUP, "a");
+        assertAcquired(startFetch("a"), 0, 0, 1);
+        shares.open(root, GROUP, "b");
+        assertThatThrownBy(() -> shares.open(root, GROUP, "c"))
+                .hasMessageContainingAll("limit of 2", "group.share.max.share.sessions");
+        ShareSession replacement = shares.open(root, GROUP, "a");
+        old.close();
+        assertThat(acknowledge("a", 0, 0, ACCEPT)).isEmpty();
+        replacement.close();
+        assertThat(shares.open(root, GROUP, "c").isOpen()).isTrue();
+    }
+
+    @Test
+    void aNewLeaderContinuesFromTheStoredState() {
+        produce(4);
+        assertAcquired(startFetch("a"), 0, 3, 1);
+        assertThat(acknowledge("a", 0, 1, ACCEPT)).isEmpty();
+        CompletableFuture<ShareFetchResult> waiting = startFetch("a");
+        metadata.lead("jobs", 0, 2, List.of(1, 2), List.of(1, 2));
+        assertThat(requireNonNull(read(waiting).failure()).code()).isEqualTo(ErrorCode.NOT_LEADER);
+        assertThat(acknowledge("a", 2, 3, ACCEPT)).contains(ErrorCode.NOT_LEADER);
+        metadata.lead("jobs", 0, 1, List.of(1));
+        eventually("the next leader", () -> leader("jobs").leaderEpoch() == 2);
+        assertThat(acknowledge("a", 2, 3, ACCEPT)).contains(ErrorCode.INVALID_RECORD_STATE);
+        assertAcquired(startFetch("a"), 2, 3, 1);
+    }
+
+    @Test
+    void retentionMovesTheStartOffset() {
+        produce(4);
+        produce(4);
+        assertAcquired(startFetch(root, "a", 1, 1), 0, 3, 1);
+        shares.release(root, GROUP, "a");
+        leader("jobs").deleteRecords(6).join();
+        assertAcquired(startFetch("a"), 6, 7, 1);
+        assertThat(backlog().totals().deleted()).isEqualTo(6);
+    }
+
+    @Test
+    void aResetAppliesToTheNextMemberAndADeletionRemovesAllState() {
+        produce(4);
+        assertAcquired(startFetch("a"), 0, 3, 1);
+        assertThat(acknowledge("a", 0, 3, ACCEPT)).isEmpty();
+        shares.release(root, GROUP, "a");
+        starts.put(jobs, new ShareStart(2, 1));
+        assertThat(backlog().backlog()).isEqualTo(3);
+        assertAcquired(startFetch("a"), 1, 3, 1);
+        shares.release(root, GROUP, "a");
+        shares.cleanUp();
+        shares.sweep().join();
+        assertThat(used(Store.SHARE_STATES)).isPositive();
+
+        starts.clear();
+        shares.cleanUp();
+        shares.sweep().join();
+        assertThat(
+                        Stream.of(Store.SHARE_STATES, Store.SHARE_PARTITIONS, Store.SHARE_RECORDS)
+                                .map(this::used))
+                .containsOnly(0L);
+        assertThat(requireNonNull(read(startFetch("a")).failure()).code())
+                .isEqualTo(ErrorCode.GROUP_NOT_FOUND);
+    }
+
+    @Test
+    void theStateOfADeletedTopicIsRemoved() {
+        produce(1);
+        assertAcquired(startFetch("a"), 0, 0, 1);
+        metadata.delete("jobs");
+        shares.cleanUp();
+        shares.sweep().join();
+        assertThat(used(Store.SHARE_STATES)).isZero();
+    }
+
+    @Test
+    void aDeadLetterThatCannotBeWrittenIsReportedKeptAndHoldsUpNoOther() {
+        metadata.groupConfig(GROUP, "errors.deadletterqueue.topic.name", "dlq.jobs");
+        metadata.groupConfig(GROUP, "errors.deadletterqueue.copy.record.enable", "true");
+        metadata.topic(
+                "dlq.jobs",
+                Map.of("errors.deadletterqueue.group.enable", "true", "max.message.bytes", "2000"),
+                1);
+        RecordBatchBuilder large = new RecordBatchBuilder(0);
+        large.append(1, null, new byte[3_000]);
+        new StateLog(leader("jobs"), Clock.system())
+                .append(large.build(CompressionCodec.NONE))
+                .join();
+        produce(3);
+        assertAcquired(startFetch("a"), 0, 3, 1);
+        assertThat(acknowledge("a", 0, 3, REJECT)).isEmpty();
+        eventually(
+                "a reported failure",
+                () -> shares.reports().get(0).deadLetterProblem().isPresent());
+        eventually("the other dead letters", () -> backlog().totals().deadLettered() == 3);
+        assertThat(backlog().archiving()).isEqualTo(1);
+
+        metadata.lead("jobs", 0, 1, List.of(1));
+        eventually("the next leader", () -> leader("jobs").leaderEpoch() == 1);
+        metadata.delete("dlq.jobs");
+        metadata.topic("dlq.jobs", Map.of("errors.deadletterqueue.group.enable", "true"), 1);
+        shares.cleanUp();
+        shares.sweep().join();
+        eventually("the last dead letter", () -> leader("dlq.jobs").reads().highWatermark() > 0);
+        eventually("no unfinished record", () -> backlog().startOffset() == 4);
+    }
+}

@@ -1,0 +1,15 @@
+package io.kq.broker.share;
+
+/** Mistakes around the real classes, each of which the simulation must detect. */
+enum PlantedBug {
+    NONE,
+    STORE_ANSWERS_BEFORE_COMMIT,
+    STORE_DOES_NOT_FENCE,
+    STORE_TAKES_OVERTAKEN_WRITE,
+    FETCH_SKIPS_OWNER_CHECK,
+    NEW_LEADER_IGNORES_LEASE,
+    NEW_LEADER_SKIPS_AVAILABLE_RECORDS,
+    NEW_LEADER_FORGETS_BACKOFFS,
+    FAILED_DEAD_LETTER_IS_DROPPED,
+    CLOSE_RELEASES_ANOTHER_MEMBER
+}

@@ -1,0 +1,358 @@
+package io.kq.broker.share;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.broker.capacity.Store;
+import io.kq.broker.capacity.StoreBudget;
+import io.kq.broker.partition.core.share.AcknowledgeType;
+import io.kq.broker.partition.core.share.Acknowledgement;
+import io.kq.broker.partition.core.share.AcquireRequest;
+import io.kq.broker.partition.core.share.AcquiredRange;
+import io.kq.broker.partition.core.share.Backoff;
+import io.kq.broker.partition.core.share.LogBatch;
+import io.kq.broker.partition.core.share.LogBatch.Content;
+import io.kq.broker.partition.core.share.Range;
+import io.kq.broker.partition.core.share.ShareRules;
+import io.kq.broker.partition.core.share.ShareSnapshot;
+import io.kq.broker.share.codec.SnapshotCodec;
+import io.kq.broker.share.state.ShareKey;
+import io.kq.broker.share.state.ShareStates;
+import io.kq.broker.share.state.StateCommand;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.runtime.ManualClock;
+import io.kq.runtime.ManualEventLoop;
+import io.kq.runtime.RandomSource;
+import io.kq.runtime.heap.StoreHeap;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Members of one group on one partition, whose leaders run the real {@link SharePartition}. A
+ * former leader keeps serving until the store fences it. One thread, with simulated time.
+ */
+final class ShareSimulation {
+
+    private static final ShareKey KEY =
+            new ShareKey("jobs", new TopicIdPartition(new UUID(1, 1), 0));
+    private static final List<AcknowledgeType> OUTCOMES =
+            Stream.of(
+                            "ACCEPT", "ACCEPT", "ACCEPT", "ACCEPT", "RELEASE", "RELEASE", "REJECT",
+                            "RENEW")
+                    .map(AcknowledgeType::valueOf)
+                    .toList();
+
+    private record Leader(int epoch, SharePartition partition) {}
+
+    private final ManualClock clock = new ManualClock();
+    private final ManualEventLoop loop = new ManualEventLoop(clock);
+    private final StoreBudget records =
+            new StoreBudget(Store.SHARE_RECORDS, 80, StoreHeap.UNLIMITED, clock);
+    private final RandomSource random;
+    private final PlantedBug bug;
+    private final ShareRules rules;
+    private final SimulatedStateStore store;
+    private final DeliveryHistory history;
+    private final List<Leader> leaders = new ArrayList<>();
+    private final List<LogBatch> log = new ArrayList<>();
+    private long logStart;
+    private long logEnd;
+    private int leaderEpoch;
+    private boolean faulty = true;
+
+    ShareSimulation(long seed, PlantedBug bug) {
+        this.random = RandomSource.seeded(seed);
+        this.bug = bug;
+        Backoff backoff =
+                random.nextInt(2) == 0
+                        ? Backoff.OFF
+                        : new Backoff(400, 900, random.nextInt(2) == 0);
+        this.rules =
+                new ShareRules(
+                        500,
+                        2 + random.nextInt(4),
+                        5 + random.nextInt(60),
+                        true,
+                        random.nextInt(3) > 0,
+                        backoff);
+        this.store = new SimulatedStateStore(loop, clock, random, bug);
+        this.history = new DeliveryHistory(clock, rules);
+    }
+
+    /** Throws {@link AssertionError} if a guarantee is violated. */
+    void run() {
+        elect();
+        for (int i = 0; i < 1_000; i++) {
+            act(random.nextInt(1_000));
+            tick();
+        }
+        faulty = false;
+        store.heal();
+        elect();
+        for (int i = 0; i < 20_000 && !isDrained(); i++) {
+            current().ifPresent(this::fetch);
+            tick();
+        }
+        assertThat(isDrained()).as("the group finishes all records").isTrue();
+        log.stream()
+                .filter(batch -> batch.content() == Content.RECORDS)
+                .flatMapToLong(
+                        batch ->
+                                LongStream.range(
+                                        Math.max(logStart, batch.baseOffset()), batch.nextOffset()))
+                .forEach(history::checkFinished);
+        history.checkTotals(current().orElseThrow().partition().status().totals());
+        leaders.forEach(
+                leader ->
+                        leader.partition().end(new RejectedException(ErrorCode.NOT_READY, "over")));
+        assertThat(records.usage().used()).isZero();
+    }
+
+    private void tick() {
+        clock.advance(Duration.ofMillis(5));
+        loop.runDue();
+    }
+
+    private Optional<Leader> current() {
+        return leaders.stream()
+                .filter(
+                        leader ->
+                                leader.epoch() == leaderEpoch && leader.partition().ended() == null)
+                .findFirst();
+    }
+
+    private boolean isDrained() {
+        return current()
+                .filter(leader -> leader.partition().status().startOffset() == logEnd)
+                .isPresent();
+    }
+
+    private void act(int choice) {
+        leaders.removeIf(leader -> leader.partition().ended() != null);
+        Leader leader = leaders.isEmpty() ? null : leaders.get(random.nextInt(leaders.size()));
+        if (choice < 150) {
+            produce();
+        } else if (choice < 160) {
+            elect();
+        } else if (choice < 175) {
+            store.failOver();
+        } else if (choice < 178) {
+            logStart = Math.min(logEnd, logStart + random.nextInt(40));
+        } else if (choice < 182 && !log.isEmpty()) {
+            int index = random.nextInt(log.size());
+            log.set(
+                    index,
+                    new LogBatch(
+                            log.get(index).baseOffset(),
+                            log.get(index).nextOffset(),
+                            Content.NOTHING));
+        } else if (choice < 195 && leader != null) {
+            String member = member();
+            leader.partition()
+                    .releaseAll(
+                            bug == PlantedBug.CLOSE_RELEASES_ANOTHER_MEMBER ? member() : member);
+            history.releasedAll(leader.epoch(), member);
+        } else if (choice < 550 && leader != null) {
+            fetch(leader);
+        }
+    }
+
+    private void produce() {
+        Content content =
+                List.of(Content.NOTHING, Content.MARKER, Content.RECORDS)
+                        .get(Math.min(2, random.nextInt(10)));
+        long base = logEnd;
+        logEnd += content == Content.MARKER ? 1 : 1 + random.nextInt(8);
+        log.add(new LogBatch(base, logEnd, content));
+    }
+
+    private String member() {
+        return "member-" + random.nextInt(4);
+    }
+
+    private void after(int millis, Runnable task) {
+        loop.schedule(Duration.ofMillis(millis), task);
+    }
+
+    /** A future would swallow the task's assertion errors. */
+    private <T> void when(CompletableFuture<T> future, Consumer<T> success, Runnable failure) {
+        var unused =
+                future.whenComplete(
+                        (value, error) ->
+                                loop.submit(error == null ? () -> success.accept(value) : failure));
+    }
+
+    private void elect() {
+        load(++leaderEpoch, store.connect());
+    }
+
+    private void load(int epoch, ShareStates states) {
+        if (epoch < leaderEpoch) {
+            return;
+        }
+        long sentNanos = clock.nanoTime();
+        when(
+                states.apply(StateCommand.claim(KEY, 1, epoch)),
+                stored -> {
+                    ShareSnapshot snapshot =
+                            stored.isStarted()
+                                    ? withBug(SnapshotCodec.snapshot(stored.snapshot()))
+                                    : ShareSnapshot.startingAt(0, epoch);
+                    boolean inherited = bug != PlantedBug.NEW_LEADER_IGNORES_LEASE;
+                    SharePartition partition =
+                            new SharePartition(
+                                    new ShareEnvironment(states, records, loop, clock, random),
+                                    new SharePartition.Claim(
+                                            KEY, stored.owner(), sentNanos, snapshot, inherited),
+                                    () -> rules,
+                                    this::writeDeadLetters);
+                    leaders.add(new Leader(epoch, partition));
+                    partition.advance();
+                    reloadIfFenced(epoch, states, partition);
+                },
+                () -> load(epoch, states));
+    }
+
+    /** A leader's own delayed claim fences it too. */
+    private void reloadIfFenced(int epoch, ShareStates states, SharePartition partition) {
+        if (epoch == leaderEpoch && partition.ended() != null) {
+            elect();
+        } else if (epoch == leaderEpoch) {
+            after(50, () -> reloadIfFenced(epoch, states, partition));
+        }
+    }
+
+    private ShareSnapshot withBug(ShareSnapshot snapshot) {
+        List<Range> ranges = new ArrayList<>(snapshot.ranges());
+        if (bug == PlantedBug.NEW_LEADER_SKIPS_AVAILABLE_RECORDS) {
+            ranges.removeIf(range -> range.deliveryCount() == 0);
+        } else if (bug == PlantedBug.NEW_LEADER_FORGETS_BACKOFFS) {
+            ranges.replaceAll(
+                    one ->
+                            new Range(
+                                    one.start(),
+                                    one.end(),
+                                    one.state(),
+                                    one.deliveryCount(),
+                                    0,
+                                    "",
+                                    0));
+        }
+        return new ShareSnapshot(
+                snapshot.endOffset(), snapshot.leaderEpoch(), ranges, snapshot.totals());
+    }
+
+    private void fetch(Leader leader) {
+        SharePartition partition = leader.partition();
+        long beganNanos = clock.nanoTime();
+        long beganMillis = clock.epochMillis();
+        partition.trim(logStart);
+        long offset = partition.beginRead(logEnd);
+        if (offset < 0) {
+            return;
+        }
+        List<LogBatch> read =
+                log.stream()
+                        .filter(batch -> batch.nextOffset() > offset)
+                        .limit(1 + random.nextInt(6))
+                        .toList();
+        AcquireRequest request =
+                new AcquireRequest(
+                        member(),
+                        1 + random.nextInt(10),
+                        random.nextInt(2) == 0,
+                        random.nextInt(2) == 0);
+        after(
+                random.nextInt(10),
+                () -> {
+                    List<Long> offsets = new ArrayList<>();
+                    for (AcquiredRange range : partition.endRead(request, offset, read)) {
+                        for (long one = range.firstOffset(); one <= range.lastOffset(); one++) {
+                            history.acquired(
+                                    leader.epoch(), request.memberId(), one, range.deliveryCount());
+                            offsets.add(one);
+                        }
+                    }
+                    assertThat((long) offsets.size())
+                            .isLessThanOrEqualTo(request.exact() ? request.recordsMax() : 20);
+                    when(
+                            bug == PlantedBug.FETCH_SKIPS_OWNER_CHECK
+                                    ? completedFuture(null)
+                                    : partition.confirmOwner(beganNanos),
+                            confirmed -> deliver(leader, request.memberId(), offsets, beganMillis),
+                            () -> {});
+                });
+    }
+
+    private void deliver(Leader leader, String member, List<Long> offsets, long beganMillis) {
+        offsets.forEach(offset -> history.delivered(offset, beganMillis));
+        int fate = faulty ? random.nextInt(20) : -1;
+        // The response is lost, the member is too slow, or another member acknowledges.
+        if (!offsets.isEmpty() && fate != 0) {
+            after(
+                    random.nextInt(fate == 1 ? 900 : 30),
+                    () -> acknowledge(leader, fate == 2 ? member() : member, offsets));
+        }
+    }
+
+    private void acknowledge(Leader leader, String member, List<Long> offsets) {
+        List<Acknowledgement> outcomes = new ArrayList<>();
+        for (long offset : offsets) {
+            outcomes.add(
+                    new Acknowledgement(
+                            offset,
+                            offset,
+                            OUTCOMES.get(faulty ? random.nextInt(OUTCOMES.size()) : 0)));
+        }
+        long sentMillis = clock.epochMillis();
+        boolean serving = leader.partition().ended() == null;
+        CompletableFuture<Void> stored = leader.partition().acknowledge(member, outcomes);
+        if (!serving || stored.isCompletedExceptionally()) {
+            return;
+        }
+        outcomes.forEach(
+                one -> history.applied(leader.epoch(), member, one.firstOffset(), one.type()));
+        when(
+                stored,
+                done ->
+                        outcomes.forEach(
+                                one ->
+                                        history.confirmed(
+                                                one.firstOffset(), one.type(), sentMillis)),
+                () -> {});
+    }
+
+    private CompletableFuture<Long> writeDeadLetters(List<Range> ranges) {
+        CompletableFuture<Long> response = new CompletableFuture<>();
+        Range last = ranges.get(random.nextInt(ranges.size()));
+        long end = last.start() + 1 + random.nextInt((int) last.count());
+        int fault = faulty ? random.nextInt(10) : -1;
+        after(
+                random.nextInt(20),
+                () -> {
+                    if (fault != 0) {
+                        ranges.forEach(
+                                one ->
+                                        LongStream.range(one.start(), Math.min(end, one.end()))
+                                                .forEach(history::deadLettered));
+                    }
+                    if (fault == 1
+                            || (fault == 0 && bug != PlantedBug.FAILED_DEAD_LETTER_IS_DROPPED)) {
+                        response.completeExceptionally(
+                                new RejectedException(ErrorCode.UNREACHABLE, "no response"));
+                    } else {
+                        response.complete(end);
+                    }
+                });
+        return response;
+    }
+}
