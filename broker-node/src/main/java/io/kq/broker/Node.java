@@ -98,11 +98,13 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         RunningFile running = RunningFile.create(config.dataDirectory());
         stop.add(Stage.REST, "running file", running::delete);
         ControllerCalls controller = calls(config, born, knowledge, channels, clock);
+        NodeServices services =
+                new NodeServices(
+                        config, settings, environment, born, knowledge, channels, controller);
+        NodeTiering tiered = NodeTiering.create(services, stop);
         LeaderStreams leaders = new LeaderStreams(nodeId, channels, born.control()::submit);
         stop.add(Stage.PARTITIONS, "streams to leaders", leaders);
-        PartitionRegistry partitions =
-                partitions(config, environment, born, store, metadata, leaders, controller);
-        stop.add(Stage.PARTITIONS, "partitions", partitions);
+        PartitionRegistry partitions = partitions(services, store, leaders, tiered, stop);
         settings.follow(now -> take(now, partitions, store));
         stop.add(Stage.PARTITIONS, "compaction", cleaning(settings, environment, partitions));
 
@@ -121,9 +123,6 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         stop.add(Stage.LEAVE, "membership", leaving::leave);
         stop.add(Stage.STORE, "broker epoch", () -> proof.record(lifecycle.brokerEpoch()));
 
-        NodeServices services =
-                new NodeServices(
-                        config, settings, environment, born, knowledge, channels, controller);
         NodeServices.Served served = services.serve(storage, partitions, lifecycle, stop);
         stop.await(knowledge.follow(config, channels, environment, stop));
         services.watch(served, storage, partitions, health, stop);
@@ -220,29 +219,34 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
     }
 
     private static PartitionRegistry partitions(
-            NodeConfig config,
-            NodeEnvironment environment,
-            NodeBirth born,
+            NodeServices node,
             LogStore store,
-            MetadataSource metadata,
             LeaderStreams leaders,
-            ControllerCalls controller) {
-        return new PartitionRegistry(
-                store,
-                metadata,
-                config.nodeId(),
-                environment.clock(),
-                environment.faults(),
-                NodeStorage.topicDefaults(config.settings()),
-                new Outside(
-                        leaders,
-                        new ControllerIsrProposals(controller),
-                        new LeaderCore(
-                                LagBounds.of(
-                                        config.settings().get(NodeKeys.REPLICA_LAG_TIME_MAX),
-                                        config.sessions().sessionTimeout())),
-                        new ReplicationCheckpoint(
-                                config.dataDirectory(), born.identity().clusterId())));
+            NodeTiering tiered,
+            StopSequence stop) {
+        NodeConfig config = node.config();
+        PartitionRegistry partitions =
+                new PartitionRegistry(
+                        store,
+                        node.knowledge().source(),
+                        config.nodeId(),
+                        node.environment().clock(),
+                        node.environment().faults(),
+                        NodeStorage.topicDefaults(config.settings()),
+                        new Outside(
+                                leaders,
+                                new ControllerIsrProposals(node.controller()),
+                                new LeaderCore(
+                                        LagBounds.of(
+                                                config.settings()
+                                                        .get(NodeKeys.REPLICA_LAG_TIME_MAX),
+                                                config.sessions().sessionTimeout())),
+                                new ReplicationCheckpoint(
+                                        config.dataDirectory(), node.born().identity().clusterId()),
+                                tiered.tiering()));
+        stop.add(Stage.PARTITIONS, "partitions", partitions);
+        stop.add(Stage.LEAVE, "tiered topics", tiered.tiering().start(partitions));
+        return partitions;
     }
 
     private static void awaitActive(

@@ -209,7 +209,8 @@ record NodeMetadata(
                                 new TopicDefaults(
                                         config.topics().partitionCount(),
                                         config.topics().replicationFactor(),
-                                        TopicDefaultKeys.minIsr(config.settings())))
+                                        TopicDefaultKeys.minIsr(config.settings()),
+                                        NodeTiering.configs(config.settings())))
                         .withCoordinationShards(config.settings().get(NodeKeys.COORDINATION_SHARDS))
                         .withAssumedCapacity(BoundKeys.capacity(config.settings()))
                         .withUncleanElectionDefault(

@@ -95,7 +95,10 @@ public final class RemoteKeys {
                     SECRET_KEY,
                     REQUEST_TIMEOUT,
                     CACHE_BYTES,
-                    READ_THREADS);
+                    READ_THREADS,
+                    TieringKeys.UPLOAD_INTERVAL,
+                    TieringKeys.UPLOAD_THREADS,
+                    TieringKeys.DELETE_DELAY);
 
     private RemoteKeys() {}
 

@@ -35,6 +35,7 @@ import io.kq.metadata.decision.MetadataOperation.WriteCoordinators;
 import io.kq.metadata.decision.MetadataOperation.WriteVoters;
 import io.kq.metadata.decision.PartitionLimits;
 import io.kq.metadata.decision.ReassignmentDecisions;
+import io.kq.metadata.decision.TierConfigs;
 import io.kq.metadata.decision.TierDecisions;
 import io.kq.metadata.decision.TopicDecisions;
 import io.kq.metadata.decision.TopicDefaults;
@@ -62,6 +63,7 @@ final class OperationHandlers {
     private final ReassignmentDecisions reassignments;
     private final AccessLimit accessLimit;
     private final StoreHeap heap;
+    private final TierConfigs tiering;
 
     OperationHandlers(
             TopicDefaults defaults,
@@ -72,6 +74,7 @@ final class OperationHandlers {
         this.accessLimit = AccessLimit.forHeap(Runtime.getRuntime().maxMemory()).within(heap);
         this.topics = new TopicDecisions(defaults, limits);
         this.heap = heap;
+        this.tiering = defaults.tiering();
         this.brokers = brokers;
         this.drains = new DrainDecisions(brokers);
         this.isrs = new IsrDecisions(rules);
@@ -170,7 +173,7 @@ final class OperationHandlers {
         public Handler<UUID> onAlterTopicConfigs(AlterTopicConfigs operation) {
             return new Handler<>(
                     RequestReplies.TOPIC_CONFIGS,
-                    (image, turn) -> ConfigDecisions.alter(operation, image, heap));
+                    (image, turn) -> ConfigDecisions.alter(operation, image, heap, tiering));
         }
 
         @Override

@@ -38,6 +38,12 @@ public final class ConfigDecisions {
         return alter(operation, image, StoreHeap.UNLIMITED);
     }
 
+    /** Changes a topic's configs in a cluster without an object store. */
+    public static Decision<UUID> alter(
+            AlterTopicConfigs operation, MetadataImage image, StoreHeap heap) {
+        return alter(operation, image, heap, TierConfigs.NO_STORE);
+    }
+
     /**
      * Checks all of it, then changes what is different. A smaller {@code min.insync.replicas} takes
      * its eligible leader replicas with it (rule 21).
@@ -46,7 +52,7 @@ public final class ConfigDecisions {
      * @return the topic's id
      */
     public static Decision<UUID> alter(
-            AlterTopicConfigs operation, MetadataImage image, StoreHeap heap) {
+            AlterTopicConfigs operation, MetadataImage image, StoreHeap heap, TierConfigs tiering) {
         TopicImage topic =
                 image.topic(operation.topic())
                         .orElseThrow(() -> TopicDecisions.notFound(operation.topic()));
@@ -72,6 +78,7 @@ public final class ConfigDecisions {
                 || operation.changes().containsKey(TopicConfig.MAX_COMPACTION_LAG_MS.key())) {
             checkCompactionLags(after.configs());
         }
+        tiering.checkChange(topic, after, image).ifPresent(records::add);
         LongConfigValues.check(topic.configs(), after.configs(), image);
         if (after.configs().size() > topic.configs().size()) {
             checkHeap(image.summary().configBytes(), changed.summary().configBytes(), heap);

@@ -61,6 +61,7 @@ public final class TopicDecisions {
         Map<String, String> configs = TopicConfig.normalizeAll(operation.configs());
         configs.forEach((key, value) -> ConfigLevels.requireForTopic(key, value, image));
         ConfigDecisions.checkCompactionLags(configs);
+        defaults.tiering().checkNew(configs, image);
         LongConfigValues.check(Map.of(), configs, image);
         BrokerLoads loads =
                 operation.validateOnly()

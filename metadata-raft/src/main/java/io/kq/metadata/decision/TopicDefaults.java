@@ -8,13 +8,20 @@ import io.kq.protocol.config.MinIsr;
  * @param replicationFactor 0: as many as there are brokers, but no more than three
  * @param minIsr the controller's static {@code min.insync.replicas}, which applies to existing
  *     topics too
+ * @param tiering whether a topic may be tiered
  */
-public record TopicDefaults(int partitionCount, int replicationFactor, int minIsr) {
+public record TopicDefaults(
+        int partitionCount, int replicationFactor, int minIsr, TierConfigs tiering) {
 
     /** {@link #replicationFactor} that follows the number of brokers. */
     public static final int BY_BROKERS = 0;
 
     private static final int REPLICATION_FACTOR_MAX = 3;
+
+    /** Without an object store. */
+    public TopicDefaults(int partitionCount, int replicationFactor, int minIsr) {
+        this(partitionCount, replicationFactor, minIsr, TierConfigs.NO_STORE);
+    }
 
     /** Without a static {@code min.insync.replicas}. */
     public TopicDefaults(int partitionCount, int replicationFactor) {

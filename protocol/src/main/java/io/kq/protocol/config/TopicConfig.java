@@ -212,8 +212,37 @@ public enum TopicConfig {
             "remote.storage.enable",
             ValueRule.bool(),
             "false",
-            Effect.FIXED,
-            "There is no tiered storage."),
+            Effect.APPLIED,
+            "Whether records are uploaded to the store at `remote.storage.url`, so that brokers"
+                    + " keep only the newest. Not for topics that are or were compacted."),
+    LOCAL_RETENTION_MS(
+            "local.retention.ms",
+            ValueRule.duration(-2, Long.MAX_VALUE),
+            "-2",
+            Effect.APPLIED,
+            "With tiering: how long uploaded records also stay on the brokers. -2: as"
+                    + " `retention.ms`, which it cannot exceed."),
+    LOCAL_RETENTION_BYTES(
+            "local.retention.bytes",
+            ValueRule.size(-2, Long.MAX_VALUE),
+            "-2",
+            Effect.APPLIED,
+            "With tiering: how many bytes of a partition stay on each broker. -2: as"
+                    + " `retention.bytes`, which it cannot exceed."),
+    REMOTE_LOG_COPY_DISABLE(
+            "remote.log.copy.disable",
+            ValueRule.bool(),
+            "false",
+            Effect.APPLIED,
+            "With tiering: nothing more is uploaded, and uploaded records stay readable. Local"
+                    + " retention must then equal total retention."),
+    REMOTE_LOG_DELETE_ON_DISABLE(
+            "remote.log.delete.on.disable",
+            ValueRule.bool(),
+            "false",
+            Effect.APPLIED,
+            "Must be `true` to turn `remote.storage.enable` off, which deletes the records that are"
+                    + " only in the store."),
 
     LEADER_REPLICATION_THROTTLED_REPLICAS(
             "leader.replication.throttled.replicas",
@@ -259,30 +288,6 @@ public enum TopicConfig {
             "60000",
             Effect.INERT,
             "Files are deleted as soon as their last read finishes."),
-    LOCAL_RETENTION_MS(
-            "local.retention.ms",
-            ValueRule.duration(-2, Long.MAX_VALUE),
-            "-2",
-            Effect.INERT,
-            "Applies only to tiered topics."),
-    LOCAL_RETENTION_BYTES(
-            "local.retention.bytes",
-            ValueRule.size(-2, Long.MAX_VALUE),
-            "-2",
-            Effect.INERT,
-            "Applies only to tiered topics."),
-    REMOTE_LOG_COPY_DISABLE(
-            "remote.log.copy.disable",
-            ValueRule.bool(),
-            "false",
-            Effect.INERT,
-            "Applies only to tiered topics."),
-    REMOTE_LOG_DELETE_ON_DISABLE(
-            "remote.log.delete.on.disable",
-            ValueRule.bool(),
-            "false",
-            Effect.INERT,
-            "Applies only to tiered topics."),
     MESSAGE_DOWNCONVERSION_ENABLE(
             "message.downconversion.enable",
             ValueRule.bool(),

@@ -2,6 +2,7 @@ package io.kq.protocol.config;
 
 import io.kq.protocol.ReferencePage;
 import java.io.IOException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** docs/reference/topic-configs.md says what the code says. */
@@ -22,6 +23,9 @@ class TopicConfigReferenceTest {
     void referenceIsWhatTheCodeSays() throws IOException {
         StringBuilder page = new StringBuilder(HEAD);
         for (TopicConfig.Effect effect : TopicConfig.Effect.values()) {
+            if (Stream.of(TopicConfig.values()).noneMatch(config -> config.effect() == effect)) {
+                continue;
+            }
             page.append('\n').append(title(effect)).append("\n\n");
             page.append("| config | type | default | range | meaning |\n|---|---|---|---|---|\n");
             for (TopicConfig config : TopicConfig.values()) {

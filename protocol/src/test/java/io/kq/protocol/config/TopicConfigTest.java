@@ -90,7 +90,7 @@ class TopicConfigTest {
         "cleanup.policy, ''",
         "compression.type, none",
         "flush.messages, 0",
-        "remote.storage.enable, true",
+        "remote.storage.enable, maybe",
         "min.cleanable.dirty.ratio, 1.1",
         "min.cleanable.dirty.ratio, NaN",
     })

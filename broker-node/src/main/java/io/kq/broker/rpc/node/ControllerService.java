@@ -7,6 +7,7 @@ import io.kq.internal.v1.AllocateProducerIdsRequest;
 import io.kq.internal.v1.AllocateProducerIdsResponse;
 import io.kq.internal.v1.AlterPartitionsRequest;
 import io.kq.internal.v1.AlterPartitionsResponse;
+import io.kq.internal.v1.CommitTiersRequest;
 import io.kq.internal.v1.ControllerServiceGrpc.ControllerServiceImplBase;
 import io.kq.internal.v1.SessionRequest;
 import io.kq.internal.v1.SessionResponse;
@@ -60,6 +61,15 @@ public final class ControllerService extends ControllerServiceImplBase {
         Answers.unary(
                 observer,
                 () -> voter().submit(Optional.empty(), IsrCodec.fromProto(request)),
+                IsrCodec::answersToProto);
+    }
+
+    @Override
+    public void commitTiers(
+            CommitTiersRequest request, StreamObserver<AlterPartitionsResponse> observer) {
+        Answers.unary(
+                observer,
+                () -> voter().submit(Optional.empty(), TierCommitCodec.fromProto(request)),
                 IsrCodec::answersToProto);
     }
 

@@ -1,5 +1,6 @@
 package io.kq.broker.rpc.node;
 
+import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.rpc.Answers;
@@ -12,9 +13,12 @@ import io.kq.internal.v1.DescribeReplicasRequest;
 import io.kq.internal.v1.DescribeReplicasResponse;
 import io.kq.internal.v1.DescribeStorageRequest;
 import io.kq.internal.v1.DescribeStorageResponse;
+import io.kq.internal.v1.FetchProducerSnapshotRequest;
+import io.kq.internal.v1.FetchProducerSnapshotResponse;
 import io.kq.internal.v1.LogStartAdvance;
 import io.kq.internal.v1.ReplicaId;
 import io.kq.internal.v1.StorageServiceGrpc.StorageServiceImplBase;
+import io.kq.log.producer.ProducerSnapshotCodec;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
@@ -72,6 +76,22 @@ public final class StorageService extends StorageServiceImplBase {
                     advance.getLogStartOffset());
         }
         Answers.one(observer, AdvanceLogStartsResponse.getDefaultInstance());
+    }
+
+    @Override
+    public void fetchProducerSnapshot(
+            FetchProducerSnapshotRequest request,
+            StreamObserver<FetchProducerSnapshotResponse> observer) {
+        Answers.unary(
+                observer,
+                () -> partitions.producersAt(parse(request.getReplica()), request.getOffset()),
+                found ->
+                        FetchProducerSnapshotResponse.newBuilder()
+                                .setSnapshot(
+                                        found.map(ProducerSnapshotCodec::encode)
+                                                .map(ByteString::copyFrom)
+                                                .orElse(ByteString.EMPTY))
+                                .build());
     }
 
     private void requireIncarnation(long asked) {

@@ -1,0 +1,60 @@
+package io.kq.broker;
+
+import io.kq.broker.StopSequence.Stage;
+import io.kq.broker.config.NodeKeys;
+import io.kq.broker.config.RemoteKeys;
+import io.kq.broker.config.Settings;
+import io.kq.broker.config.TieringKeys;
+import io.kq.broker.config.TopicDefaultKeys;
+import io.kq.broker.request.admin.ImageWaits;
+import io.kq.broker.rpc.node.GrpcTierPeers;
+import io.kq.broker.tiering.Tiering;
+import io.kq.broker.tiering.TieringConfig;
+import io.kq.metadata.MetadataSource;
+import io.kq.metadata.decision.TierConfigs;
+import io.kq.protocol.config.TopicConfig;
+import java.util.Optional;
+
+/**
+ * Wires up tiered storage.
+ *
+ * @param remote empty without {@code remote.storage.url}
+ */
+record NodeTiering(Optional<NodeRemoteStorage> remote, Tiering tiering) {
+
+    /** It does nothing until it is started. */
+    static NodeTiering create(NodeServices node, StopSequence stop) {
+        Settings settings = node.config().settings();
+        NodeEnvironment environment = node.environment();
+        Optional<NodeRemoteStorage> remote = NodeRemoteStorage.open(settings, environment.clock());
+        remote.ifPresent(opened -> stop.add(Stage.REST, "object store", opened));
+        MetadataSource metadata = node.knowledge().source();
+        ImageWaits waits = new ImageWaits(metadata, node.born().control());
+        stop.add(Stage.PARTITIONS, "image waits of tiering", waits);
+        Tiering tiering =
+                new Tiering(
+                        new Tiering.Host(
+                                node.config().nodeId(),
+                                metadata,
+                                environment.clock(),
+                                environment.random(),
+                                environment.faults()),
+                        remote.map(NodeRemoteStorage::store),
+                        new GrpcTierPeers(node.controller(), node.channels(), waits),
+                        new TieringConfig(
+                                settings.get(TieringKeys.UPLOAD_INTERVAL),
+                                settings.get(NodeKeys.LOG_RETENTION_CHECK_INTERVAL),
+                                settings.get(TieringKeys.DELETE_DELAY)),
+                        settings.get(TieringKeys.UPLOAD_THREADS));
+        stop.add(Stage.SERVICES, "tiering", tiering);
+        return new NodeTiering(remote, tiering);
+    }
+
+    /** What this node checks topic configs against while it is the controller. */
+    static TierConfigs configs(Settings settings) {
+        String policy =
+                TopicDefaultKeys.values(settings)
+                        .getOrDefault(TopicConfig.CLEANUP_POLICY, "delete");
+        return new TierConfigs(settings.find(RemoteKeys.URL).isPresent(), policy);
+    }
+}

@@ -1,0 +1,41 @@
+package io.kq.broker.tiering;
+
+import io.kq.log.producer.ProducerSnapshot;
+import io.kq.log.retention.SegmentFacts;
+import io.kq.log.slice.LogSlice;
+import io.kq.protocol.TopicIdPartition;
+import java.util.List;
+import java.util.Optional;
+
+/** The local log of a partition in one leader epoch. Any thread; may block on the disk. */
+interface LedLog {
+
+    TopicIdPartition id();
+
+    int leaderEpoch();
+
+    /** False once the epoch is over, and while no controller answers. */
+    boolean isLeading();
+
+    long localStartOffset();
+
+    /** Everything before it is committed, and belongs to no open transaction. */
+    long stableEndOffset();
+
+    long highWatermark();
+
+    long logEndOffset();
+
+    /** From an offset to the log end, roughly. */
+    long bytesFrom(long offset);
+
+    List<SegmentFacts> segments();
+
+    /** Batches of one segment that end at or before {@code toOffset}, read as committed. */
+    LogSlice read(long fromOffset, long toOffset, int maxBytes);
+
+    Optional<ProducerSnapshot> producersAt(long offset);
+
+    /** Deletes the records before an offset on all replicas. */
+    void deleteBefore(long offset);
+}

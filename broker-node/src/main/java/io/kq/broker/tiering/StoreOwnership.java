@@ -1,0 +1,116 @@
+package io.kq.broker.tiering;
+
+import io.kq.log.remote.ObjectContent;
+import io.kq.log.remote.ObjectStoreException;
+import io.kq.log.remote.StoredObject;
+import io.kq.metadata.decision.TierCommit;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps two clusters from writing or deleting under one prefix. A cluster writes an owner object of
+ * its own, and uses the store only while a list shows no other, so it needs no conditional write.
+ * The metadata records which object that is, so a node with another store is stopped too. Any
+ * thread.
+ */
+final class StoreOwnership {
+
+    static final String OWNERS = "owners/";
+
+    private static final Duration VALID_FOR = Duration.ofSeconds(10);
+
+    private final TierServices services;
+    private final UUID ownClaim;
+
+    private volatile @Nullable Moment verified;
+    private volatile @Nullable CompletableFuture<Void> claiming;
+    private volatile Optional<String> problem = Optional.empty();
+
+    StoreOwnership(TierServices services) {
+        this.services = services;
+        this.ownClaim = services.random().nextUuid();
+    }
+
+    /** Why the last check failed, if the store answered it. */
+    Optional<String> problem() {
+        return problem;
+    }
+
+    /**
+     * Whether this node may write and delete; false while its claim is being committed. Blocking.
+     *
+     * @throws RejectedException FAILED_PRECONDITION: the store is not this cluster's
+     */
+    boolean check(Moment now) throws ObjectStoreException {
+        Moment last = verified;
+        if (last != null && !now.isAtLeast(VALID_FOR, last)) {
+            return true;
+        }
+        MetadataImage image = services.image().get();
+        String prefix = OWNERS + image.cluster().id() + "/";
+        Optional<UUID> claim = image.tiers().claim();
+        if (claim.isEmpty()) {
+            claim(prefix);
+            return false;
+        }
+        List<String> own = listOwn(prefix);
+        if (!own.remove(prefix + claim.get())) {
+            throw refused(
+                    "lacks this cluster's owner object "
+                            + prefix
+                            + claim.get()
+                            + ". Either remote.storage.url is not the same on every node, or it has"
+                            + " changed, or a restored cluster has taken the store over");
+        }
+        for (String lost : own) {
+            services.store().delete(lost);
+        }
+        problem = Optional.empty();
+        verified = now;
+        return true;
+    }
+
+    private void claim(String prefix) throws ObjectStoreException {
+        CompletableFuture<Void> sent = claiming;
+        if (sent != null && !sent.isCompletedExceptionally()) {
+            return;
+        }
+        listOwn(prefix);
+        services.store()
+                .put(
+                        prefix + ownClaim,
+                        ObjectContent.of("kq-owner 1\n".getBytes(StandardCharsets.UTF_8)));
+        listOwn(prefix);
+        claiming = services.commits().apply(new TierCommit.ClaimStore(ownClaim));
+    }
+
+    /** The keys of this cluster's owner objects, if there are no others. */
+    private List<String> listOwn(String prefix) throws ObjectStoreException {
+        List<String> keys = new ArrayList<>();
+        for (StoredObject owner : services.store().listAll(OWNERS)) {
+            if (!owner.key().startsWith(prefix)) {
+                throw refused(
+                        "belongs to another cluster, as its object "
+                                + owner.key()
+                                + " shows. Give each cluster its own prefix in remote.storage.url");
+            }
+            keys.add(owner.key());
+        }
+        return keys;
+    }
+
+    private RejectedException refused(String reason) {
+        String message = "the store " + services.store().location() + " " + reason;
+        problem = Optional.of(message);
+        return new RejectedException(ErrorCode.FAILED_PRECONDITION, message);
+    }
+}

@@ -1,0 +1,131 @@
+package io.kq.broker.tiering;
+
+import io.kq.log.remote.ObjectStore;
+import io.kq.log.remote.ObjectStoreException;
+import io.kq.log.remote.StoredObject;
+import io.kq.log.remote.format.DamagedObjectException;
+import io.kq.log.remote.format.Manifest;
+import io.kq.log.remote.format.TierKeys;
+import io.kq.protocol.tier.TierPointer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deletes the objects of one partition that no manifest needs. If a committed manifest does not
+ * reference a name whose sequence is at most its own, no later manifest can. So a sweep is safe
+ * with any committed pointer, however old, and on a deposed leader too. The delay is only for
+ * readers. One thread at a time.
+ */
+final class TierSweep {
+
+    /** A put that timed out can still take effect at any time. */
+    static final Duration FULL_INTERVAL = Duration.ofHours(6);
+
+    /** Uploads get their turn in between. */
+    private static final int DELETIONS_PER_STEP = 64;
+
+    private final TierServices services;
+
+    /** The sweep that waits for its delay or is in progress. */
+    private @Nullable Pass pass;
+
+    private long sweptSequence;
+
+    /** Whether the first sweep after the next commit must list all objects too. */
+    private boolean unjudged;
+
+    /** When the last sweep of all objects was begun; null: one is needed. */
+    private @Nullable Moment lastFull;
+
+    /** The sequence that has to be committed before some orphans can be deleted. */
+    private long orphanedSequence;
+
+    /**
+     * One sweep. The manifests come first.
+     *
+     * @param full false: only the objects before the log start are listed
+     */
+    private record Pass(
+            TierPointer pointer, Moment since, boolean full, boolean inLog, String afterKey) {
+
+        Pass at(boolean log, String key) {
+            return new Pass(pointer, since, full, log, key);
+        }
+    }
+
+    TierSweep(TierServices services) {
+        this.services = services;
+    }
+
+    /** An attempt has failed, and may have left objects anywhere. */
+    void expectOrphans() {
+        lastFull = null;
+    }
+
+    /** Whether orphans wait for the next commit. */
+    boolean needsCommit(TierPointer current) {
+        return orphanedSequence > current.sequence();
+    }
+
+    /** Whether {@link #step} has work. Begins the delay of a sweep if one is needed. */
+    boolean isDue(TierPointer current, Moment now) {
+        boolean full = lastFull == null || now.isAtLeast(FULL_INTERVAL, lastFull);
+        if (pass == null && (full || current.sequence() > sweptSequence)) {
+            // An attempt on the next sequence may be left, which only a later sweep can judge.
+            boolean again = current.sequence() > sweptSequence && unjudged;
+            unjudged = full || (unjudged && !again);
+            pass = new Pass(current, now, full || again, false, "");
+            lastFull = full ? now : lastFull;
+        }
+        return pass != null && now.isAtLeast(services.config().deleteDelay(), pass.since());
+    }
+
+    /** Sweeps one page of a list. After a failure the next sweep starts over. Blocking. */
+    void step(StoredTier stored, TierPointer current) throws ObjectStoreException {
+        Pass running = Objects.requireNonNull(pass);
+        pass = null;
+        try {
+            pass = sweep(running, stored, current);
+        } catch (ObjectStoreException | DamagedObjectException e) {
+            expectOrphans();
+            throw e;
+        }
+        if (pass == null) {
+            sweptSequence = running.pointer().sequence();
+        }
+    }
+
+    /** Returns where to go on; null at the end. */
+    private @Nullable Pass sweep(Pass at, StoredTier stored, TierPointer current)
+            throws ObjectStoreException {
+        Manifest manifest = stored.manifest(at.pointer());
+        String prefix = at.inLog() ? stored.keys().logPrefix() : stored.keys().manifestPrefix();
+        List<StoredObject> page =
+                services.store().list(prefix, at.afterKey(), ObjectStore.PAGE_MAX);
+        int deleted = 0;
+        for (StoredObject object : page) {
+            String name = object.key().substring(prefix.length());
+            if (!at.full() && TierKeys.baseOffsetOf(name).orElse(-1) > manifest.startOffset()) {
+                return null;
+            }
+            long sequence = TierKeys.sequenceOf(name).orElse(Long.MAX_VALUE);
+            if (sequence == current.sequence() + 1) {
+                orphanedSequence = sequence;
+                expectOrphans();
+            } else if (sequence <= manifest.sequence()
+                    && !name.equals(at.pointer().manifest())
+                    && !manifest.references(name, stored)) {
+                services.store().delete(object.key());
+                if (++deleted == DELETIONS_PER_STEP) {
+                    return at.at(at.inLog(), object.key());
+                }
+            }
+        }
+        if (page.size() == ObjectStore.PAGE_MAX) {
+            return at.at(at.inLog(), page.get(page.size() - 1).key());
+        }
+        return at.inLog() ? null : at.at(true, "");
+    }
+}

@@ -1,0 +1,151 @@
+package io.kq.broker.tiering;
+
+import io.kq.log.io.LogBytes;
+import io.kq.log.producer.ProducerSnapshot;
+import io.kq.log.remote.ObjectStoreException;
+import io.kq.log.remote.format.BatchIndex;
+import io.kq.log.remote.format.DamagedObjectException;
+import io.kq.log.remote.format.Manifest;
+import io.kq.log.remote.format.ManifestDraft;
+import io.kq.log.remote.format.ObjectFooter;
+import io.kq.log.remote.format.TierKeys;
+import io.kq.log.slice.LogSlice;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.record.BatchFilter;
+import io.kq.protocol.tier.TierPointer;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One attempt to write the manifest that follows a pointer, with at most one new object. Blocking.
+ * Nothing that it writes counts until the controller has committed the result.
+ */
+final class TierUpload {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TierUpload.class);
+
+    private final StoredTier stored;
+    private final TierPointer pointer;
+    private final TierKeys.Attempt attempt;
+    private final long nowMillis;
+    private final ManifestDraft draft;
+    private final int tierEpoch;
+    private int lastEpoch;
+
+    TierUpload(
+            StoredTier stored,
+            TierPointer pointer,
+            String topic,
+            TierKeys.Attempt attempt,
+            long nowMillis)
+            throws ObjectStoreException {
+        this.stored = stored;
+        this.pointer = pointer;
+        this.attempt = attempt;
+        this.nowMillis = nowMillis;
+        Manifest before =
+                pointer.isEmpty() ? Manifest.none(stored.keys(), topic) : stored.manifest(pointer);
+        this.draft = new ManifestDraft(before);
+        this.tierEpoch = before.epochAt(pointer.endOffset());
+        this.lastEpoch = pointer.lastEpoch();
+        draft.startAt(pointer.startOffset(), stored);
+    }
+
+    /** Uploads the next batches of the log; {@code localStart} was read before the pointer. */
+    void addNext(LedLog log, long localStart, int maxBytes) throws IOException {
+        long end = pointer.endOffset();
+        try (LogSlice slice =
+                log.read(Math.max(end, localStart), log.stableEndOffset(), maxBytes)) {
+            long base = slice.sizeBytes() > 0 ? slice.baseOffset() : localStart;
+            if (base > end) {
+                addGap(end, base);
+            } else if (slice.sizeBytes() > 0) {
+                ProducerSnapshot producers =
+                        log.producersAt(slice.nextOffset())
+                                .orElseThrow(
+                                        () ->
+                                                new RejectedException(
+                                                        ErrorCode.OFFSET_OUT_OF_RANGE,
+                                                        "the records were deleted during their"
+                                                                + " upload"));
+                LogBytes batches = bytesOf(slice);
+                add(batches, indexOf(slice, batches).with(slice.abortedTransactions(), producers));
+            }
+        }
+    }
+
+    private static BatchIndex indexOf(LogSlice slice, LogBytes batches) throws IOException {
+        try {
+            return BatchIndex.of(batches, slice.sizeBytes(), slice.baseOffset());
+        } catch (DamagedObjectException e) {
+            // This quarantines the replica, so that one with intact records takes over.
+            slice.verify();
+            throw e;
+        }
+    }
+
+    /**
+     * The leader has lost segments that were not uploaded. A batch without records stands for their
+     * offsets, as after compaction, so that the older objects stay readable.
+     */
+    private void addGap(long fromOffset, long toOffset) throws IOException {
+        long end = Math.min(toOffset, fromOffset + Integer.MAX_VALUE);
+        LOG.error(
+                "Records are in neither the local log nor the remote tier, consumers will skip them"
+                        + " partition={} from={} to={}",
+                stored.keys().partition(),
+                fromOffset,
+                end);
+        ByteBuffer batch = BatchFilter.placeholder(fromOffset, end - 1, Math.max(0, tierEpoch));
+        int size = batch.remaining();
+        LogBytes bytes =
+                (target, position) -> {
+                    int count = (int) Math.min(target.remaining(), size - position);
+                    target.put(batch.slice(batch.position() + (int) position, count));
+                    return count;
+                };
+        add(
+                bytes,
+                BatchIndex.of(bytes, size, fromOffset)
+                        .with(List.of(), ProducerSnapshot.unknownAt(end)));
+        // A replica that still has these records must not be taken for one of another history.
+        lastEpoch = -1;
+    }
+
+    private void add(LogBytes batches, ObjectFooter footer) throws ObjectStoreException {
+        draft.append(
+                stored.write(attempt.objectName(footer.baseOffset()), batches, footer, nowMillis),
+                footer.epochs());
+        lastEpoch = footer.epochAt(footer.endOffset() - 1);
+    }
+
+    private static LogBytes bytesOf(LogSlice slice) {
+        return (target, position) -> {
+            int count = (int) Math.min(target.remaining(), slice.sizeBytes() - position);
+            slice.read((int) position, target.slice(target.position(), count));
+            target.position(target.position() + count);
+            return count;
+        };
+    }
+
+    /** Stores the manifest, and returns the pointer to commit. */
+    TierPointer finish(int pageEntries) throws ObjectStoreException {
+        ManifestDraft.Result result = draft.finish(attempt, pageEntries, nowMillis);
+        Manifest manifest = result.manifest();
+        TierPointer next =
+                new TierPointer(
+                        pointer.generation(),
+                        attempt.sequence(),
+                        attempt.manifestName(),
+                        manifest.startOffset(),
+                        manifest.endOffset(),
+                        lastEpoch,
+                        manifest.sizeBytes());
+        stored.write(result, next);
+        return next;
+    }
+}

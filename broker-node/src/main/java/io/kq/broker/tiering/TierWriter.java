@@ -1,0 +1,270 @@
+package io.kq.broker.tiering;
+
+import java.time.Duration;
+import io.kq.log.io.StorageFaultException;
+import io.kq.log.remote.ObjectStoreException;
+import io.kq.log.remote.format.DamagedObjectException;
+import io.kq.log.remote.format.TierKeys;
+import io.kq.log.retention.RetentionPolicy;
+import io.kq.log.retention.SegmentFacts;
+import io.kq.metadata.decision.TierCommit;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.TopicImage;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.config.TopicConfig;
+import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.protocol.tier.TierPointer;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps one partition's tier in one leader epoch. Each step starts from the pointer in the image
+ * and does one thing, so a commit with an unknown outcome needs no resolution: it is sent again
+ * until the image shows it or something later. One thread at a time; blocking.
+ */
+final class TierWriter {
+
+    /** Tiering may be turned off and on before the image has shown an accepted commit. */
+private static final Duration RESEND_AFTER = Duration.ofSeconds(10);
+
+private final LedLog log;
+    private final TierServices services;
+    private final StoreOwnership ownership;
+    private final Function<TopicImage, RetentionPolicy> retention;
+    private final UploadLag lag;
+    private final Backoff backoff;
+
+    private TierSweep sweep;
+    private volatile @Nullable Pending pending;
+    private @Nullable Moment retainedAt;
+
+    /** The pointer as its manifest has it; null until this epoch has checked the store. */
+    private @Nullable TierPointer listed;
+
+    /** A commit that the image does not show yet, and the condition under which it does. */
+    private record Pending(
+            TierCommit commit, Predicate<TierPointer> isShown, CompletableFuture<Void> reply, Moment sentAt) {}
+
+    TierWriter(
+            LedLog log,
+            TierServices services,
+            StoreOwnership ownership,
+            Function<TopicImage, RetentionPolicy> retention,
+            UploadLag lag) {
+        this.log = log;
+        this.services = services;
+        this.ownership = ownership;
+        this.retention = retention;
+        this.lag = lag;
+        this.backoff = new Backoff("update the remote tier partition=" + log.id());
+        this.sweep = new TierSweep(services);
+    }
+
+    /** Any thread. */
+    Optional<String> lastError() {
+        return backoff.error();
+    }
+
+    /** Whether it waits for the image. Any thread. */
+    boolean isCommitting() {
+        return pending != null;
+    }
+
+    /** Does the most urgent thing that is due. */
+    void step(Moment now) {
+        // In this order, a local start after the tier's end proves that records are lost.
+        long localStart = log.localStartOffset();
+        MetadataImage image = services.image().get();
+        Optional<TopicImage> topic = image.topic(log.id().topicId()).filter(TopicImage::isTiered);
+        if (topic.isEmpty() || !log.isLeading() || !backoff.isOver(now)) {
+            return;
+        }
+        Optional<TierPointer> pointer = image.tiers().pointer(log.id());
+        try {
+            if (!settle(pointer, now)) {
+                return;
+            }
+            if (pointer.isEmpty()
+                    || (pointer.get().isEmpty() && localStart > pointer.get().endOffset())) {
+                advanceStart(localStart, now);
+            } else {
+                maintain(topic.get(), pointer.get(), localStart, now);
+            }
+            backoff.succeeded();
+        } catch (IOException | StorageFaultException | RejectedException | DamagedObjectException
+                | IllegalArgumentException e) {
+            backoff.failed(e, now);
+        }
+    }
+
+    /** Whether no commit is pending any more. */
+    private boolean settle(Optional<TierPointer> pointer, Moment now) {
+        Pending sent = pending;
+        boolean ended =
+                sent != null && pointer.isEmpty() && sent.commit() instanceof TierCommit.Publish;
+        if (sent == null || ended || pointer.filter(sent.isShown()).isPresent()) {
+            pending = null;
+            return true;
+        }
+        Throwable failure = sent.reply().handle((done, thrown) -> thrown).getNow(null);
+        if (failure != null) {
+            backoff.failed(RejectionCodec.fromThrowable(failure), now);
+            }
+if (failure != null || (sent.reply().isDone() && now.isAtLeast(RESEND_AFTER, sent.sentAt()))) {
+send(sent.commit(), sent.isShown(), now);
+}
+        return false;
+    }
+
+    private void send(TierCommit commit, Predicate<TierPointer> isShown, Moment now) {
+pending = new Pending(commit, isShown, services.commits().apply(commit), now);
+    }
+
+    private void advanceStart(long offset, Moment now) {
+        send(
+                new TierCommit.AdvanceStart(log.id(), log.leaderEpoch(), offset),
+                shown -> shown.startOffset() >= offset, now);
+    }
+
+    private void maintain(TopicImage topic, TierPointer pointer, long localStart, Moment now)
+            throws IOException {
+        long deleted = Math.min(pointer.startOffset(), log.highWatermark());
+        if (deleted > localStart) {
+            log.deleteBefore(deleted);
+        }
+        if (retainedAt == null
+                || now.isAtLeast(services.config().retentionInterval(), retainedAt)) {
+            retainedAt = now;
+            long start = retainedFrom(retention.apply(topic), pointer, now);
+            if (start > pointer.startOffset()) {
+                advanceStart(start, now);
+                return;
+            }
+        }
+        TierPointer known = listed;
+        if (known == null || known.generation() != pointer.generation()) {
+            checkStore(pointer, now);
+            return;
+        }
+        boolean upload = isUploadDue(topic, pointer, localStart, now);
+        boolean trim = pointer.sequence() > 0 && known.startOffset() < pointer.startOffset();
+        if (upload || trim || sweep.needsCommit(pointer)) {
+            if (ownership.check(now)) {
+                publish(
+                        topic,
+                        pointer,
+                        upload ? OptionalLong.of(localStart) : OptionalLong.empty(),
+                        now);
+            }
+        } else if (sweep.isDue(pointer, now) && ownership.check(now)) {
+            sweep.step(stored(pointer), pointer);
+        }
+    }
+
+    private StoredTier stored(TierPointer pointer) {
+        return new StoredTier(services.store(), new TierKeys(log.id(), pointer.generation()));
+    }
+
+    private void checkStore(TierPointer pointer, Moment now) throws ObjectStoreException {
+        if (ownership.check(now)) {
+            StoredTier stored = stored(pointer);
+            stored.requireNotAhead(pointer);
+            listed =
+                    TierPointer.initial(
+                            pointer.generation(), stored.manifest(pointer).startOffset());
+            sweep = new TierSweep(services);
+        }
+    }
+
+    private long retainedFrom(RetentionPolicy policy, TierPointer pointer, Moment now)
+            throws ObjectStoreException {
+        if (policy.retentionMillis() < 0 && policy.retentionBytes() < 0) {
+            return pointer.startOffset();
+        }
+        long end = pointer.endOffset();
+        List<SegmentFacts> local = TierPolicy.notUploaded(log.segments(), end, log.bytesFrom(end));
+        if (pointer.isEmpty()) {
+            return TierPolicy.<RuntimeException>retainedFrom(
+                    policy,
+                    end,
+                    List.of(),
+                    page -> List.of(),
+                    local,
+                    log.highWatermark(),
+                    now.millis());
+        }
+        StoredTier stored = stored(pointer);
+        return TierPolicy.retainedFrom(
+                policy,
+                pointer.startOffset(),
+                stored.manifest(pointer).entries(),
+                stored,
+                local,
+                log.highWatermark(),
+                now.millis());
+    }
+
+    private boolean isUploadDue(
+            TopicImage topic, TierPointer pointer, long localStart, Moment now) {
+        long end = pointer.endOffset();
+        long stable = log.stableEndOffset();
+        if (localStart > end) {
+            return stable > localStart || localStart == log.logEndOffset();
+        }
+        return stable > end
+                && !TopicConfig.REMOTE_LOG_COPY_DISABLE.flag(topic.configs())
+                && TierPolicy.isUploadDue(
+                        end,
+                        stable,
+                        log.segments(),
+                        log.bytesFrom(end),
+                        lag.age(end, now.nanos()),
+                        services.config());
+    }
+
+    /** Writes the next manifest, with an object if there is a local start to upload from. */
+    private void publish(TopicImage topic, TierPointer pointer, OptionalLong localStart, Moment now)
+            throws IOException {
+        StoredTier stored = stored(pointer);
+        TierKeys.Attempt attempt =
+                new TierKeys.Attempt(
+                        pointer.sequence() + 1, log.leaderEpoch(), services.random().nextLong());
+        TierPointer next = null;
+        try {
+            // Under constant uploads the sweep would otherwise never get its turn.
+            if (sweep.isDue(pointer, now)) {
+                sweep.step(stored, pointer);
+            }
+            TierUpload upload =
+                    new TierUpload(stored, pointer, topic.name(), attempt, now.millis());
+            if (localStart.isPresent()) {
+                upload.addNext(log, localStart.getAsLong(), services.config().objectBytes());
+            }
+            next = upload.finish(services.config().pageEntries());
+        } finally {
+            if (next == null) {
+                sweep.expectOrphans();
+            }
+            // The tier may have ended, and been emptied already.
+            if (!services.image()
+                    .get()
+                    .tiers()
+                    .tierOf(topic.id())
+                    .equals(Optional.of(stored.keys().tier()))) {
+                stored.discardWritten();
+            }
+        }
+        listed = next;
+        send(
+                new TierCommit.Publish(log.id(), log.leaderEpoch(), next),
+                shown ->
+                        shown.generation() != pointer.generation()
+                                || shown.sequence() > pointer.sequence(), now);
+    }
+}

@@ -1,0 +1,290 @@
+package io.kq.broker.tiering;
+
+import io.kq.log.io.StorageFaultException;
+import io.kq.broker.partition.PartitionRegistry;
+import io.kq.broker.partition.TierLinks;
+import io.kq.log.producer.ProducerSnapshot;
+import io.kq.log.remote.ObjectStore;
+import io.kq.log.remote.ObjectStoreException;
+import io.kq.log.remote.format.DamagedObjectException;
+import io.kq.log.remote.format.TierKeys;
+import io.kq.metadata.MetadataSource;
+import io.kq.metadata.decision.TierCommit;
+import io.kq.metadata.image.MetadataDelta;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.PartitionImage;
+import io.kq.metadata.image.TopicImage;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.protocol.tier.TierPointer;
+import io.kq.runtime.Clock;
+import io.kq.runtime.FaultHandler;
+import io.kq.runtime.RandomSource;
+import io.kq.runtime.Threads;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the tiers of the partitions that this node leads. Each has at most one step queued or
+ * running, and each thread at most one request to the store. No thread starts until a topic is
+ * tiered. Any thread; never blocks.
+ */
+public final class Tiering implements TierLinks, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Tiering.class);
+
+    private static final Duration TICK = Duration.ofMillis(250);
+    private static final int QUEUE_MAX = 1 << 20;
+
+    private final Host host;
+    private final TierPeers peers;
+    private final TierServices services;
+    private final StoreOwnership ownership;
+    private final TierRemoval removal;
+    private final ScheduledExecutorService scheduler = Threads.scheduler("kq-tiering");
+    private final ExecutorService workers;
+
+    private final Set<UUID> tieredTopics = ConcurrentHashMap.newKeySet();
+    private final Map<TopicIdPartition, LedTier> led = new ConcurrentHashMap<>();
+    private final AtomicBoolean ticking = new AtomicBoolean();
+    private final AtomicBoolean removing = new AtomicBoolean();
+
+    /**
+     * The node.
+     *
+     * @param random unpredictable, for any thread
+     * @param faults told of bugs
+     */
+    public record Host(
+            int nodeId,
+            MetadataSource metadata,
+            Clock clock,
+            RandomSource random,
+            FaultHandler faults) {}
+
+    /** Without a store, the log start of a tiered topic still moves, but nothing is uploaded. */
+    public Tiering(
+            Host host,
+            Optional<ObjectStore> store,
+            TierPeers peers,
+            TieringConfig config,
+            int threadCount) {
+        this.host = host;
+        this.peers = peers;
+        this.services =
+                new TierServices(
+                        store,
+                        host.metadata()::image,
+                        new CommitQueue(host.nodeId(), peers)::commit,
+                        config,
+                        host.random());
+        this.ownership = new StoreOwnership(services);
+        this.removal = new TierRemoval(host.nodeId(), services, ownership);
+        this.workers = Threads.refusing("kq-upload", threadCount, QUEUE_MAX);
+    }
+
+    /** Begins to work on these partitions, until the result is closed. */
+    public AutoCloseable start(PartitionRegistry partitions) {
+        return host.metadata().subscribe(delta -> onUpdate(delta, partitions));
+    }
+
+    /** The tiered partitions that this node leads, as of a moment ago. */
+    public List<TierStatus> status() {
+        return led.values().stream().flatMap(tier -> tier.status().stream()).toList();
+    }
+
+    /** Why the store is not this cluster's, or an ended tier cannot be emptied. */
+    public Optional<String> storeProblem() {
+        return ownership.problem().or(removal::lastError);
+    }
+
+    private void onUpdate(MetadataDelta delta, PartitionRegistry partitions) {
+        tieredTopics.removeAll(delta.removedTopics());
+        for (String name : delta.changedTopics()) {
+            TopicImage topic = delta.after().topic(name).orElseThrow();
+            if (topic.isTiered()) {
+                tieredTopics.add(topic.id());
+            } else {
+                tieredTopics.remove(topic.id());
+            }
+        }
+        if (tieredTopics.isEmpty() && delta.after().tiers().tombstones().isEmpty()) {
+            return;
+        }
+        if (ticking.compareAndSet(false, true)) {
+            var unused =
+                    scheduler.scheduleWithFixedDelay(
+                            guarded(() -> tick(partitions)),
+                            0,
+                            TICK.toMillis(),
+                            TimeUnit.MILLISECONDS);
+        }
+        led.values().stream().filter(tier -> tier.writer().isCommitting()).forEach(this::stepSoon);
+    }
+
+    private void tick(PartitionRegistry partitions) {
+        MetadataImage image = host.metadata().image();
+        led.values()
+                .removeIf(
+                        tier ->
+                                !tier.leader().isLeading()
+                                        || !tieredTopics.contains(tier.leader().topicId()));
+        tieredTopics.forEach(id -> image.topic(id).ifPresent(topic -> addLed(topic, partitions)));
+        for (LedTier tier : led.values()) {
+            try {
+                tier.observe(Moment.of(host.clock()));
+            } catch (RejectedException | StorageFaultException e) {
+LOG.debug(
+                        "Failed to measure the upload lag partition={}",
+                        tier.leader().partition(),
+                        e);
+            }
+            stepSoon(tier);
+        }
+        if (!image.tiers().tombstones().isEmpty() || removal.lastError().isPresent()) {
+            submit(removing, removal::step);
+        }
+    }
+
+    private void addLed(TopicImage topic, PartitionRegistry partitions) {
+        for (int i = 0; i < topic.partitions().size(); i++) {
+            TopicIdPartition id = new TopicIdPartition(topic.id(), i);
+            if (topic.partitions().get(i).leader() == host.nodeId() && !led.containsKey(id)) {
+                try {
+                    led.put(
+                            id,
+                            new LedTier(
+                                    partitions.leaderOf(id),
+                                    services,
+                                    ownership,
+                                    now -> partitions.topicSettings().retention(now)));
+                } catch (RejectedException notYet) {
+                    LOG.trace("Not leading yet partition={}", id, notYet);
+                }
+            }
+        }
+    }
+
+    private void stepSoon(LedTier tier) {
+        submit(tier.busy(), tier.writer()::step);
+    }
+
+    private void submit(AtomicBoolean busy, Consumer<Moment> step) {
+        if (!scheduler.isShutdown() && busy.compareAndSet(false, true)) {
+            workers.execute(
+                    guarded(
+                            () -> {
+                                step.accept(Moment.of(host.clock()));
+                                busy.set(false);
+                            }));
+        }
+    }
+
+    private Runnable guarded(Runnable work) {
+        return () -> {
+            try {
+                work.run();
+            } catch (RuntimeException bug) {
+                if (!scheduler.isShutdown()) {
+                    host.faults().onFault("tiering", bug);
+                }
+            }
+        };
+    }
+
+    @Override
+    public CompletableFuture<?> advanceStart(
+            TopicIdPartition partition, int leaderEpoch, long offset) {
+        Predicate<MetadataImage> shown =
+                image ->
+                        image.tiers()
+                                .pointer(partition)
+                                .filter(tier -> tier.startOffset() >= offset)
+                                .isPresent();
+        return services.commits()
+                .apply(new TierCommit.AdvanceStart(partition, leaderEpoch, offset))
+                .thenCompose(committed -> peers.whenApplied(shown))
+                .handle(
+                        (applied, failure) -> {
+                            if (!Boolean.TRUE.equals(applied)) {
+                                String cause =
+                                        failure == null
+                                                ? "this node has not applied it"
+                                                : RejectionCodec.fromThrowable(failure)
+                                                        .getMessage();
+                                throw new RejectedException(
+                                                ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
+                                                "the controller did not confirm the deletion of the"
+                                                        + " records before offset "
+                                                        + offset
+                                                        + ": "
+                                                        + cause
+                                                        + "; repeat the deletion")
+                                        .indefinite();
+                            }
+                            return offset;
+                        });
+    }
+
+    @Override
+    public CompletableFuture<ProducerSnapshot> producersAtEnd(
+            TopicIdPartition partition, TierPointer tier) {
+        if (tier.isEmpty()) {
+            return CompletableFuture.completedFuture(ProducerSnapshot.unknownAt(tier.endOffset()));
+        }
+        return CompletableFuture.completedFuture(tier)
+                .thenApplyAsync(pointer -> readProducers(partition, pointer), workers);
+    }
+
+    private ProducerSnapshot readProducers(TopicIdPartition partition, TierPointer tier) {
+        StoredTier stored =
+                new StoredTier(services.store(), new TierKeys(partition, tier.generation()));
+        try {
+            return stored.footer(
+                            stored.manifest(tier)
+                                    .objectAt(tier.endOffset() - 1, stored)
+                                    .orElseThrow())
+                    .producers();
+        } catch (ObjectStoreException | DamagedObjectException e) {
+            throw new RejectedException(ErrorCode.STORAGE_FAULT, String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public CompletableFuture<Optional<ProducerSnapshot>> producersOfLeader(
+            TopicIdPartition partition, long offset) {
+        int leaderId =
+                host.metadata()
+                        .image()
+                        .partition(partition)
+                        .map(PartitionImage::leader)
+                        .orElse(PartitionImage.NO_LEADER);
+        return peers.producersAt(leaderId, partition, offset);
+    }
+
+    /**
+     * Steps in progress are not waited for, and not interrupted, which would close the log's files.
+     * They end with their requests, and idle threads end by themselves.
+     */
+    @Override
+    public void close() {
+        scheduler.shutdown();
+        led.clear();
+    }
+}

@@ -1,0 +1,160 @@
+package io.kq.broker.tiering;
+
+import java.util.ArrayList;
+import io.kq.protocol.record.BatchFilter;
+import java.util.function.BooleanSupplier;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import io.kq.protocol.ErrorCode;
+import java.util.List;
+import io.kq.broker.partition.core.follower.LogEnds;
+import io.kq.log.slice.LogSlice;
+import java.util.Optional;
+import io.kq.log.producer.ProducerSnapshot;
+import io.kq.protocol.record.RecordBatchHeader;
+import io.kq.protocol.RejectedException;
+import io.kq.log.retention.SegmentFacts;
+import io.kq.broker.partition.core.role.TierMatch;
+import io.kq.protocol.tier.TierPointer;
+import io.kq.protocol.TopicIdPartition;
+
+/** A leader's log with one batch for each offset. A record is known by its offset and epoch. */
+final class SimulatedLog implements LedLog {
+
+    static final int BATCH_BYTES = RecordBatchHeader.SIZE_BYTES;
+    private static final int SEGMENT_BATCHES = 7;
+
+    /** By offset, also of what is deleted; -1 for what this log never had. */
+    final List<Integer> epochs;
+
+    long start;
+    private final int epoch;
+    private final BooleanSupplier leading;
+
+    SimulatedLog(int epoch, long start, List<Integer> epochs, BooleanSupplier leading) {
+        this.epoch = epoch;
+        this.start = start;
+        this.epochs = new ArrayList<>(epochs);
+        this.leading = leading;
+    }
+
+    SimulatedLog copy() {
+        return new SimulatedLog(epoch, start, epochs, () -> false);
+    }
+
+    boolean continues(TierPointer tier) {
+        int last = epochs.lastIndexOf(tier.lastEpoch());
+        return TierMatch.continues(tier, new LogEnds(start, logEndOffset(), logEndOffset(), -1), () -> last < start ? -1 : last + 1);
+    }
+
+    void restartAt(long offset) {
+        epochs.clear();
+        epochs.addAll(Collections.nCopies((int) offset, -1));
+        start = offset;
+    }
+
+    @Override
+    public TopicIdPartition id() {
+        return TierWorld.PARTITION;
+    }
+
+    @Override
+    public int leaderEpoch() {
+        return epoch;
+    }
+
+    @Override
+    public boolean isLeading() {
+        return leading.getAsBoolean();
+    }
+
+    @Override
+    public long localStartOffset() {
+        return start;
+    }
+
+    @Override
+    public long stableEndOffset() {
+        return logEndOffset();
+    }
+
+    @Override
+    public long highWatermark() {
+        return logEndOffset();
+    }
+
+    @Override
+    public long logEndOffset() {
+        return epochs.size();
+    }
+
+    @Override
+    public long bytesFrom(long offset) {
+        return Math.max(0, logEndOffset() - Math.max(start, offset)) * BATCH_BYTES;
+    }
+
+    @Override
+    public List<SegmentFacts> segments() {
+        List<SegmentFacts> all = new ArrayList<>();
+for (long base = start; base < logEndOffset(); base = segmentEnd(base)) {
+all.add(new SegmentFacts(segmentEnd(base), (segmentEnd(base) - base) * BATCH_BYTES, () -> 0));
+}
+return all;
+    }
+
+    /** Replicas roll at different offsets. */
+    private long segmentEnd(long offset) {
+        return Math.min(logEndOffset(), offset + SEGMENT_BATCHES - (offset + epoch) % SEGMENT_BATCHES);
+    }
+
+    @Override
+    public LogSlice read(long fromOffset, long toOffset, int maxBytes) {
+        if (fromOffset < start || fromOffset > logEndOffset()) {
+throw new RejectedException(ErrorCode.OFFSET_OUT_OF_RANGE, "no offset " + fromOffset);
+}
+long end = Math.min(Math.min(toOffset, segmentEnd(fromOffset)), fromOffset + maxBytes / BATCH_BYTES);
+ByteBuffer bytes = ByteBuffer.allocate((int) (end - fromOffset) * BATCH_BYTES);
+for (long offset = fromOffset; offset < end; offset++) {
+bytes.put(BatchFilter.placeholder(offset, offset, epochs.get((int) offset)));
+}
+return new Slice(fromOffset, end, bytes.flip());
+    }
+
+    @Override
+    public Optional<ProducerSnapshot> producersAt(long offset) {
+        return Optional.of(ProducerSnapshot.unknownAt(offset));
+    }
+
+    @Override
+    public void deleteBefore(long offset) {
+        start = Math.max(start, offset);
+    }
+
+    private record Slice(long baseOffset, long nextOffset, ByteBuffer bytes) implements LogSlice {
+
+    @Override
+    public int sizeBytes() {
+        return bytes.limit();
+    }
+
+    @Override
+    public boolean isHot() {
+        return true;
+    }
+
+    @Override
+    public void read(int position, ByteBuffer target) {
+        target.put(bytes.slice(position, target.remaining()));
+    }
+
+    @Override
+    public void verify() {
+        
+    }
+
+    @Override
+    public void close() {
+        
+    }
+}
+}

@@ -1,0 +1,79 @@
+package io.kq.broker.tiering;
+
+import io.kq.metadata.decision.Turn;
+import io.kq.metadata.decision.CommitTiers;
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import java.util.function.Function;
+import java.util.HashMap;
+import java.io.IOException;
+import io.kq.metadata.image.ImageRecords;
+import io.kq.metadata.image.ImageTransition;
+import java.util.List;
+import java.util.Map;
+import io.kq.log.remote.MemoryObjectStore;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.record.MetadataRecord;
+import io.kq.log.remote.ObjectStore;
+import java.util.Objects;
+import java.util.Optional;
+import io.kq.runtime.RandomSource;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import io.kq.metadata.decision.TierCommit;
+import io.kq.metadata.decision.TierDecisions;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.kq.metadata.record.MetadataRecord.ClusterCreated;
+
+class StoreOwnershipTest {
+
+    private static final Moment NOW = new Moment(0, 0);
+    private static final Moment LATER = new Moment(0, Duration.ofMinutes(1).toNanos());
+
+    private final MemoryObjectStore store = new MemoryObjectStore();
+    private final RandomSource random = RandomSource.seeded(1);
+    private final Map<String, MetadataImage> images = new HashMap<>();
+
+    private StoreOwnership node(String cluster, ObjectStore used) {
+        images.computeIfAbsent(cluster, id -> ImageRecords.restore(List.of(new ClusterCreated(id, 1, 1, 0)), 1, 1));
+        Supplier<MetadataImage> image = () -> Objects.requireNonNull(images.get(cluster));
+        Function<TierCommit, CompletableFuture<Void>> commits =
+                commit -> {
+                    List<MetadataRecord> records = TierDecisions.commit(new CommitTiers(0, List.of(commit)), image.get(), new Turn(0, 0, random)).records();
+                    images.put(cluster, ImageTransition.applyStrictly(image.get(), records).after());
+                    return CompletableFuture.completedFuture(null);
+                };
+        Duration any = Duration.ofSeconds(1);
+        return new StoreOwnership(new TierServices(Optional.of(used), image, commits, new TieringConfig(any, any, any), random));
+    }
+
+    private StoreOwnership owner() throws IOException {
+        StoreOwnership owner = node("a", store);
+        assertThat(owner.check(NOW)).as("before the claim is committed").isFalse();
+        assertThat(owner.check(NOW)).isTrue();
+        return owner;
+    }
+
+    @Test
+    void aSecondClusterWritesNothing() throws IOException {
+        StoreOwnership owner = owner();
+        assertThatThrownBy(() -> node("b", store).check(NOW)).hasMessageContaining("belongs to another cluster");
+        assertThat(store.keys()).hasSize(1);
+        assertThat(owner.check(LATER)).isTrue();
+    }
+
+    @Test
+    void aNodeWithAnotherStoreIsRefused() throws IOException {
+        owner();
+        assertThatThrownBy(() -> node("a", new MemoryObjectStore()).check(NOW)).hasMessageContaining("not the same on every node");
+    }
+
+    @Test
+    void aClusterStopsWhenItsOwnerObjectIsGone() throws IOException {
+        StoreOwnership owner = owner();
+        store.keys().forEach(store::remove);
+        assertThatThrownBy(() -> owner.check(LATER)).hasMessageContaining("lacks this cluster's owner object");
+        assertThat(owner.problem()).isPresent();
+    }
+}

@@ -1,0 +1,53 @@
+package io.kq.broker.tiering;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.slf4j.LoggerFactory;
+import io.kq.runtime.Seeds;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import io.kq.broker.tiering.TierWorld.Bug;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Uploads, fencing and deletion under faults. {@code -Dkq.seed=N} repeats a seed. */
+class TieringSimulationTest {
+
+    @BeforeAll
+static void silenceRetries() {
+((Logger) LoggerFactory.getLogger(Backoff.class)).setLevel(Level.OFF);
+}
+
+private static TierWorld run(long seed, Bug bug) {
+        TierWorld world = new TierWorld(seed, bug);
+        for (int i = 0; i < 600; i++) {
+            world.event();
+        }
+        world.finish();
+        return world;
+    }
+
+    @Test
+    void losesNoRecordAndLeavesNoOrphan() {
+        long first = Long.getLong("kq.seed", 0);
+        int count = Long.getLong("kq.seed") == null ? Integer.getInteger("kq.tiering.seeds", Seeds.count(150)) : 1;
+        int restarts = 0;
+        for (long seed = first; seed < first + count; seed++) {
+            try {
+                restarts += run(seed, Bug.NONE).restartCount;
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("again with -Dkq.seed=" + seed + ": " + e, e);
+            }
+        }
+        assertThat(count == 1 || restarts > 0).as("a leader restarts at the tier's end").isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = Bug.class, mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    void findsAPlantedBug(Bug bug) {
+        assertThatThrownBy(() -> LongStream.range(0, 300).forEach(seed -> run(seed, bug))).isInstanceOf(AssertionError.class);
+    }
+}
