@@ -1,24 +1,21 @@
 package io.kq.broker;
 
-import io.kq.runtime.Clock;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
+import static io.kq.runtime.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.kq.log.LogStore;
 import io.kq.log.LogStoreConfig;
+import io.kq.log.layout.SegmentName;
+import io.kq.runtime.Clock;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
-import io.kq.log.layout.SegmentName;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.io.UncheckedIOException;
-import static org.assertj.core.api.Assertions.assertThat;
-import static io.kq.runtime.Eventually.eventually;
-
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -30,6 +27,9 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The life of a tiered topic in a shared directory, on brokers 1 and 2 with voter 0. */
 @Tag("slow")
@@ -48,14 +48,31 @@ class TieringIT {
             String peers = "metadata.peers=0@" + voter.node().addresses().node();
             try (InJvmNode first = start(1, peers);
                     InJvmNode second = start(2, peers)) {
-                Map<String, String> configs = Map.of("remote.storage.enable", "true", "segment.bytes", "4096", "local.retention.ms", "1");
-                admin.createTopics(List.of(new NewTopic("t", Map.of(0, List.of(1))).configs(configs))).all().get();
+                Map<String, String> configs =
+                        Map.of(
+                                "remote.storage.enable",
+                                "true",
+                                "segment.bytes",
+                                "4096",
+                                "local.retention.ms",
+                                "1");
+                admin.createTopics(
+                                List.of(new NewTopic("t", Map.of(0, List.of(1))).configs(configs)))
+                        .all()
+                        .get();
                 produce(voter, 1);
                 produce(voter, RECORDS - 1);
-                eventually("only an empty segment is left", () -> segments(1).equals(List.of((long) RECORDS)));
+                eventually(
+                        "only an empty segment is left",
+                        () -> segments(1).equals(List.of((long) RECORDS)));
                 assertThat(earliest(admin)).isZero();
 
-                admin.alterPartitionReassignments(Map.of(PARTITION, Optional.of(new NewPartitionReassignment(List.of(2))))).all().get();
+                admin.alterPartitionReassignments(
+                                Map.of(
+                                        PARTITION,
+                                        Optional.of(new NewPartitionReassignment(List.of(2)))))
+                        .all()
+                        .get();
                 eventually("the first replica is deleted", () -> segments(1).isEmpty());
                 assertThat(segments(2)).as("nothing was copied").isEmpty();
                 assertThat(lastSequences(admin)).containsExactlyInAnyOrder(0, RECORDS - 2);
@@ -68,9 +85,15 @@ class TieringIT {
                 assertThat(lastSequences(admin)).containsExactlyInAnyOrder(0, RECORDS - 2);
                 assertThat(produce(voter, 1)).as("continues the tier").isEqualTo(RECORDS);
 
-                admin.deleteRecords(Map.of(PARTITION, RecordsToDelete.beforeOffset(20))).all().get();
+                admin.deleteRecords(Map.of(PARTITION, RecordsToDelete.beforeOffset(20)))
+                        .all()
+                        .get();
                 assertThat(earliest(admin)).isEqualTo(20);
-                eventually("the first object is deleted", () -> names("store/topics").stream().noneMatch(name -> name.startsWith("0".repeat(20) + "-")));
+                eventually(
+                        "the first object is deleted",
+                        () ->
+                                names("store/topics").stream()
+                                        .noneMatch(name -> name.startsWith("0".repeat(20) + "-")));
 
                 admin.deleteTopics(List.of("t")).all().get();
                 eventually("the prefix is empty", () -> names("store/topics").isEmpty());
@@ -82,9 +105,17 @@ class TieringIT {
 
     private InJvmNode start(int id, String... more) {
         Stream<String> common =
-                Stream.of("node.id=" + id, "admin.listener=127.0.0.1:0", "drain.timeout=1s", "remote.storage.url=" + directory.resolve("store").toUri(),
-                        "remote.upload.interval=100ms", "remote.delete.delay=100ms", "log.retention.check.interval.ms=100ms");
-        return InJvmNode.start(directory.resolve("node" + id), Stream.concat(common, Stream.of(more)).toArray(String[]::new));
+                Stream.of(
+                        "node.id=" + id,
+                        "admin.listener=127.0.0.1:0",
+                        "drain.timeout=1s",
+                        "remote.storage.url=" + directory.resolve("store").toUri(),
+                        "remote.upload.interval=100ms",
+                        "remote.delete.delay=100ms",
+                        "log.retention.check.interval.ms=100ms");
+        return InJvmNode.start(
+                directory.resolve("node" + id),
+                Stream.concat(common, Stream.of(more)).toArray(String[]::new));
     }
 
     private static Map<String, Object> clientConfig(InJvmNode node) {
@@ -92,8 +123,11 @@ class TieringIT {
     }
 
     /** Returns the last offset. */
-    private static long produce(InJvmNode node, int count) throws InterruptedException, ExecutionException {
-        try (Producer<String, String> producer = new KafkaProducer<>(clientConfig(node), new StringSerializer(), new StringSerializer())) {
+    private static long produce(InJvmNode node, int count)
+            throws InterruptedException, ExecutionException {
+        try (Producer<String, String> producer =
+                new KafkaProducer<>(
+                        clientConfig(node), new StringSerializer(), new StringSerializer())) {
             long offset = -1;
             for (int i = 0; i < count; i++) {
                 offset = producer.send(new ProducerRecord<>("t", "x".repeat(500))).get().offset();
@@ -103,29 +137,50 @@ class TieringIT {
     }
 
     private static long earliest(Admin admin) throws InterruptedException, ExecutionException {
-        return admin.listOffsets(Map.of(PARTITION, OffsetSpec.earliest())).partitionResult(PARTITION).get().offset();
+        return admin.listOffsets(Map.of(PARTITION, OffsetSpec.earliest()))
+                .partitionResult(PARTITION)
+                .get()
+                .offset();
     }
 
-    private static List<Integer> lastSequences(Admin admin) throws InterruptedException, ExecutionException {
+    private static List<Integer> lastSequences(Admin admin)
+            throws InterruptedException, ExecutionException {
         earliest(admin); // Waits for the leader.
-        return admin.describeProducers(List.of(PARTITION)).partitionResult(PARTITION).get().activeProducers().stream().map(ProducerState::lastSequence).toList();
+        return admin
+                .describeProducers(List.of(PARTITION))
+                .partitionResult(PARTITION)
+                .get()
+                .activeProducers()
+                .stream()
+                .map(ProducerState::lastSequence)
+                .toList();
     }
 
     private void loseLogOf(int broker) {
-        try (LogStore store = LogStore.open(directory.resolve("node" + broker), LogStoreConfig.defaults(), Clock.system(), (where, e) -> {})) {
+        try (LogStore store =
+                LogStore.open(
+                        directory.resolve("node" + broker),
+                        LogStoreConfig.defaults(),
+                        Clock.system(),
+                        (where, e) -> {})) {
             List.copyOf(store.partitions()).forEach(store::delete);
         }
     }
 
     private List<Long> segments(int broker) {
-        return names("node" + broker).stream().flatMap(name -> SegmentName.parse(name).stream()).map(SegmentName::baseOffset).toList();
+        return names("node" + broker).stream()
+                .flatMap(name -> SegmentName.parse(name).stream())
+                .map(SegmentName::baseOffset)
+                .toList();
     }
 
     /** The files under a directory that changes meanwhile. */
     private List<String> names(String under) {
         while (true) {
             try (Stream<Path> files = Files.walk(directory.resolve(under))) {
-                return files.filter(Files::isRegularFile).map(file -> file.getFileName().toString()).toList();
+                return files.filter(Files::isRegularFile)
+                        .map(file -> file.getFileName().toString())
+                        .toList();
             } catch (IOException | UncheckedIOException changed) {
                 if (!Files.exists(directory.resolve(under))) {
                     return List.of();

@@ -1,18 +1,19 @@
 package io.kq.log;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.Map;
-import java.nio.file.Path;
-import io.kq.log.producer.ProducerSnapshot;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.kq.log.Batches.NOW;
 import static io.kq.log.TransactionBatches.batch;
 import static io.kq.log.TransactionBatches.end;
 import static io.kq.log.TransactionBatches.write;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.log.producer.ProducerSnapshot;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class LogTieringTest {
 
@@ -33,8 +34,17 @@ class LogTieringTest {
                 }
             }
             assertThat(log.tiering().segments()).hasSizeGreaterThan(3);
-            open.forEach((offset, expected) -> assertThat(log.tiering().producersAt(offset).orElseThrow().transactions().open()).isEqualTo(expected));
-            assertThat(log.tiering().producersAt(3).orElseThrow().transactions().open()).isEqualTo(Map.of(7L, 2L));
+            open.forEach(
+                    (offset, expected) ->
+                            assertThat(
+                                            log.tiering()
+                                                    .producersAt(offset)
+                                                    .orElseThrow()
+                                                    .transactions()
+                                                    .open())
+                                    .isEqualTo(expected));
+            assertThat(log.tiering().producersAt(3).orElseThrow().transactions().open())
+                    .isEqualTo(Map.of(7L, 2L));
             assertThat(log.tiering().producersAt(121)).isEmpty();
         }
     }
@@ -42,8 +52,8 @@ class LogTieringTest {
     @Test
     void aLogThatBeginsWithProducersKeepsThemOverRestarts() throws IOException {
         Files.createDirectories(directory.resolve("leader"));
-Files.createDirectories(directory.resolve("follower"));
-ProducerSnapshot snapshot;
+        Files.createDirectories(directory.resolve("follower"));
+        ProducerSnapshot snapshot;
         try (TestStore store = new TestStore(directory.resolve("leader"))) {
             PartitionLog log = store.open();
             log.append(Batches.idempotent(5, 0, 0, "x"), 1, NOW);
@@ -57,7 +67,8 @@ ProducerSnapshot snapshot;
         for (int restart = 0; restart < 2; restart++) {
             try (TestStore store = new TestStore(directory.resolve("follower"))) {
                 PartitionLog log = store.open();
-                assertThat(log.append(Batches.idempotent(5, 0, 0, "x"), 1, NOW).duplicate()).isTrue();
+                assertThat(log.append(Batches.idempotent(5, 0, 0, "x"), 1, NOW).duplicate())
+                        .isTrue();
                 assertThat(log.transactions().openTransactions()).isEqualTo(Map.of(7L, 1L));
                 log.append(Batches.of("z"), 1, NOW);
             }

@@ -1,6 +1,5 @@
 package io.kq.broker.tiering;
 
-import java.time.Duration;
 import io.kq.log.io.StorageFaultException;
 import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.format.DamagedObjectException;
@@ -15,6 +14,7 @@ import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.protocol.tier.TierPointer;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 final class TierWriter {
 
     /** Tiering may be turned off and on before the image has shown an accepted commit. */
-private static final Duration RESEND_AFTER = Duration.ofSeconds(10);
+    private static final Duration RESEND_AFTER = Duration.ofSeconds(10);
 
-private final LedLog log;
+    private final LedLog log;
     private final TierServices services;
     private final StoreOwnership ownership;
     private final Function<TopicImage, RetentionPolicy> retention;
@@ -49,7 +49,10 @@ private final LedLog log;
 
     /** A commit that the image does not show yet, and the condition under which it does. */
     private record Pending(
-            TierCommit commit, Predicate<TierPointer> isShown, CompletableFuture<Void> reply, Moment sentAt) {}
+            TierCommit commit,
+            Predicate<TierPointer> isShown,
+            CompletableFuture<Void> reply,
+            Moment sentAt) {}
 
     TierWriter(
             LedLog log,
@@ -97,7 +100,10 @@ private final LedLog log;
                 maintain(topic.get(), pointer.get(), localStart, now);
             }
             backoff.succeeded();
-        } catch (IOException | StorageFaultException | RejectedException | DamagedObjectException
+        } catch (IOException
+                | StorageFaultException
+                | RejectedException
+                | DamagedObjectException
                 | IllegalArgumentException e) {
             backoff.failed(e, now);
         }
@@ -115,21 +121,23 @@ private final LedLog log;
         Throwable failure = sent.reply().handle((done, thrown) -> thrown).getNow(null);
         if (failure != null) {
             backoff.failed(RejectionCodec.fromThrowable(failure), now);
-            }
-if (failure != null || (sent.reply().isDone() && now.isAtLeast(RESEND_AFTER, sent.sentAt()))) {
-send(sent.commit(), sent.isShown(), now);
-}
+        }
+        if (failure != null
+                || (sent.reply().isDone() && now.isAtLeast(RESEND_AFTER, sent.sentAt()))) {
+            send(sent.commit(), sent.isShown(), now);
+        }
         return false;
     }
 
     private void send(TierCommit commit, Predicate<TierPointer> isShown, Moment now) {
-pending = new Pending(commit, isShown, services.commits().apply(commit), now);
+        pending = new Pending(commit, isShown, services.commits().apply(commit), now);
     }
 
     private void advanceStart(long offset, Moment now) {
         send(
                 new TierCommit.AdvanceStart(log.id(), log.leaderEpoch(), offset),
-                shown -> shown.startOffset() >= offset, now);
+                shown -> shown.startOffset() >= offset,
+                now);
     }
 
     private void maintain(TopicImage topic, TierPointer pointer, long localStart, Moment now)
@@ -265,6 +273,7 @@ pending = new Pending(commit, isShown, services.commits().apply(commit), now);
                 new TierCommit.Publish(log.id(), log.leaderEpoch(), next),
                 shown ->
                         shown.generation() != pointer.generation()
-                                || shown.sequence() > pointer.sequence(), now);
+                                || shown.sequence() > pointer.sequence(),
+                now);
     }
 }

@@ -1,8 +1,8 @@
 package io.kq.broker.tiering;
 
-import io.kq.log.io.StorageFaultException;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.partition.TierLinks;
+import io.kq.log.io.StorageFaultException;
 import io.kq.log.producer.ProducerSnapshot;
 import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.ObjectStoreException;
@@ -150,7 +150,7 @@ public final class Tiering implements TierLinks, AutoCloseable {
             try {
                 tier.observe(Moment.of(host.clock()));
             } catch (RejectedException | StorageFaultException e) {
-LOG.debug(
+                LOG.debug(
                         "Failed to measure the upload lag partition={}",
                         tier.leader().partition(),
                         e);

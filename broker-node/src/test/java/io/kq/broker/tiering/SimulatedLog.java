@@ -1,22 +1,22 @@
 package io.kq.broker.tiering;
 
-import java.util.ArrayList;
-import io.kq.protocol.record.BatchFilter;
-import java.util.function.BooleanSupplier;
-import java.nio.ByteBuffer;
-import java.util.Collections;
-import io.kq.protocol.ErrorCode;
-import java.util.List;
 import io.kq.broker.partition.core.follower.LogEnds;
-import io.kq.log.slice.LogSlice;
-import java.util.Optional;
-import io.kq.log.producer.ProducerSnapshot;
-import io.kq.protocol.record.RecordBatchHeader;
-import io.kq.protocol.RejectedException;
-import io.kq.log.retention.SegmentFacts;
 import io.kq.broker.partition.core.role.TierMatch;
-import io.kq.protocol.tier.TierPointer;
+import io.kq.log.producer.ProducerSnapshot;
+import io.kq.log.retention.SegmentFacts;
+import io.kq.log.slice.LogSlice;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.record.BatchFilter;
+import io.kq.protocol.record.RecordBatchHeader;
+import io.kq.protocol.tier.TierPointer;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** A leader's log with one batch for each offset. A record is known by its offset and epoch. */
 final class SimulatedLog implements LedLog {
@@ -44,7 +44,10 @@ final class SimulatedLog implements LedLog {
 
     boolean continues(TierPointer tier) {
         int last = epochs.lastIndexOf(tier.lastEpoch());
-        return TierMatch.continues(tier, new LogEnds(start, logEndOffset(), logEndOffset(), -1), () -> last < start ? -1 : last + 1);
+        return TierMatch.continues(
+                tier,
+                new LogEnds(start, logEndOffset(), logEndOffset(), -1),
+                () -> last < start ? -1 : last + 1);
     }
 
     void restartAt(long offset) {
@@ -96,28 +99,34 @@ final class SimulatedLog implements LedLog {
     @Override
     public List<SegmentFacts> segments() {
         List<SegmentFacts> all = new ArrayList<>();
-for (long base = start; base < logEndOffset(); base = segmentEnd(base)) {
-all.add(new SegmentFacts(segmentEnd(base), (segmentEnd(base) - base) * BATCH_BYTES, () -> 0));
-}
-return all;
+        for (long base = start; base < logEndOffset(); base = segmentEnd(base)) {
+            all.add(
+                    new SegmentFacts(
+                            segmentEnd(base), (segmentEnd(base) - base) * BATCH_BYTES, () -> 0));
+        }
+        return all;
     }
 
     /** Replicas roll at different offsets. */
     private long segmentEnd(long offset) {
-        return Math.min(logEndOffset(), offset + SEGMENT_BATCHES - (offset + epoch) % SEGMENT_BATCHES);
+        return Math.min(
+                logEndOffset(), offset + SEGMENT_BATCHES - (offset + epoch) % SEGMENT_BATCHES);
     }
 
     @Override
     public LogSlice read(long fromOffset, long toOffset, int maxBytes) {
         if (fromOffset < start || fromOffset > logEndOffset()) {
-throw new RejectedException(ErrorCode.OFFSET_OUT_OF_RANGE, "no offset " + fromOffset);
-}
-long end = Math.min(Math.min(toOffset, segmentEnd(fromOffset)), fromOffset + maxBytes / BATCH_BYTES);
-ByteBuffer bytes = ByteBuffer.allocate((int) (end - fromOffset) * BATCH_BYTES);
-for (long offset = fromOffset; offset < end; offset++) {
-bytes.put(BatchFilter.placeholder(offset, offset, epochs.get((int) offset)));
-}
-return new Slice(fromOffset, end, bytes.flip());
+            throw new RejectedException(ErrorCode.OFFSET_OUT_OF_RANGE, "no offset " + fromOffset);
+        }
+        long end =
+                Math.min(
+                        Math.min(toOffset, segmentEnd(fromOffset)),
+                        fromOffset + maxBytes / BATCH_BYTES);
+        ByteBuffer bytes = ByteBuffer.allocate((int) (end - fromOffset) * BATCH_BYTES);
+        for (long offset = fromOffset; offset < end; offset++) {
+            bytes.put(BatchFilter.placeholder(offset, offset, epochs.get((int) offset)));
+        }
+        return new Slice(fromOffset, end, bytes.flip());
     }
 
     @Override
@@ -132,29 +141,25 @@ return new Slice(fromOffset, end, bytes.flip());
 
     private record Slice(long baseOffset, long nextOffset, ByteBuffer bytes) implements LogSlice {
 
-    @Override
-    public int sizeBytes() {
-        return bytes.limit();
-    }
+        @Override
+        public int sizeBytes() {
+            return bytes.limit();
+        }
 
-    @Override
-    public boolean isHot() {
-        return true;
-    }
+        @Override
+        public boolean isHot() {
+            return true;
+        }
 
-    @Override
-    public void read(int position, ByteBuffer target) {
-        target.put(bytes.slice(position, target.remaining()));
-    }
+        @Override
+        public void read(int position, ByteBuffer target) {
+            target.put(bytes.slice(position, target.remaining()));
+        }
 
-    @Override
-    public void verify() {
-        
-    }
+        @Override
+        public void verify() {}
 
-    @Override
-    public void close() {
-        
+        @Override
+        public void close() {}
     }
-}
 }

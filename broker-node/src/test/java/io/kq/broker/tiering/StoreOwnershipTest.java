@@ -1,30 +1,31 @@
 package io.kq.broker.tiering;
 
-import io.kq.metadata.decision.Turn;
-import io.kq.metadata.decision.CommitTiers;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import java.util.function.Function;
-import java.util.HashMap;
-import java.io.IOException;
-import io.kq.metadata.image.ImageRecords;
-import io.kq.metadata.image.ImageTransition;
-import java.util.List;
-import java.util.Map;
-import io.kq.log.remote.MemoryObjectStore;
-import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.MetadataRecord;
-import io.kq.log.remote.ObjectStore;
-import java.util.Objects;
-import java.util.Optional;
-import io.kq.runtime.RandomSource;
-import java.util.function.Supplier;
-import org.junit.jupiter.api.Test;
-import io.kq.metadata.decision.TierCommit;
-import io.kq.metadata.decision.TierDecisions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kq.log.remote.MemoryObjectStore;
+import io.kq.log.remote.ObjectStore;
+import io.kq.metadata.decision.CommitTiers;
+import io.kq.metadata.decision.TierCommit;
+import io.kq.metadata.decision.TierDecisions;
+import io.kq.metadata.decision.Turn;
+import io.kq.metadata.image.ImageRecords;
+import io.kq.metadata.image.ImageTransition;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.ClusterCreated;
+import io.kq.runtime.RandomSource;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
 
 class StoreOwnershipTest {
 
@@ -36,16 +37,30 @@ class StoreOwnershipTest {
     private final Map<String, MetadataImage> images = new HashMap<>();
 
     private StoreOwnership node(String cluster, ObjectStore used) {
-        images.computeIfAbsent(cluster, id -> ImageRecords.restore(List.of(new ClusterCreated(id, 1, 1, 0)), 1, 1));
+        images.computeIfAbsent(
+                cluster,
+                id -> ImageRecords.restore(List.of(new ClusterCreated(id, 1, 1, 0)), 1, 1));
         Supplier<MetadataImage> image = () -> Objects.requireNonNull(images.get(cluster));
         Function<TierCommit, CompletableFuture<Void>> commits =
                 commit -> {
-                    List<MetadataRecord> records = TierDecisions.commit(new CommitTiers(0, List.of(commit)), image.get(), new Turn(0, 0, random)).records();
-                    images.put(cluster, ImageTransition.applyStrictly(image.get(), records).after());
+                    List<MetadataRecord> records =
+                            TierDecisions.commit(
+                                            new CommitTiers(0, List.of(commit)),
+                                            image.get(),
+                                            new Turn(0, 0, random))
+                                    .records();
+                    images.put(
+                            cluster, ImageTransition.applyStrictly(image.get(), records).after());
                     return CompletableFuture.completedFuture(null);
                 };
         Duration any = Duration.ofSeconds(1);
-        return new StoreOwnership(new TierServices(Optional.of(used), image, commits, new TieringConfig(any, any, any), random));
+        return new StoreOwnership(
+                new TierServices(
+                        Optional.of(used),
+                        image,
+                        commits,
+                        new TieringConfig(any, any, any),
+                        random));
     }
 
     private StoreOwnership owner() throws IOException {
@@ -58,7 +73,8 @@ class StoreOwnershipTest {
     @Test
     void aSecondClusterWritesNothing() throws IOException {
         StoreOwnership owner = owner();
-        assertThatThrownBy(() -> node("b", store).check(NOW)).hasMessageContaining("belongs to another cluster");
+        assertThatThrownBy(() -> node("b", store).check(NOW))
+                .hasMessageContaining("belongs to another cluster");
         assertThat(store.keys()).hasSize(1);
         assertThat(owner.check(LATER)).isTrue();
     }
@@ -66,14 +82,16 @@ class StoreOwnershipTest {
     @Test
     void aNodeWithAnotherStoreIsRefused() throws IOException {
         owner();
-        assertThatThrownBy(() -> node("a", new MemoryObjectStore()).check(NOW)).hasMessageContaining("not the same on every node");
+        assertThatThrownBy(() -> node("a", new MemoryObjectStore()).check(NOW))
+                .hasMessageContaining("not the same on every node");
     }
 
     @Test
     void aClusterStopsWhenItsOwnerObjectIsGone() throws IOException {
         StoreOwnership owner = owner();
         store.keys().forEach(store::remove);
-        assertThatThrownBy(() -> owner.check(LATER)).hasMessageContaining("lacks this cluster's owner object");
+        assertThatThrownBy(() -> owner.check(LATER))
+                .hasMessageContaining("lacks this cluster's owner object");
         assertThat(owner.problem()).isPresent();
     }
 }

@@ -1,18 +1,19 @@
 package io.kq.broker.tiering;
 
-import java.nio.ByteBuffer;
-import java.util.HashMap;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.log.remote.MemoryObjectStore;
 import io.kq.log.remote.format.Manifest;
 import io.kq.log.remote.format.ManifestCodec;
-import java.util.Map;
-import io.kq.log.remote.MemoryObjectStore;
-import io.kq.protocol.record.RecordBatchHeader;
-import java.util.Set;
 import io.kq.log.remote.format.TierEntry;
 import io.kq.log.remote.format.TierKeys;
+import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.tier.TierPointer;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Reads a tier as a consumer would, and judges it by what it held before. */
 final class TierChecks {
@@ -36,8 +37,15 @@ final class TierChecks {
         Set<String> needed = new TreeSet<>();
         if (pointer.sequence() > 0) {
             TierKeys keys = new TierKeys(TierWorld.PARTITION, generation);
-            Manifest manifest = ManifestCodec.decode(get(keys.manifest(pointer.manifest()), needed), keys, pointer);
-            assertThat(pointer.isEmpty() || (manifest.startOffset() <= pointer.startOffset() && manifest.endOffset() == pointer.endOffset())).as("the manifest covers the pointer").isTrue();
+            Manifest manifest =
+                    ManifestCodec.decode(
+                            get(keys.manifest(pointer.manifest()), needed), keys, pointer);
+            assertThat(
+                            pointer.isEmpty()
+                                    || (manifest.startOffset() <= pointer.startOffset()
+                                            && manifest.endOffset() == pointer.endOffset()))
+                    .as("the manifest covers the pointer")
+                    .isTrue();
             manifest.entries().forEach(entry -> read(entry, keys, pointer, needed));
         }
         return needed;
@@ -46,14 +54,17 @@ final class TierChecks {
     private void read(TierEntry entry, TierKeys keys, TierPointer pointer, Set<String> needed) {
         byte[] bytes = get(keys.of(entry), needed);
         if (entry.isPage()) {
-            ManifestCodec.decodePage(bytes, entry).forEach(inner -> read(inner, keys, pointer, needed));
+            ManifestCodec.decodePage(bytes, entry)
+                    .forEach(inner -> read(inner, keys, pointer, needed));
             return;
         }
         long offset = entry.baseOffset();
         for (int at = 0; at < entry.sizeBytes(); at += SimulatedLog.BATCH_BYTES) {
             RecordBatchHeader header = RecordBatchHeader.read(ByteBuffer.wrap(bytes), at);
             Integer before = committed.putIfAbsent(offset, header.leaderEpoch());
-            if (header.baseOffset() != offset || header.lastOffset() != offset || (before != null && before != header.leaderEpoch())) {
+            if (header.baseOffset() != offset
+                    || header.lastOffset() != offset
+                    || (before != null && before != header.leaderEpoch())) {
                 throw new AssertionError("offset " + offset + " has changed in " + pointer);
             }
             offset++;
@@ -63,20 +74,30 @@ final class TierChecks {
     private byte[] get(String key, Set<String> needed) {
         needed.add(key);
         try {
-return store.bytes(key);
-} catch (NullPointerException missing) {
-throw new AssertionError(key + " is missing", missing);
-}
+            return store.bytes(key);
+        } catch (NullPointerException missing) {
+            throw new AssertionError(key + " is missing", missing);
+        }
     }
 
     /** The leader's log and the tier are one log, without a hole. */
     void checkLeader(SimulatedLog log, TierPointer pointer) {
-        if (log.logEndOffset() < pointer.endOffset() || (!pointer.isEmpty() && log.start > pointer.endOffset())) {
-            throw new AssertionError("a log from " + log.start + " to " + log.logEndOffset() + " does not continue " + pointer);
+        if (log.logEndOffset() < pointer.endOffset()
+                || (!pointer.isEmpty() && log.start > pointer.endOffset())) {
+            throw new AssertionError(
+                    "a log from "
+                            + log.start
+                            + " to "
+                            + log.logEndOffset()
+                            + " does not continue "
+                            + pointer);
         }
-        for (long offset = Math.max(log.start, pointer.startOffset()); offset < pointer.endOffset(); offset++) {
+        for (long offset = Math.max(log.start, pointer.startOffset());
+                offset < pointer.endOffset();
+                offset++) {
             if (!log.epochs.get((int) offset).equals(committed.get(offset))) {
-                throw new AssertionError("the leader has another record at " + offset + " than " + pointer);
+                throw new AssertionError(
+                        "the leader has another record at " + offset + " than " + pointer);
             }
         }
     }

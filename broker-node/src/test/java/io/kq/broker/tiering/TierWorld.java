@@ -1,37 +1,21 @@
 package io.kq.broker.tiering;
 
-import io.kq.metadata.decision.Decision;
-import io.kq.metadata.decision.Turn;
-import java.util.ArrayList;
-import java.util.Collections;
-import io.kq.metadata.decision.CommitTiers;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import io.kq.protocol.ErrorCode;
-import io.kq.metadata.image.ImageRecords;
-import io.kq.metadata.image.ImageTransition;
-import java.util.List;
-import java.util.Map;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.kq.log.remote.MemoryObjectStore;
-import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.MetadataRecord;
-import org.jspecify.annotations.Nullable;
+import io.kq.log.remote.MemoryObjectStore.Fault;
 import io.kq.log.remote.ObjectStoreException;
-import java.util.Optional;
-import io.kq.metadata.record.PartitionState;
-import io.kq.runtime.RandomSource;
-import io.kq.protocol.RejectedException;
+import io.kq.log.remote.format.TierKeys;
 import io.kq.log.retention.RetentionPolicy;
-import java.util.Set;
-import java.util.function.Supplier;
+import io.kq.metadata.decision.CommitTiers;
+import io.kq.metadata.decision.Decision;
 import io.kq.metadata.decision.TierCommit;
 import io.kq.metadata.decision.TierDecisions;
-import io.kq.log.remote.format.TierKeys;
-import io.kq.protocol.tier.TierPointer;
-import io.kq.protocol.TopicIdPartition;
-import java.util.UUID;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.kq.log.remote.MemoryObjectStore.Fault;
+import io.kq.metadata.decision.Turn;
+import io.kq.metadata.image.ImageRecords;
+import io.kq.metadata.image.ImageTransition;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.BrokerRegistered;
 import io.kq.metadata.record.MetadataRecord.BrokerUnfenced;
 import io.kq.metadata.record.MetadataRecord.ClusterCreated;
@@ -39,6 +23,23 @@ import io.kq.metadata.record.MetadataRecord.PartitionChanged;
 import io.kq.metadata.record.MetadataRecord.TopicConfigChanged;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.MetadataRecord.TopicDeleted;
+import io.kq.metadata.record.PartitionState;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.tier.TierPointer;
+import io.kq.runtime.RandomSource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One tiered partition with the product's writers, controller decisions and formats. Deposed
@@ -60,7 +61,12 @@ final class TierWorld {
 
     private static final String ENABLE = "remote.storage.enable";
     private static final TieringConfig CONFIG =
-            new TieringConfig(Duration.ofSeconds(5), Duration.ofSeconds(15), Duration.ofSeconds(60), 4 * SimulatedLog.BATCH_BYTES, 2);
+            new TieringConfig(
+                    Duration.ofSeconds(5),
+                    Duration.ofSeconds(15),
+                    Duration.ofSeconds(60),
+                    4 * SimulatedLog.BATCH_BYTES,
+                    2);
 
     /** No image is older than this, and no request later. */
     private static final long STALE_MILLIS_MAX = 20_000;
@@ -95,22 +101,53 @@ final class TierWorld {
         boolean stepping;
 
         Term(int epoch, SimulatedLog from) {
-            log = new SimulatedLog(epoch, from.start, from.epochs, () -> seen.partition(PARTITION).filter(now -> now.leaderEpoch() == epoch).isPresent());
-            writer = new TierWriter(log, services, new StoreOwnership(services), topic -> retention, lag);
+            log =
+                    new SimulatedLog(
+                            epoch,
+                            from.start,
+                            from.epochs,
+                            () ->
+                                    seen.partition(PARTITION)
+                                            .filter(now -> now.leaderEpoch() == epoch)
+                                            .isPresent());
+            writer =
+                    new TierWriter(
+                            log, services, new StoreOwnership(services), topic -> retention, lag);
         }
     }
 
     TierWorld(long seed, Bug bug) {
         this.random = RandomSource.seeded(seed);
         this.bug = bug;
-        this.retention = new RetentionPolicy(-1, random.nextInt(3) == 0 ? -1 : (20L + random.nextInt(60)) * SimulatedLog.BATCH_BYTES);
+        this.retention =
+                new RetentionPolicy(
+                        -1,
+                        random.nextInt(3) == 0
+                                ? -1
+                                : (20L + random.nextInt(60)) * SimulatedLog.BATCH_BYTES);
         this.image =
                 ImageRecords.restore(
                         List.of(
                                 new ClusterCreated("c", 1, 1, 0),
-                                new BrokerRegistered(0, new UUID(0, 0), 1, List.of(), "", List.of(), true, "", 1, false),
+                                new BrokerRegistered(
+                                        0,
+                                        new UUID(0, 0),
+                                        1,
+                                        List.of(),
+                                        "",
+                                        List.of(),
+                                        true,
+                                        "",
+                                        1,
+                                        false),
                                 new BrokerUnfenced(0, 1, 1),
-                                new TopicCreated(PARTITION.topicId(), "t", List.of(state(0)), Map.of(ENABLE, "true"), false, 1)),
+                                new TopicCreated(
+                                        PARTITION.topicId(),
+                                        "t",
+                                        List.of(state(0)),
+                                        Map.of(ENABLE, "true"),
+                                        false,
+                                        1)),
                         1,
                         1);
         terms.add(new Term(0, new SimulatedLog(0, 0, List.of(), () -> false)));
@@ -124,7 +161,8 @@ final class TierWorld {
     }
 
     private TierServices services(Supplier<MetadataImage> seen, @Nullable Term sender) {
-        return new TierServices(Optional.of(store), seen, commit -> send(commit, sender), CONFIG, random);
+        return new TierServices(
+                Optional.of(store), seen, commit -> send(commit, sender), CONFIG, random);
     }
 
     private Term leader() {
@@ -147,23 +185,40 @@ final class TierWorld {
             stalled = false;
         }
         int pick = random.nextInt(60);
-        return pick < 3 ? List.of(Fault.FAIL, Fault.LOSE_RESPONSE, Fault.DELAY).get(pick) : Fault.NONE;
+        return pick < 3
+                ? List.of(Fault.FAIL, Fault.LOSE_RESPONSE, Fault.DELAY).get(pick)
+                : Fault.NONE;
     }
 
     private CompletableFuture<Void> send(TierCommit commit, @Nullable Term sender) {
-        if (commit instanceof TierCommit.AdvanceStart advance && sender != null && advance.startOffset() > sender.log.start) {
-            assertThat(retention.retentionBytes()).as("retention keeps its bytes").isBetween(0L, (sender.log.logEndOffset() - advance.startOffset()) * SimulatedLog.BATCH_BYTES);
+        if (commit instanceof TierCommit.AdvanceStart advance
+                && sender != null
+                && advance.startOffset() > sender.log.start) {
+            assertThat(retention.retentionBytes())
+                    .as("retention keeps its bytes")
+                    .isBetween(
+                            0L,
+                            (sender.log.logEndOffset() - advance.startOffset())
+                                    * SimulatedLog.BATCH_BYTES);
         }
-        if (bug == Bug.SWEEP_TRUSTS_UNCOMMITTED_POINTER && commit instanceof TierCommit.Publish publish && sender != null) {
+        if (bug == Bug.SWEEP_TRUSTS_UNCOMMITTED_POINTER
+                && commit instanceof TierCommit.Publish publish
+                && sender != null) {
             sweepBy(publish.next(), sender);
         }
         CompletableFuture<Void> reply = new CompletableFuture<>();
         int fate = faulty ? random.nextInt(10) : 9;
         if (fate < 2) {
-            reply.completeExceptionally(new RejectedException(ErrorCode.NOT_READY, "timed out").indefinite());
+            reply.completeExceptionally(
+                    new RejectedException(ErrorCode.NOT_READY, "timed out").indefinite());
         }
         if (fate > 0) {
-            inFlight.add(() -> decide(commit).ifPresentOrElse(reply::completeExceptionally, () -> reply.complete(null)));
+            inFlight.add(
+                    () ->
+                            decide(commit)
+                                    .ifPresentOrElse(
+                                            reply::completeExceptionally,
+                                            () -> reply.complete(null)));
         }
         return reply;
     }
@@ -172,7 +227,8 @@ final class TierWorld {
         TierSweep sweep = new TierSweep(sender.services);
         sweep.isDue(pointer, now());
         try {
-            sweep.step(new StoredTier(store, new TierKeys(PARTITION, pointer.generation())), pointer);
+            sweep.step(
+                    new StoredTier(store, new TierKeys(PARTITION, pointer.generation())), pointer);
         } catch (ObjectStoreException e) {
             sweep.expectOrphans();
         }
@@ -180,11 +236,14 @@ final class TierWorld {
 
     private Optional<RejectedException> decide(TierCommit asked) {
         TierCommit commit =
-                bug == Bug.CONTROLLER_IGNORES_LEADER_EPOCH && asked instanceof TierCommit.Publish publish
-                        ? new TierCommit.Publish(PARTITION, leader().log.leaderEpoch(), publish.next())
+                bug == Bug.CONTROLLER_IGNORES_LEADER_EPOCH
+                                && asked instanceof TierCommit.Publish publish
+                        ? new TierCommit.Publish(
+                                PARTITION, leader().log.leaderEpoch(), publish.next())
                         : asked;
         Decision<List<Optional<RejectedException>>> decision =
-                TierDecisions.commit(new CommitTiers(0, List.of(commit)), image, new Turn(nowMillis, 0, random));
+                TierDecisions.commit(
+                        new CommitTiers(0, List.of(commit)), image, new Turn(nowMillis, 0, random));
         decision.records().forEach(this::apply);
         return decision.reply().get(0);
     }
@@ -199,7 +258,8 @@ final class TierWorld {
         Term any = random.nextInt(3) > 0 ? leader() : terms.get(random.nextInt(terms.size()));
         int pick = random.nextInt(200);
         if (pick < 30) {
-            any.log.epochs.addAll(Collections.nCopies(1 + random.nextInt(3), any.log.leaderEpoch()));
+            any.log.epochs.addAll(
+                    Collections.nCopies(1 + random.nextInt(3), any.log.leaderEpoch()));
         } else if (pick < 100) {
             step(any);
         } else if (pick < 135 && !inFlight.isEmpty()) {
@@ -214,7 +274,9 @@ final class TierWorld {
             rareEvent(pick - 180);
         }
         passTime(random.nextInt(1_500));
-        image.tiers().pointer(PARTITION).ifPresent(pointer -> checks.checkLeader(leader().log, pointer));
+        image.tiers()
+                .pointer(PARTITION)
+                .ifPresent(pointer -> checks.checkLeader(leader().log, pointer));
     }
 
     private void rareEvent(int pick) {
@@ -247,8 +309,10 @@ final class TierWorld {
 
     private void retainLocally(Term term) {
         if (term.log.isLeading()) {
-            long uploaded = term.seen.tiers().pointer(PARTITION).map(TierPointer::endOffset).orElse(0L);
-            long bound = bug == Bug.LOCAL_RETENTION_IGNORES_TIER ? term.log.logEndOffset() : uploaded;
+            long uploaded =
+                    term.seen.tiers().pointer(PARTITION).map(TierPointer::endOffset).orElse(0L);
+            long bound =
+                    bug == Bug.LOCAL_RETENTION_IGNORES_TIER ? term.log.logEndOffset() : uploaded;
             term.log.deleteBefore(bound - random.nextInt(6));
         }
     }
@@ -259,7 +323,9 @@ final class TierWorld {
         Term term = new Term(epoch, log);
         terms.add(term);
         Optional<TierPointer> pointer = image.tiers().pointer(PARTITION);
-        if (pointer.isPresent() && !term.log.continues(pointer.get()) && bug != Bug.LEADER_IGNORES_TIER) {
+        if (pointer.isPresent()
+                && !term.log.continues(pointer.get())
+                && bug != Bug.LEADER_IGNORES_TIER) {
             term.log.restartAt(pointer.get().endOffset());
             restartCount++;
         }
@@ -275,7 +341,9 @@ final class TierWorld {
         }
     }
 
-    /** Without faults everything is uploaded and no orphan is left; nor anything of a deleted topic. */
+    /**
+     * Without faults everything is uploaded and no orphan is left; nor anything of a deleted topic.
+     */
     void finish() {
         faulty = false;
         settle();

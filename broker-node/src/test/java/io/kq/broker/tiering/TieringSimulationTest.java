@@ -1,27 +1,28 @@
 package io.kq.broker.tiering;
 
-import org.junit.jupiter.api.BeforeAll;
-import org.slf4j.LoggerFactory;
-import io.kq.runtime.Seeds;
-import java.util.stream.LongStream;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.kq.broker.tiering.TierWorld.Bug;
+import io.kq.runtime.Seeds;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.slf4j.LoggerFactory;
 
 /** Uploads, fencing and deletion under faults. {@code -Dkq.seed=N} repeats a seed. */
 class TieringSimulationTest {
 
     @BeforeAll
-static void silenceRetries() {
-((Logger) LoggerFactory.getLogger(Backoff.class)).setLevel(Level.OFF);
-}
+    static void silenceRetries() {
+        ((Logger) LoggerFactory.getLogger(Backoff.class)).setLevel(Level.OFF);
+    }
 
-private static TierWorld run(long seed, Bug bug) {
+    private static TierWorld run(long seed, Bug bug) {
         TierWorld world = new TierWorld(seed, bug);
         for (int i = 0; i < 600; i++) {
             world.event();
@@ -33,7 +34,10 @@ private static TierWorld run(long seed, Bug bug) {
     @Test
     void losesNoRecordAndLeavesNoOrphan() {
         long first = Long.getLong("kq.seed", 0);
-        int count = Long.getLong("kq.seed") == null ? Integer.getInteger("kq.tiering.seeds", Seeds.count(150)) : 1;
+        int count =
+                Long.getLong("kq.seed") == null
+                        ? Integer.getInteger("kq.tiering.seeds", Seeds.count(150))
+                        : 1;
         int restarts = 0;
         for (long seed = first; seed < first + count; seed++) {
             try {
@@ -48,6 +52,7 @@ private static TierWorld run(long seed, Bug bug) {
     @ParameterizedTest
     @EnumSource(value = Bug.class, mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void findsAPlantedBug(Bug bug) {
-        assertThatThrownBy(() -> LongStream.range(0, 300).forEach(seed -> run(seed, bug))).isInstanceOf(AssertionError.class);
+        assertThatThrownBy(() -> LongStream.range(0, 300).forEach(seed -> run(seed, bug)))
+                .isInstanceOf(AssertionError.class);
     }
 }

@@ -1,6 +1,8 @@
 package io.kq.broker.partition.simulation;
 
 import io.kq.broker.partition.core.follower.FollowerState;
+import io.kq.protocol.tier.TierPointer;
+import java.util.Optional;
 
 /** The ports through which a replica reports what it does: each is checked against the truth. */
 abstract class CheckedPorts implements ReplicaPorts {
@@ -43,6 +45,10 @@ abstract class CheckedPorts implements ReplicaPorts {
         }
         long before = world.truth(replica.partition()).end();
         world.truth(replica.partition()).began(replica);
+        if (world.options().faults().contains(Fault.TIER)
+                && world.truth(replica.partition()).isNewest(replica.ledEpoch())) {
+            world.truth(replica.partition()).tier().checkContinuedBy(replica);
+        }
         if (world.truth(replica.partition()).end() < before) {
             world.sometimes(Sometimes.LOST_RECORDS_AS_ALLOWED);
         }
@@ -55,7 +61,20 @@ abstract class CheckedPorts implements ReplicaPorts {
 
     @Override
     public void trimmed(Replica replica, long oldStart) {
-        world.truth(replica.partition()).trimmed(replica, oldStart);
+        world.truth(replica.partition()).trimmed(replica.log(), oldStart);
+    }
+
+    @Override
+    public Optional<TierPointer> tier(int partition, int leaderEpoch) {
+        return world.truth(partition).tier().pointerBefore(leaderEpoch);
+    }
+
+    /** The tier has the records before the new start, so no replica needs them. */
+    @Override
+    public void restartedAtTier(Replica replica) {
+        PartitionTruth truth = world.truth(replica.partition());
+        truth.trimmed(truth.tier().asDeleted(), 0);
+        world.sometimes(Sometimes.RESTARTED_AT_THE_TIERS_END);
     }
 
     @Override

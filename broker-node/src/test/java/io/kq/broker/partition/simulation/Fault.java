@@ -41,7 +41,9 @@ enum Fault {
     /** The topic has {@code unclean.leader.election.enable}, which is switched off and on. */
     AUTOMATIC_UNCLEAN_ELECTION,
     /** A stopped node loses its log checkpoint, and perhaps its oldest segments. */
-    LOST_LOG_START;
+    LOST_LOG_START,
+    /** The topic is tiered: leaders upload, and delete only what is uploaded. */
+    TIER;
 
     /** Names with commas between them; possibly none. */
     static Set<Fault> parse(String names) {
@@ -54,7 +56,7 @@ enum Fault {
 
     /** Whether only schedules that ask for it have it: the data loss it allows hides other bugs. */
     boolean isOptIn() {
-        return this == AUTOMATIC_UNCLEAN_ELECTION || this == LOST_LOG_START;
+        return this == AUTOMATIC_UNCLEAN_ELECTION || this == LOST_LOG_START || this == TIER;
     }
 
     /** Whether it hides more than it shows if it happens in every other schedule. */

@@ -25,6 +25,7 @@ class FreshSeeds {
     /** Faults that are dangerous together. */
     private static final List<String> COMBINATIONS =
             List.of(
+                    "TIER,UNCLEAN_ELECTION,RESTORED_VOLUME,KILL",
                     "UNCLEAN_ELECTION,RESTORED_VOLUME,TRIM,KILL",
                     "UNCLEAN_ELECTION,LOST_DISK,TRIM,KILL",
                     "UNCLEAN_ELECTION,RESTORED_VOLUME,LOST_PAGES,TRIM,REASSIGNMENT",

@@ -167,7 +167,7 @@ final class Nemesis {
                             .operate(
                                     new ElectLeaders(
                                             fault == Fault.UNCLEAN_ELECTION, List.of(), List.of()));
-            case TRIM -> trim();
+            case TRIM, TIER -> trim();
             default -> throw new IllegalStateException("no way to inject " + fault);
         }
     }
@@ -309,10 +309,24 @@ final class Nemesis {
             SimulatedProcess process = node.process();
             Replica replica = process == null ? null : process.replica(p);
             if (replica != null && !node.isPaused()) {
-                replica.trim(replica.log().start() + random.nextInt(20));
+                long offset = replica.log().start() + random.nextInt(20);
+                replica.trim(
+                        world.options().faults().contains(Fault.TIER)
+                                ? uploaded(replica, offset)
+                                : offset);
                 world.sometimes(Sometimes.TRIMMED);
             }
         }
+    }
+
+    /** Uploads some records, and returns how far local retention may go (rule 49). */
+    private long uploaded(Replica replica, long wanted) {
+        SimulatedTier tier = world.truth(replica.partition()).tier();
+        if (!world.truth(replica.partition()).isNewest(replica.ledEpoch())) {
+            return 0;
+        }
+        tier.upload(replica, replica.highWatermark() - random.nextInt(5));
+        return Math.min(wanted, tier.end());
     }
 
     /** Everything works again. */

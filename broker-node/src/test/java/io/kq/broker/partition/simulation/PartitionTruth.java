@@ -41,6 +41,7 @@ final class PartitionTruth {
     private final Disks disks;
 
     private final CommittedLog committed;
+    private final SimulatedTier tier = new SimulatedTier();
 
     /** What is before that must never be read again. */
     private long acknowledgedDeletion;
@@ -101,6 +102,14 @@ final class PartitionTruth {
 
     long end() {
         return committed.end();
+    }
+
+    SimulatedTier tier() {
+        return tier;
+    }
+
+    boolean isNewest(int leaderEpoch) {
+        return newest != null && newest.leaderEpoch() == leaderEpoch;
     }
 
     /** Whether what is said in this epoch binds anybody. */
@@ -240,7 +249,7 @@ final class PartitionTruth {
             told.clear();
             checkMembers();
         }
-        if (newest != null && newest.leaderEpoch() == epoch) {
+        if (isNewest(epoch)) {
             checkMember(leader.nodeId(), leader.log(), 0);
             if (leader.highWatermark() > committed.end()) {
                 Violation.check(
@@ -253,10 +262,10 @@ final class PartitionTruth {
         }
     }
 
-    void trimmed(Replica leader, long oldStart) {
-        committed.deleted(leader.log(), oldStart);
+    void trimmed(ReplicaLog log, long oldStart) {
+        committed.deleted(log, oldStart);
         if (resetting) {
-            kept.deleted(leader.log(), oldStart);
+            kept.deleted(log, oldStart);
         }
     }
 

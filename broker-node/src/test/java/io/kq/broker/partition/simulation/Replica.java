@@ -15,12 +15,14 @@ import io.kq.broker.partition.core.memory.ReplicaMemory;
 import io.kq.broker.partition.core.role.ReplicaState;
 import io.kq.broker.partition.core.role.RoleChange;
 import io.kq.broker.partition.core.role.RoleChange.Activity;
+import io.kq.broker.partition.core.role.TierMatch;
 import io.kq.broker.partition.simulation.Message.Refused;
 import io.kq.broker.partition.simulation.Message.Subscribe;
 import io.kq.metadata.decision.ReplicaReport;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.protocol.history.HistoryMark;
+import io.kq.protocol.tier.TierPointer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -51,6 +53,8 @@ public final class Replica {
 
     private ReplicaState carried;
     private boolean marking;
+    private boolean aligning;
+    private int alignedIn = -1;
 
     /** The partition epoch of the late commit that it has announced, or -1. */
     private int announcedAt = -1;
@@ -146,7 +150,9 @@ public final class Replica {
 
     /** Empty while its log is being changed. */
     Optional<ReplicaReport> report() {
-        if (following != null && following.state().phase() == FollowerState.Phase.CUTTING) {
+        if (aligning
+                || (following != null
+                        && following.state().phase() == FollowerState.Phase.CUTTING)) {
             return Optional.empty();
         }
         if (cores.fsync()) {
@@ -175,7 +181,10 @@ public final class Replica {
     private boolean takeStep(PartitionView view) {
         PartitionImage image = view.partition();
         carried = carried.resumed(log.ends(), image.history());
-        Activity activity = new Activity(ledEpoch(), following != null, marking);
+        Optional<TierPointer> tier = ports.tier(partition, image.leaderEpoch());
+        boolean unchecked = tier.isPresent() && alignedIn != image.leaderEpoch();
+        Activity activity =
+                new Activity(ledEpoch(), following != null, marking || aligning, unchecked);
         FollowedLeader whom = RoleChange.leaderToFollow(nodeId, image);
         return switch (RoleChange.next(
                 nodeId, image, activity, carried, log.ends(), view.metadataVersion())) {
@@ -189,7 +198,7 @@ public final class Replica {
             }
             case STOP_FOLLOWING -> stopFollowing(whom);
             case WAIT -> false;
-            case ALIGN_WITH_TIER -> throw new IllegalStateException("no tier is simulated");
+            case ALIGN_WITH_TIER -> align(tier.orElseThrow(), image.leaderEpoch());
             case SAVE_MARK -> {
                 saveMark(image.leaderEpoch());
                 yield false;
@@ -243,6 +252,26 @@ public final class Replica {
         carried = state();
         following = null;
         return true;
+    }
+
+    /** Returns whether the log continues the tier as it is. */
+    private boolean align(TierPointer tier, int leaderEpoch) {
+        alignedIn = leaderEpoch;
+        ReplicaLog.EpochEnd own = log.endOf(tier.lastEpoch());
+        if (TierMatch.continues(
+                tier, log.ends(), () -> own.epoch() == tier.lastEpoch() ? own.endOffset() : -1)) {
+            return true;
+        }
+        aligning = true;
+        changeFiles(
+                () -> {
+                    log.restart(tier.endOffset());
+                    log.mark(HistoryMark.reaching(leaderEpoch));
+                    carried = carried.withoutLog();
+                    aligning = false;
+                    ports.restartedAtTier(this);
+                });
+        return false;
     }
 
     private void saveMark(int leaderEpoch) {

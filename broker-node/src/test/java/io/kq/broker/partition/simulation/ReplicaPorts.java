@@ -1,6 +1,8 @@
 package io.kq.broker.partition.simulation;
 
 import io.kq.broker.partition.core.leader.IsrProposal;
+import io.kq.protocol.tier.TierPointer;
+import java.util.Optional;
 
 /** What a replica needs of the node that it is on, and whom it tells what became of it. */
 public interface ReplicaPorts {
@@ -54,6 +56,14 @@ public interface ReplicaPorts {
 
     /** What a leader said, about a subscription, is about to make a difference to its follower. */
     void believed(Replica follower, long generation, int leaderEpoch);
+
+    /** The remote tier as the leader of this epoch finds it. */
+    default Optional<TierPointer> tier(int partition, int leaderEpoch) {
+        return Optional.empty();
+    }
+
+    /** The elected replica has restarted its log at the tier's end (rule 50). */
+    default void restartedAtTier(Replica replica) {}
 
     /** The replica began to lead. */
     void began(Replica replica);

@@ -66,6 +66,16 @@ class ReplicationSimulationTest {
         assertThat(seen).containsKey(Sometimes.LEFT_TO_THE_OPERATOR);
     }
 
+    /** The local start moves, and the log start stays. */
+    @Test
+    void holdsItsInvariantsWithARemoteTier() {
+        assertThat(
+                        run(
+                                "TIER,UNCLEAN_ELECTION,RESTORED_VOLUME,KILL",
+                                Math.max(100, (int) SEEDS / 10)))
+                .containsKey(Sometimes.RESTARTED_AT_THE_TIERS_END);
+    }
+
     @Test
     void holdsItsInvariantsThroughLostSegments() {
         assertThat(run("LOST_LOG_START,TRIM,KILL,POWER_CUT_OF_ALL", 100))

@@ -185,7 +185,7 @@ final class SmallNode implements ReplicaPorts {
 
     @Override
     public void trimmed(Replica leader, long oldStart) {
-        cluster.truth().trimmed(leader, oldStart);
+        cluster.truth().trimmed(leader.log(), oldStart);
     }
 
     @Override

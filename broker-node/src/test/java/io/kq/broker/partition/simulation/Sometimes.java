@@ -37,6 +37,7 @@ enum Sometimes {
     REASSIGNED,
     DRAINED,
     TRIMMED,
+    RESTARTED_AT_THE_TIERS_END,
     LEADER_WITH_FULL_DISK_LEFT,
     BATCH_IGNORED,
     DAMAGE_REFUSED;
@@ -46,6 +47,7 @@ enum Sometimes {
         return EnumSet.of(
                 LED_BY_AN_AUTOMATIC_UNCLEAN_ELECTION,
                 LED_WITHOUT_A_MARK,
+                RESTARTED_AT_THE_TIERS_END,
                 LOG_START_ADOPTED,
                 LEFT_TO_THE_OPERATOR,
                 KEPT_RECORDS_THAT_THE_LEADER_LOST);
