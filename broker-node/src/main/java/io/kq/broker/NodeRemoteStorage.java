@@ -6,19 +6,38 @@ import io.kq.log.remote.BucketAccess;
 import io.kq.log.remote.MeteredObjectStore;
 import io.kq.log.remote.ObjectStores;
 import io.kq.log.remote.StoreUrl;
+import io.kq.log.remote.read.RemoteLogs;
 import io.kq.runtime.Clock;
+import io.kq.runtime.Threads;
+import io.kq.runtime.heap.RequestHeap;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
-/** The object store of a node that has {@code remote.storage.url}. */
+/** The object store of a node that has {@code remote.storage.url}, and the cache of its reads. */
 final class NodeRemoteStorage implements AutoCloseable {
 
     private final MeteredObjectStore store;
+    private final ExecutorService downloads;
+    private final ScheduledExecutorService timer = Threads.scheduler("kq-remote-cache");
+    private final RemoteLogs reads;
 
     private NodeRemoteStorage(StoreUrl url, Settings settings, Clock clock) {
         BucketAccess access = RemoteKeys.access(settings);
+        int threadCount = settings.get(RemoteKeys.READ_THREADS);
         this.store =
                 new MeteredObjectStore(
                         ObjectStores.open(url, access, clock), clock, access.timeout());
+        this.downloads = Threads.refusing("kq-remote-read", threadCount, 2 * threadCount);
+        RemoteLogs.Limits limits =
+                new RemoteLogs.Limits(
+                        settings.get(RemoteKeys.CACHE_BYTES), threadCount, access.timeout());
+        this.reads = new RemoteLogs(store, limits, downloads, RequestHeap.PROCESS, clock);
+        long intervalMillis = RemoteLogs.MAINTENANCE_INTERVAL.toMillis();
+        var unused =
+                timer.scheduleWithFixedDelay(
+                        reads::maintain, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
     }
 
     /** Empty without the setting. It makes no request. */
@@ -31,8 +50,15 @@ final class NodeRemoteStorage implements AutoCloseable {
         return store;
     }
 
+    RemoteLogs reads() {
+        return reads;
+    }
+
     @Override
     public void close() {
+        timer.shutdownNow();
+        reads.close();
+        downloads.shutdown();
         store.close();
     }
 }

@@ -18,7 +18,7 @@ import java.util.function.Function;
  *
  * @param batch its bytes; not changed
  */
-record TimedRecords(RecordBatchHeader header, ByteBuffer batch) {
+public record TimedRecords(RecordBatchHeader header, ByteBuffer batch) {
 
     /** {@link PartitionLog#findByTimestamp}, below a bound that the log reaches. */
     static Optional<TimestampAndOffset> find(
@@ -60,7 +60,7 @@ record TimedRecords(RecordBatchHeader header, ByteBuffer batch) {
      *
      * @throws RejectedException OVERLOADED: others look into large batches
      */
-    Optional<TimestampAndOffset> first(long timestampMillis, long fromOffset) {
+    public Optional<TimestampAndOffset> first(long timestampMillis, long fromOffset) {
         return search(records -> first(records, timestampMillis, fromOffset), fromOffset);
     }
 
@@ -68,7 +68,7 @@ record TimedRecords(RecordBatchHeader header, ByteBuffer batch) {
      * The first record in {@code [fromOffset, bound)} with the largest timestamp, if that is at
      * least {@code floorMillis}. Unreadable records are treated as by {@link #first}.
      */
-    Optional<TimestampAndOffset> newest(long floorMillis, long fromOffset, long bound) {
+    public Optional<TimestampAndOffset> newest(long floorMillis, long fromOffset, long bound) {
         return search(
                 records -> {
                     TimestampAndOffset newest = null;

@@ -1,5 +1,6 @@
 package io.kq.broker.fetch;
 
+import io.kq.log.remote.read.RemoteMissException;
 import io.kq.broker.stream.CreditedSource;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -19,6 +20,7 @@ final class CheckedSource implements CreditedSource, Runnable {
     private final Supplier<CreditedSource> opener;
     private final Runnable wake;
     private volatile @Nullable Outcome outcome;
+    private volatile boolean closed;
 
     /** Of the drain. */
     private @Nullable CreditedSource source;
@@ -37,6 +39,19 @@ final class CheckedSource implements CreditedSource, Runnable {
 
     @Override
     public void run() {
+        while (!closed) {
+            try {
+                checkOnce();
+                return;
+            } catch (RemoteMissException miss) {
+                if (miss.await(this)) {
+                    return;
+                }
+            }
+        }
+    }
+
+    private void checkOnce() {
         // Of a bug only this thread's handler hears: the reader asks again.
         Outcome result =
                 new Outcome(new RejectedException(ErrorCode.NOT_READY, "the log was not read"));
@@ -45,9 +60,14 @@ final class CheckedSource implements CreditedSource, Runnable {
             result = new Outcome(null);
         } catch (RejectedException refusal) {
             result = new Outcome(refusal);
+        } catch (RemoteMissException miss) {
+            result = null;
+            throw miss;
         } finally {
-            outcome = result;
-            wake.run();
+            if (result != null) {
+                outcome = result;
+                wake.run();
+            }
         }
     }
 
@@ -90,6 +110,7 @@ final class CheckedSource implements CreditedSource, Runnable {
 
     @Override
     public void close() {
+        closed = true;
         if (source != null) {
             source.close();
         }

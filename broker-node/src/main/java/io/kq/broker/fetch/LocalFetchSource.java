@@ -1,5 +1,6 @@
 package io.kq.broker.fetch;
 
+import io.kq.log.slice.PendingSlice;
 import io.kq.broker.partition.PartitionWatcher;
 import io.kq.broker.partition.ReadReplica;
 import io.kq.broker.partition.ReadSource;
@@ -57,6 +58,9 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
     /** There is a damaged batch ahead: those before it are sent one by one. */
     private volatile boolean nearDamage;
 
+    /** The last read found its records still being downloaded, and nothing has happened since. */
+    private volatile boolean downloading;
+
     private volatile @Nullable RejectedException resigned;
 
     private LocalFetchSource(
@@ -100,6 +104,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
 
     @Override
     public void onAdvanced() {
+        downloading = false;
         wake.run();
     }
 
@@ -121,8 +126,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
         return cursor != null
                 || cold != null
                 || resigned != null
-                || offset < readableEnd()
-                || isStale();
+                || (!downloading && (offset < readableEnd() || isStale()));
     }
 
     private boolean isStale() {
@@ -179,7 +183,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
             return sendPlain(cursor, creditBytes);
         }
         LogSlice slice = deferred == null ? nextSlice(creditBytes) : takeDeferred();
-        if (slice == null) {
+        if (slice == null || slice instanceof PendingSlice) {
             return 0;
         }
         if (target.form() == FetchTarget.Form.PACKED) {
@@ -263,7 +267,13 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
     /** In the drain if the step is in memory, else on a background thread. */
     private LogSlice read(ReadStep step, int bytesMax) {
         Watermarks marks = replica.reads().watermarks();
+        // Set first, because the download may end before locate returns.
+        downloading = true;
         LogSlice located = step.locate(marks, bytesMax);
+        if (located instanceof PendingSlice) {
+            return located;
+        }
+        downloading = false;
         long locatedEnd = located.nextOffset();
         LogSlice verified = step.verified(located, marks, false);
         if (verified.nextOffset() < locatedEnd) {

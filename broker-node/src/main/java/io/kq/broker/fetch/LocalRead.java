@@ -10,6 +10,11 @@ public record LocalRead(FetchTarget target, ReadReplica replica) {
         return step().hasNews();
     }
 
+    /** Whether it reads from remote storage. */
+    public boolean isRemote() {
+        return replica.reads().isRemote(target.offset());
+    }
+
     /** The read at the target's offset. */
     ReadStep step() {
         return new ReadStep(

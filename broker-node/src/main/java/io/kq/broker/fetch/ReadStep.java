@@ -1,5 +1,8 @@
 package io.kq.broker.fetch;
 
+import java.util.function.Supplier;
+import io.kq.log.slice.PendingSlice;
+import io.kq.log.remote.read.RemoteMissException;
 import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.LeaderLog;
 import io.kq.broker.partition.ReadReplica;
@@ -52,10 +55,11 @@ record ReadStep(
      * Checks the consumer's leader epoch, history and offset.
      *
      * @return where the log diverges from what the consumer has read, if it does (KIP-320)
+     * @throws RemoteMissException that needs a download, after which the watchers are woken
      */
     Optional<EpochEnd> check() {
         log().checkKnows(leaderEpoch);
-        Optional<EpochEnd> divergence = log().divergence(offset, lastEpoch);
+        Optional<EpochEnd> divergence = awaiting(() -> log().divergence(offset, lastEpoch));
         if (divergence.isEmpty()) {
             log().checkOffset(offset);
         }
@@ -70,9 +74,28 @@ record ReadStep(
         }
     }
 
-    /** Whole batches below {@code marks}, at least one if there is one. They are not verified. */
+    /**
+     * Whole batches below {@code marks}, at least one if there is one. They are not verified. While
+     * they are downloaded it is a {@link PendingSlice}, and the replica's watchers will be woken.
+     */
     LogSlice locate(Watermarks marks, int bytesMax) {
-        return log().read(offset, marks, isolation, bytesMax);
+        try {
+            return awaiting(() -> log().read(offset, marks, isolation, bytesMax));
+        } catch (RemoteMissException miss) {
+            return PendingSlice.at(offset);
+        }
+    }
+
+    private <T> T awaiting(Supplier<T> read) {
+        while (true) {
+            try {
+                return read.get();
+            } catch (RemoteMissException miss) {
+                if (replica.wakesAfter(miss)) {
+                    throw miss;
+                }
+            }
+        }
     }
 
     /**

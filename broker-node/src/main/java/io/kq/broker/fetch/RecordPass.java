@@ -1,5 +1,6 @@
 package io.kq.broker.fetch;
 
+import io.kq.log.remote.read.RemoteMissException;
 import io.kq.broker.partition.LeaderLog;
 import io.kq.broker.partition.ReadReplica;
 import io.kq.broker.partition.Watermarks;
@@ -39,7 +40,18 @@ record RecordPass(List<LocalRead> parts, long bytesMax, UnpackBudget budget)
 
     @Override
     public Optional<List<PartitionRead>> read(boolean last, boolean inBackground) {
-        return inBackground ? Optional.of(readAll()) : Optional.empty();
+        if (!inBackground) {
+            return Optional.empty();
+        }
+        List<PartitionRead> reads = readAll();
+        boolean downloading =
+                parts.stream().anyMatch(LocalRead::isRemote)
+                        && reads.stream().allMatch(RecordPass::isEmpty);
+        return downloading && !last ? Optional.empty() : Optional.of(reads);
+    }
+
+    private static boolean isEmpty(PartitionRead read) {
+        return read.failure() == null && read.nextOffset() == read.target().offset();
     }
 
     /** The reads hold only heap. */
@@ -80,6 +92,8 @@ record RecordPass(List<LocalRead> parts, long bytesMax, UnpackBudget budget)
             try (LogSlice slice = step.withoutAborted(verified)) {
                 return copy(target, slice, marks, partBytesMax);
             }
+        } catch (RemoteMissException miss) {
+            return PartitionRead.plain(target, List.of(), 0, target.offset(), log.watermarks());
         } catch (RejectedException reason) {
             return PartitionRead.failed(target, reason);
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.kq.broker.fetch;
 
+import io.kq.log.slice.PendingSlice;
 import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.ReadSource;
 import io.kq.broker.partition.Watermarks;
@@ -46,6 +47,6 @@ public record SliceRead(
 
     /** Whether waiting would not add to it: it is an error, or stops short of the end. */
     boolean isFinal(Isolation isolation) {
-        return failure != null || divergence != null || slice.nextOffset() < marks.end(isolation);
+        return failure != null || divergence != null || (slice.nextOffset() < marks.end(isolation) && !(slice instanceof PendingSlice));
     }
 }

@@ -1,5 +1,7 @@
 package io.kq.broker.fetch;
 
+import io.kq.log.slice.PendingSlice;
+import io.kq.log.remote.read.RemoteMissException;
 import io.kq.broker.partition.Watermarks;
 import io.kq.log.PartitionLog.EpochEnd;
 import io.kq.log.slice.EmptySlice;
@@ -91,6 +93,9 @@ final class SliceReader {
                 return new SliceRead(new EmptySlice(request.offset()), marks, divergence, null);
             }
             return new SliceRead(fitting(request, marks), marks, null, null);
+        } catch (RemoteMissException miss) {
+            Watermarks marks = request.replica().reads().committedWatermarks();
+            return new SliceRead(PendingSlice.at(request.offset()), marks, null, null);
         } catch (RejectedException rejection) {
             return SliceRead.failed(rejection);
         } catch (IOException e) {

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A replica that serves consumers in the leader's place has one too ({@link #standingIn}), to
  * which it publishes as much of the leader's high watermark as it knows.
+ *
+ * <p>Reads and lookups below the local start can miss the cache: see {@link TieredLog}.
  */
 public final class LeaderLog {
 
@@ -50,7 +52,7 @@ public final class LeaderLog {
      */
     private volatile long firstUnstable = Long.MAX_VALUE;
 
-    private volatile PartitionTier tier;
+    private volatile TieredLog tiered;
 
     /** No controller answers: another node may lead, and have more (rule 28). */
     private volatile boolean controllerLost;
@@ -77,7 +79,7 @@ public final class LeaderLog {
         this.highWatermark = highWatermark;
         this.startMoved = startMoved;
         this.source = source;
-        this.tier = PartitionTier.none(log.partition());
+        this.tiered = new TieredLog(partition, log, PartitionTier.none(log.partition()));
         publishStable(highWatermark);
     }
 
@@ -191,9 +193,7 @@ public final class LeaderLog {
     /** As {@link #read(long, int)}, up to an end in {@code marks}. */
     public LogSlice read(long offset, Watermarks marks, Isolation isolation, int maxBytes) {
         checkOffset(offset);
-        return isolation == Isolation.READ_COMMITTED
-                ? log.transactions().readCommitted(offset, marks.lastStableOffset(), maxBytes)
-                : log.read(offset, marks.highWatermark(), maxBytes);
+        return tiered.read(offset, marks.end(isolation), isolation, maxBytes);
     }
 
     /**
@@ -216,9 +216,13 @@ public final class LeaderLog {
 
     /** The same at an isolation level, which may need the aborted-transaction index. */
     public boolean isHot(long offset, Isolation isolation) {
-        return isolation == Isolation.READ_COMMITTED
-                ? log.transactions().isHot(offset)
-                : isHot(offset);
+        boolean committed = isolation == Isolation.READ_COMMITTED;
+        return isRemote(offset) || (committed ? log.transactions().isHot(offset) : isHot(offset));
+    }
+
+    /** Whether the offset is read from remote storage, which never blocks but can miss. */
+    public boolean isRemote(long offset) {
+        return tiered.isRemote(offset);
     }
 
     /**
@@ -282,7 +286,7 @@ public final class LeaderLog {
             return Optional.empty();
         }
         EpochEnd own = ownEnd(lastEpoch);
-        if (ReaderMatch.partsAt(offset, own.endOffset(), localStartOffset()).isEmpty()) {
+        if (ReaderMatch.partsAt(offset, own.endOffset(), logStartOffset()).isEmpty()) {
             return Optional.empty();
         }
         if (controllerLost) {
@@ -312,7 +316,7 @@ public final class LeaderLog {
 
     /** An epoch before all that the log has ends at the log start offset. */
     private EpochEnd ownEnd(int epoch) {
-        EpochEnd own = log.endOffsetForEpoch(epoch);
+        EpochEnd own = tiered.endOfEpoch(epoch);
         // A leader that has resigned may have truncated its log meanwhile.
         checkLeading();
         return own.leaderEpoch() < 0 ? new EpochEnd(epoch, own.endOffset()) : own;
@@ -325,7 +329,7 @@ public final class LeaderLog {
 
     /** The leader epoch of an offset. Blocks unless {@link #isOfThisEpoch}. */
     public int epochAt(long offset) {
-        return isOfThisEpoch(offset) ? leaderEpoch : log.leaderEpochAt(offset);
+        return isOfThisEpoch(offset) ? leaderEpoch : tiered.epochAt(offset);
     }
 
     /** A {@link #divergence} as OFFSET_OUT_OF_RANGE with the metadata diverged_at. */
@@ -406,12 +410,12 @@ public final class LeaderLog {
 
     /** The first committed record that is at least as young. Blocking. */
     public Optional<TimestampAndOffset> findByTimestamp(long timestampMillis, Isolation isolation) {
-        return log.findByTimestamp(timestampMillis, latestOffset(isolation));
+        return tiered.findByTimestamp(timestampMillis, latestOffset(isolation));
     }
 
     /** The first committed record with the largest timestamp. Blocking. */
     public Optional<TimestampAndOffset> findMaxTimestamp(Isolation isolation) {
-        return log.findMaxTimestamp(latestOffset(isolation));
+        return tiered.findMaxTimestamp(latestOffset(isolation));
     }
 
     /**
@@ -428,7 +432,7 @@ public final class LeaderLog {
         if (beforeOffset < -1 || beforeOffset > end) {
             throw notThere(beforeOffset);
         }
-        return tier.deleteRecords(
+        return tiered.tier().deleteRecords(
                 leaderEpoch, beforeOffset == -1 ? end : beforeOffset, localStartOffset(), locally);
     }
 
@@ -461,7 +465,7 @@ public final class LeaderLog {
 
     /** The first offset that clients can read, from either tier. */
     public long logStartOffset() {
-        return tier.logStart(log.logStartOffset());
+        return tiered.tier().logStart(log.logStartOffset());
     }
 
     /** The first offset on this node's disk. It is the only start that replication knows. */
@@ -471,12 +475,12 @@ public final class LeaderLog {
 
     /** The partition's remote tier; empty if it has none. Never blocks. */
     public Optional<TierPointer> tier() {
-        return tier.pointer();
+        return tiered.tier().pointer();
     }
 
     /** Before it is published. */
     void setTier(PartitionTier replacement) {
-        tier = replacement;
+        tiered = new TieredLog(partition, log, replacement);
     }
 
     /** The high watermark as of now, also while readers may not be told it. */

@@ -1,5 +1,6 @@
 package io.kq.broker.partition;
 
+import io.kq.log.remote.read.RemoteLogs;
 import io.kq.broker.compaction.CompactedPartition;
 import io.kq.broker.partition.files.FileThreads;
 import io.kq.broker.partition.files.LogDeletions;
@@ -56,6 +57,7 @@ public final class PartitionRegistry implements AutoCloseable {
     private final HostedPartition.Surroundings around;
     private final Roles roles;
     private final Function<TopicIdPartition, PartitionTier> tiers;
+    private volatile Optional<RemoteLogs> remote = Optional.empty();
 
     private final Routing routing;
     private final ReadRouting readRouting;
@@ -121,7 +123,7 @@ public final class PartitionRegistry implements AutoCloseable {
         this.readRouting = new ReadRouting(metadata, nodeId, routing, hosted);
         this.loop = EventLoop.start("kq-partitions", faults);
         Proposals proposals = new ProposalQueue(outside.controller(), () -> brokerEpoch, loop);
-        this.tiers = id -> new PartitionTier(id, metadata::image, outside.tiers(), fileThreads);
+        this.tiers = id -> new PartitionTier(id, metadata::image, outside.tiers(), fileThreads, () -> remote);
         this.roles = new Roles(nodeId, routing, proposals);
         this.around =
                 new HostedPartition.Surroundings(
@@ -175,6 +177,11 @@ public final class PartitionRegistry implements AutoCloseable {
     /** Where consumers' reads go. Any thread. */
     public ReadRouting readRouting() {
         return readRouting;
+    }
+
+    /** Lets consumers read what is below the local start of tiered partitions. */
+    public void readTiersFrom(RemoteLogs logs) {
+        remote = Optional.of(logs);
     }
 
     /** The logs of these replicas, for an election; empty: not open yet. Any thread. */

@@ -1,5 +1,6 @@
 package io.kq.broker.partition;
 
+import io.kq.log.remote.read.RemoteLogs;
 import io.kq.log.producer.ProducerSnapshot;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
@@ -16,13 +17,14 @@ import java.util.function.Supplier;
  * every pointer by which this node has deleted local records as a leader. Any thread; never blocks.
  *
  * @param files for work that blocks
+ * @param reads empty on a node without a store
  */
 record PartitionTier(
-        TopicIdPartition id, Supplier<MetadataImage> image, TierLinks links, Executor files) {
+        TopicIdPartition id, Supplier<MetadataImage> image, TierLinks links, Executor files, Supplier<Optional<RemoteLogs>> reads) {
 
     /** Of a partition that is not tiered. */
     static PartitionTier none(TopicIdPartition id) {
-        return new PartitionTier(id, () -> MetadataImage.EMPTY, TierLinks.NONE, Runnable::run);
+        return new PartitionTier(id, () -> MetadataImage.EMPTY, TierLinks.NONE, Runnable::run, Optional::empty);
     }
 
     Optional<TierPointer> pointer() {

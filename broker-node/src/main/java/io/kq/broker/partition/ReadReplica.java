@@ -1,5 +1,6 @@
 package io.kq.broker.partition;
 
+import io.kq.log.remote.read.RemoteMissException;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
@@ -16,6 +17,7 @@ public final class ReadReplica implements ReadRoute {
     private final int leaderEpoch;
     private final LeaderLog reads;
     private final WatcherList watchers = new WatcherList();
+    private final Runnable onDownload = watchers::onAdvanced;
 
     /** Guarded by this. */
     private @Nullable RejectedException ended;
@@ -56,6 +58,11 @@ public final class ReadReplica implements ReadRoute {
             throw ended;
         }
         watchers.add(watcher);
+    }
+
+    /** Wakes the watchers when a read that has missed should be repeated. False: that is now. */
+    public boolean wakesAfter(RemoteMissException miss) {
+        return miss.await(onDownload);
     }
 
     /** Idempotent. */

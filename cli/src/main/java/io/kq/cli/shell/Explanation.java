@@ -209,6 +209,11 @@ public final class Explanation {
         String partition = facts.getOrDefault("partition", "");
         String offset = facts.containsKey("offset") ? " from offset " + facts.get("offset") : "";
         String place = partition.isEmpty() ? "" : "cannot read " + partition + offset + ": ";
+        if (facts.containsKey("remote_end_offset")) {
+            return CommandFailure.from(rejected, place + rejected.getMessage())
+                    .next("restore the object from the bucket's versions or a backup")
+                    .next("or skip its records with --offset " + facts.get("remote_end_offset"));
+        }
         return CommandFailure.from(rejected, place + rejected.getMessage())
                 .next("kq cluster brokers -o wide (shows which data directories have a problem)")
                 .next(

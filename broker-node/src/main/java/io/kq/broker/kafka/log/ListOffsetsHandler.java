@@ -37,15 +37,14 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData> {
     /** What a negative timestamp asks for, and the version that introduced it. */
     private record Special(OffsetSpec spec, int sinceVersion) {}
 
-    /** -4 is the start of the local log; -5 and -6 are the ends of tiered storage. */
     private static final Map<Long, Special> SPECIAL_TIMESTAMPS =
             Map.of(
                     -1L, new Special(OffsetSpec.LATEST, 1),
                     -2L, new Special(OffsetSpec.EARLIEST, 1),
                     -3L, new Special(OffsetSpec.MAX_TIMESTAMP, 7),
-                    -4L, new Special(OffsetSpec.EARLIEST, 8),
-                    -5L, new Special(OffsetSpec.TIERED, 9),
-                    -6L, new Special(OffsetSpec.TIERED, 11));
+                    -4L, new Special(OffsetSpec.EARLIEST_LOCAL, 8),
+                    -5L, new Special(OffsetSpec.LATEST_TIERED, 9),
+                    -6L, new Special(OffsetSpec.PENDING_UPLOAD, 11));
 
     private final LogOperations operations;
 

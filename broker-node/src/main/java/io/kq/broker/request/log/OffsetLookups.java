@@ -1,5 +1,8 @@
 package io.kq.broker.request.log;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.Executor;
+import io.kq.log.remote.read.RemoteMissException;
 import io.kq.broker.partition.LeaderLog;
 import io.kq.broker.partition.ReadOptions;
 import io.kq.broker.partition.ReadReplica;
@@ -30,6 +33,7 @@ public final class OffsetLookups {
     private final LogResources resources;
     private final PartitionRouter router;
     private final List<Runnable> blocking = new ArrayList<>();
+    private volatile BooleanSupplier abandoned = () -> false;
 
     OffsetLookups(LogResources resources, RequestContext context) {
         this.resources = resources;
@@ -77,7 +81,7 @@ public final class OffsetLookups {
                     }
                     TimestampAndOffset found = search(log, spec);
                     boolean blocks = found.offset() >= 0 && !log.isOfThisEpoch(found.offset());
-                    return compute(blocks, () -> withEpoch(log, found));
+                    return compute(blocks, withEpochIfKnownSoon(log, found));
                 });
     }
 
@@ -97,6 +101,7 @@ public final class OffsetLookups {
      * @throws RejectedException OVERLOADED
      */
     public void start(BooleanSupplier cancelled) {
+        abandoned = cancelled;
         if (blocking.isEmpty()) {
             return;
         }
@@ -123,8 +128,37 @@ public final class OffsetLookups {
 
     private <T> CompletableFuture<T> compute(boolean blocks, Supplier<T> lookup) {
         return blocks
-                ? CompletableFuture.supplyAsync(lookup, blocking::add)
+                ? repeated(CompletableFuture.supplyAsync(lookup, blocking::add), lookup)
                 : CompletableFuture.completedFuture(lookup.get());
+    }
+
+    /** A lookup that needs a download leaves its thread, and runs again afterwards. */
+    private <T> CompletableFuture<T> repeated(CompletableFuture<T> attempt, Supplier<T> lookup) {
+        return attempt.exceptionallyCompose(
+                failure -> {
+                    if (failure.getCause() instanceof RemoteMissException miss
+                            && !abandoned.getAsBoolean()) {
+                        Executor threads = resources.reads()::lookUp;
+                        return repeated(miss.ready().thenApplyAsync(ready -> lookup.get(), threads), lookup);
+                    }
+                    return CompletableFuture.failedFuture(failure);
+                });
+    }
+
+    /** The epoch is optional, so a store that hangs must not hold up the log start offset. */
+    private static Supplier<ListedOffset> withEpochIfKnownSoon(
+            LeaderLog log, TimestampAndOffset found) {
+        AtomicBoolean waited = new AtomicBoolean();
+        return () -> {
+            try {
+                return withEpoch(log, found);
+            } catch (RemoteMissException miss) {
+                if (!waited.getAndSet(true)) {
+                    throw miss;
+                }
+                return listed(found, -1, ReadSource.LEADER);
+            }
+        };
     }
 
     private static TimestampAndOffset search(LeaderLog log, OffsetSpec spec) {
@@ -135,7 +169,18 @@ public final class OffsetLookups {
             case TIMESTAMP ->
                     log.findByTimestamp(spec.timestampMillis(), spec.isolation()).orElse(NOT_FOUND);
             case MAX_TIMESTAMP -> log.findMaxTimestamp(spec.isolation()).orElse(NOT_FOUND);
-            case TIERED -> NOT_FOUND;
+            case EARLIEST_LOCAL ->
+                    new TimestampAndOffset(-1, Math.max(log.earliestOffset(), log.localStartOffset()));
+            case LATEST_TIERED ->
+                    log.tier()
+                            .filter(tier -> !tier.isEmpty())
+                            .map(tier -> new TimestampAndOffset(-1, tier.endOffset() - 1))
+                            .orElse(NOT_FOUND);
+            case PENDING_UPLOAD ->
+                    log.tier()
+                            .filter(tier -> tier.sequence() > 0)
+                            .map(tier -> new TimestampAndOffset(-1, tier.endOffset()))
+                            .orElse(NOT_FOUND);
         };
     }
 

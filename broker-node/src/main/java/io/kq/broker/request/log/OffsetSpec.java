@@ -12,7 +12,9 @@ public record OffsetSpec(Kind kind, long timestampMillis, Isolation isolation) {
     public static final OffsetSpec LATEST = new OffsetSpec(Kind.LATEST, -1);
     public static final OffsetSpec RECORDS_END = new OffsetSpec(Kind.RECORDS_END, -1);
     public static final OffsetSpec MAX_TIMESTAMP = new OffsetSpec(Kind.MAX_TIMESTAMP, -1);
-    public static final OffsetSpec TIERED = new OffsetSpec(Kind.TIERED, -1);
+    public static final OffsetSpec EARLIEST_LOCAL = new OffsetSpec(Kind.EARLIEST_LOCAL, -1);
+    public static final OffsetSpec LATEST_TIERED = new OffsetSpec(Kind.LATEST_TIERED, -1);
+    public static final OffsetSpec PENDING_UPLOAD = new OffsetSpec(Kind.PENDING_UPLOAD, -1);
 
     /** What is looked for. Only committed records count. */
     public enum Kind {
@@ -26,8 +28,12 @@ public record OffsetSpec(Kind kind, long timestampMillis, Isolation isolation) {
         TIMESTAMP,
         /** The first record with the largest timestamp. */
         MAX_TIMESTAMP,
-        /** A position in tiered storage, which no partition has. */
-        TIERED
+        /** The first offset that is read from the broker's disk. */
+        EARLIEST_LOCAL,
+        /** The last offset in remote storage. */
+        LATEST_TIERED,
+        /** The first offset that is not uploaded, once there has been an upload. */
+        PENDING_UPLOAD
     }
 
     private OffsetSpec(Kind kind, long timestampMillis) {

@@ -23,6 +23,9 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class RecordPoll {
 
+    /** A caller that waits for no new records still expects those that exist. */
+    private static final Duration DOWNLOAD_WAIT = Duration.ofSeconds(2);
+
     private final LogResources resources;
     private final RequestContext context;
     private final PartitionRouter router;
@@ -65,7 +68,9 @@ public final class RecordPoll {
 
     /** Waits and reads, as {@link PartitionReads#poll}. */
     public CompletableFuture<List<PartitionRead>> start(long bytesMax, Duration waitMax) {
-        return resources.reads().poll(reads, bytesMax, waitMax);
+        boolean downloads = reads.stream().anyMatch(LocalRead::isRemote);
+        Duration wait = downloads && waitMax.compareTo(DOWNLOAD_WAIT) < 0 ? DOWNLOAD_WAIT : waitMax;
+        return resources.reads().poll(reads, bytesMax, wait);
     }
 
     /** The denial of a topic whose permission was revoked while the poll waited. Any thread. */

@@ -93,6 +93,9 @@ final class ListOffsetsCall {
                     query.getSkipTrailingMarkers() ? OffsetSpec.RECORDS_END : OffsetSpec.LATEST;
             case TIMESTAMP_MS -> OffsetSpec.at(query.getTimestampMs());
             case MAX_TIMESTAMP -> OffsetSpec.MAX_TIMESTAMP;
+            case EARLIEST_LOCAL -> OffsetSpec.EARLIEST_LOCAL;
+            case LATEST_TIERED -> OffsetSpec.LATEST_TIERED;
+            case EARLIEST_PENDING_UPLOAD -> OffsetSpec.PENDING_UPLOAD;
             case POSITION_NOT_SET ->
                     throw new RejectedException(
                             ErrorCode.INVALID_ARGUMENT,
