@@ -6,6 +6,7 @@ import io.kq.broker.partition.Watermarks;
 import io.kq.log.io.FileRange;
 import io.kq.log.slice.ForwardingSlice;
 import io.kq.log.slice.LogSlice;
+import io.kq.log.slice.PendingSlice;
 import io.kq.protocol.record.RecordBatchHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -98,6 +99,11 @@ public final class BatchScan implements AutoCloseable {
 
     public List<RecordBatchHeader> headers() {
         return headers;
+    }
+
+    /** Whether it is empty because of a download, which will wake the replica's watchers. */
+    public boolean isPending() {
+        return slice instanceof PendingSlice;
     }
 
     public int sizeBytes() {

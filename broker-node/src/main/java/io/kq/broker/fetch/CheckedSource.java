@@ -1,7 +1,7 @@
 package io.kq.broker.fetch;
 
-import io.kq.log.remote.read.RemoteMissException;
 import io.kq.broker.stream.CreditedSource;
+import io.kq.log.remote.read.RemoteMissException;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.util.function.Supplier;

@@ -1,6 +1,5 @@
 package io.kq.broker.fetch;
 
-import io.kq.log.slice.PendingSlice;
 import io.kq.broker.partition.PartitionWatcher;
 import io.kq.broker.partition.ReadReplica;
 import io.kq.broker.partition.ReadSource;
@@ -8,6 +7,7 @@ import io.kq.broker.partition.Watermarks;
 import io.kq.broker.stream.ColdRead;
 import io.kq.broker.stream.CreditedSource;
 import io.kq.log.slice.LogSlice;
+import io.kq.log.slice.PendingSlice;
 import io.kq.log.slice.SlicePieces;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;

@@ -1,19 +1,19 @@
 package io.kq.broker.fetch;
 
-import java.util.function.Supplier;
-import io.kq.log.slice.PendingSlice;
-import io.kq.log.remote.read.RemoteMissException;
 import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.LeaderLog;
 import io.kq.broker.partition.ReadReplica;
 import io.kq.broker.partition.Watermarks;
 import io.kq.log.PartitionLog.EpochEnd;
+import io.kq.log.remote.read.RemoteMissException;
 import io.kq.log.slice.FilteredSlice;
 import io.kq.log.slice.LogSlice;
+import io.kq.log.slice.PendingSlice;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * One read of one partition for a consumer, in either protocol: {@link #check} its position, {@link

@@ -1,9 +1,9 @@
 package io.kq.broker.fetch;
 
-import io.kq.log.remote.read.RemoteMissException;
 import io.kq.broker.partition.LeaderLog;
 import io.kq.broker.partition.ReadReplica;
 import io.kq.broker.partition.Watermarks;
+import io.kq.log.remote.read.RemoteMissException;
 import io.kq.log.slice.LogSlice;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchRecord;

@@ -1,12 +1,12 @@
 package io.kq.broker.fetch;
 
-import io.kq.log.slice.PendingSlice;
 import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.ReadSource;
 import io.kq.broker.partition.Watermarks;
 import io.kq.log.PartitionLog.EpochEnd;
 import io.kq.log.slice.EmptySlice;
 import io.kq.log.slice.LogSlice;
+import io.kq.log.slice.PendingSlice;
 import io.kq.protocol.RejectedException;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +47,8 @@ public record SliceRead(
 
     /** Whether waiting would not add to it: it is an error, or stops short of the end. */
     boolean isFinal(Isolation isolation) {
-        return failure != null || divergence != null || (slice.nextOffset() < marks.end(isolation) && !(slice instanceof PendingSlice));
+        return failure != null
+                || divergence != null
+                || (slice.nextOffset() < marks.end(isolation) && !(slice instanceof PendingSlice));
     }
 }

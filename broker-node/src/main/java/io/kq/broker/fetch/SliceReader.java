@@ -1,11 +1,11 @@
 package io.kq.broker.fetch;
 
-import io.kq.log.slice.PendingSlice;
-import io.kq.log.remote.read.RemoteMissException;
 import io.kq.broker.partition.Watermarks;
 import io.kq.log.PartitionLog.EpochEnd;
+import io.kq.log.remote.read.RemoteMissException;
 import io.kq.log.slice.EmptySlice;
 import io.kq.log.slice.LogSlice;
+import io.kq.log.slice.PendingSlice;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.RecordBatchHeader;
 import java.io.IOException;

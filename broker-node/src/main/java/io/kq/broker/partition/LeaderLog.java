@@ -432,8 +432,12 @@ public final class LeaderLog {
         if (beforeOffset < -1 || beforeOffset > end) {
             throw notThere(beforeOffset);
         }
-        return tiered.tier().deleteRecords(
-                leaderEpoch, beforeOffset == -1 ? end : beforeOffset, localStartOffset(), locally);
+        return tiered.tier()
+                .deleteRecords(
+                        leaderEpoch,
+                        beforeOffset == -1 ? end : beforeOffset,
+                        localStartOffset(),
+                        locally);
     }
 
     /** What moves the local start. */

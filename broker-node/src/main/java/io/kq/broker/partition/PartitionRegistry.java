@@ -1,6 +1,5 @@
 package io.kq.broker.partition;
 
-import io.kq.log.remote.read.RemoteLogs;
 import io.kq.broker.compaction.CompactedPartition;
 import io.kq.broker.partition.files.FileThreads;
 import io.kq.broker.partition.files.LogDeletions;
@@ -11,6 +10,7 @@ import io.kq.log.LogConfig;
 import io.kq.log.LogStore;
 import io.kq.log.PartitionLog;
 import io.kq.log.producer.ProducerSnapshot;
+import io.kq.log.remote.read.RemoteLogs;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.decision.ReplicaReport;
 import io.kq.metadata.image.MetadataDelta;
@@ -123,7 +123,10 @@ public final class PartitionRegistry implements AutoCloseable {
         this.readRouting = new ReadRouting(metadata, nodeId, routing, hosted);
         this.loop = EventLoop.start("kq-partitions", faults);
         Proposals proposals = new ProposalQueue(outside.controller(), () -> brokerEpoch, loop);
-        this.tiers = id -> new PartitionTier(id, metadata::image, outside.tiers(), fileThreads, () -> remote);
+        this.tiers =
+                id ->
+                        new PartitionTier(
+                                id, metadata::image, outside.tiers(), fileThreads, () -> remote);
         this.roles = new Roles(nodeId, routing, proposals);
         this.around =
                 new HostedPartition.Surroundings(

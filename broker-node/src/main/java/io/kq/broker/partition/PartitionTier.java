@@ -1,7 +1,7 @@
 package io.kq.broker.partition;
 
-import io.kq.log.remote.read.RemoteLogs;
 import io.kq.log.producer.ProducerSnapshot;
+import io.kq.log.remote.read.RemoteLogs;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.TopicIdPartition;
@@ -20,11 +20,16 @@ import java.util.function.Supplier;
  * @param reads empty on a node without a store
  */
 record PartitionTier(
-        TopicIdPartition id, Supplier<MetadataImage> image, TierLinks links, Executor files, Supplier<Optional<RemoteLogs>> reads) {
+        TopicIdPartition id,
+        Supplier<MetadataImage> image,
+        TierLinks links,
+        Executor files,
+        Supplier<Optional<RemoteLogs>> reads) {
 
     /** Of a partition that is not tiered. */
     static PartitionTier none(TopicIdPartition id) {
-        return new PartitionTier(id, () -> MetadataImage.EMPTY, TierLinks.NONE, Runnable::run, Optional::empty);
+        return new PartitionTier(
+                id, () -> MetadataImage.EMPTY, TierLinks.NONE, Runnable::run, Optional::empty);
     }
 
     Optional<TierPointer> pointer() {

@@ -21,8 +21,8 @@ import java.util.Optional;
 /**
  * A partition's remote tier and its local log, read as one log. Any thread.
  *
- * <p>Whatever needs the tier may throw a {@link RemoteMissException}, and never waits for the store.
- * The local start may move during any call, so a local result counts only if it has not.
+ * <p>Whatever needs the tier may throw a {@link RemoteMissException}, and never waits for the
+ * store. The local start may move during any call, so a local result counts only if it has not.
  */
 record TieredLog(TopicPartition partition, PartitionLog local, PartitionTier tier) {
 
@@ -53,7 +53,10 @@ record TieredLog(TopicPartition partition, PartitionLog local, PartitionTier tie
     private RemoteLog remote(long firstOffset, long lastOffset) {
         TierPointer pointer =
                 tier.pointer()
-                        .filter(at -> at.startOffset() <= firstOffset && lastOffset < at.endOffset())
+                        .filter(
+                                at ->
+                                        at.startOffset() <= firstOffset
+                                                && lastOffset < at.endOffset())
                         .orElseThrow(() -> notAvailable("its tier is changing"));
         RemoteLogs logs =
                 tier.reads()
@@ -110,7 +113,8 @@ record TieredLog(TopicPartition partition, PartitionLog local, PartitionTier tie
             }
             long floorMillis = found.map(TimestampAndOffset::timestampMillis).orElse(0L);
             Optional<TimestampAndOffset> earlier =
-                    remote(start, remoteBound - 1).findMaxTimestamp(floorMillis, start, remoteBound);
+                    remote(start, remoteBound - 1)
+                            .findMaxTimestamp(floorMillis, start, remoteBound);
             return earlier.isPresent() ? earlier : found;
         }
     }

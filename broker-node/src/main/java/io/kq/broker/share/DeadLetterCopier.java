@@ -80,7 +80,9 @@ record DeadLetterCopier(
             if (scan.headers().isEmpty()) {
                 throw new RejectedException(
                         ErrorCode.OFFSET_NOT_AVAILABLE,
-                        "The leader does not know its high watermark yet.");
+                        scan.isPending()
+                                ? "The record is being downloaded from remote storage."
+                                : "The leader does not know its high watermark yet.");
             }
             try (LogSlice slice = scan.take(0, Long.MAX_VALUE)) {
                 ByteBuffer bytes = ByteBuffer.allocate(slice.sizeBytes());

@@ -35,6 +35,9 @@ public final class LedShare implements PartitionWatcher {
      */
     private volatile long bytesPerOffset;
 
+    /** The last read found its records still being downloaded from remote storage. */
+    private volatile boolean downloading;
+
     LedShare(ShareKey key, SharePartition partition, PartitionLeader leader, GroupRules group) {
         this.key = key;
         this.partition = partition;
@@ -59,6 +62,11 @@ public final class LedShare implements PartitionWatcher {
         Watermarks marks = leader.reads().committedWatermarks();
         partition.trim(marks.logStartOffset());
         return marks.end(isolation);
+    }
+
+    /** Whether reading again at once could give something. */
+    boolean isWorthRereading() {
+        return !downloading && nextOffset() >= 0;
     }
 
     boolean needsDisk() {
@@ -96,6 +104,7 @@ public final class LedShare implements PartitionWatcher {
         try {
             read = scan(offset, isolation, Math.min(bytesMax, readBytes(request)), mayBlock);
         } finally {
+            downloading = read != null && read.isPending();
             if (read == null) {
                 partition.endRead(request, offset, List.of());
             }

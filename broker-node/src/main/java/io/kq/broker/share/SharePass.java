@@ -168,10 +168,15 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
         }
         // The read found only offsets to skip, or needs another thread.
         PartitionWatcher poll = currentWatcher();
-        if (poll != null && hasNews()) {
+        if (poll != null && sources.stream().anyMatch(SharePass::isWorthRereading)) {
             poll.onAdvanced();
         }
         return Optional.empty();
+    }
+
+    private static boolean isWorthRereading(Source source) {
+        LedShare share = source.loaded();
+        return source.failure() != null || (share != null && share.isWorthRereading());
     }
 
     private synchronized @Nullable PartitionWatcher currentWatcher() {

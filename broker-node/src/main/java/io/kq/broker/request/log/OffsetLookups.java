@@ -1,8 +1,5 @@
 package io.kq.broker.request.log;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.Executor;
-import io.kq.log.remote.read.RemoteMissException;
 import io.kq.broker.partition.LeaderLog;
 import io.kq.broker.partition.ReadOptions;
 import io.kq.broker.partition.ReadReplica;
@@ -13,10 +10,13 @@ import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
 import io.kq.log.PartitionLog.EpochEnd;
 import io.kq.log.PartitionLog.TimestampAndOffset;
+import io.kq.log.remote.read.RemoteMissException;
 import io.kq.protocol.RejectedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -139,7 +139,9 @@ public final class OffsetLookups {
                     if (failure.getCause() instanceof RemoteMissException miss
                             && !abandoned.getAsBoolean()) {
                         Executor threads = resources.reads()::lookUp;
-                        return repeated(miss.ready().thenApplyAsync(ready -> lookup.get(), threads), lookup);
+                        return repeated(
+                                miss.ready().thenApplyAsync(ready -> lookup.get(), threads),
+                                lookup);
                     }
                     return CompletableFuture.failedFuture(failure);
                 });
@@ -170,7 +172,8 @@ public final class OffsetLookups {
                     log.findByTimestamp(spec.timestampMillis(), spec.isolation()).orElse(NOT_FOUND);
             case MAX_TIMESTAMP -> log.findMaxTimestamp(spec.isolation()).orElse(NOT_FOUND);
             case EARLIEST_LOCAL ->
-                    new TimestampAndOffset(-1, Math.max(log.earliestOffset(), log.localStartOffset()));
+                    new TimestampAndOffset(
+                            -1, Math.max(log.earliestOffset(), log.localStartOffset()));
             case LATEST_TIERED ->
                     log.tier()
                             .filter(tier -> !tier.isEmpty())

@@ -1,7 +1,7 @@
 package io.kq.log.remote.read;
 
-import io.kq.log.remote.format.EpochStart;
 import io.kq.log.producer.AbortedTransaction;
+import io.kq.log.remote.format.EpochStart;
 import io.kq.log.remote.format.ObjectFooter.Block;
 import io.kq.log.remote.format.TierEntry;
 import io.kq.protocol.record.RecordBatchHeader;

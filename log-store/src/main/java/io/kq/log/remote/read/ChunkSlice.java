@@ -16,7 +16,10 @@ final class ChunkSlice implements LogSlice {
     private final AtomicBoolean closed = new AtomicBoolean();
 
     ChunkSlice(
-            Chunk chunk, Chunk.Batches batches, List<AbortedTransaction> aborted, Runnable release) {
+            Chunk chunk,
+            Chunk.Batches batches,
+            List<AbortedTransaction> aborted,
+            Runnable release) {
         this.batches = batches;
         this.bytes = chunk.bytes(batches.position(), batches.sizeBytes());
         this.aborted = aborted;

@@ -141,7 +141,8 @@ final class DownloadCache {
         missCount += entry.awaited ? 0 : 1;
         entry.awaited = true;
         long timeoutNanos = limits.timeout().toNanos();
-        boolean queueMoves = entry.state == State.QUEUED && nowNanos - lastStartNanos < timeoutNanos;
+        boolean queueMoves =
+                entry.state == State.QUEUED && nowNanos - lastStartNanos < timeoutNanos;
         if (nowNanos - entry.stateSinceNanos < timeoutNanos || queueMoves) {
             return new RemoteMissException(wake -> await(entry, wake));
         }

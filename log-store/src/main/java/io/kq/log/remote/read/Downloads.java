@@ -10,7 +10,6 @@ import io.kq.log.remote.format.ObjectFooter;
 import io.kq.log.remote.format.ObjectFooter.Block;
 import io.kq.log.remote.format.TierEntry;
 import io.kq.log.remote.format.TierKeys;
-import io.kq.log.remote.read.Download.Key;
 import io.kq.log.remote.read.Download.Loaded;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -52,7 +51,7 @@ record Downloads(
                     return decoded(ManifestCodec.decode(bytes, keys(), pointer), bytes);
                 };
         Source source = new Source(key, 0, pointer.manifest(), pointer.endOffset());
-        return new Download<>(Key.of(key), MANIFEST_BYTES, () -> load(source, loader));
+        return new Download<>(Download.Key.of(key), MANIFEST_BYTES, () -> load(source, loader));
     }
 
     Download<List<TierEntry>> page(TierEntry page) {
@@ -63,7 +62,7 @@ record Downloads(
                     return decoded(ManifestCodec.decodePage(bytes, page), bytes);
                 };
         Source source = new Source(key, 0, "", page.endOffset());
-        return new Download<>(Key.of(key), MANIFEST_BYTES, () -> load(source, loader));
+        return new Download<>(Download.Key.of(key), MANIFEST_BYTES, () -> load(source, loader));
     }
 
     Download<ObjectFooter> footer(TierEntry object) {
@@ -75,7 +74,7 @@ record Downloads(
                 };
         Source source = new Source(key, object.sizeBytes(), "", object.endOffset());
         return new Download<>(
-                Key.of(key),
+                Download.Key.of(key),
                 (long) object.footerBytes() * DECODED_FACTOR,
                 () -> load(source, loader));
     }
@@ -110,7 +109,7 @@ record Downloads(
                 };
         Source source = new Source(key, range.position(), "", range.endOffset());
         return new Download<>(
-                new Key(recordScope(), range.baseOffset(), range.endOffset()),
+                new Download.Key(recordScope(), range.baseOffset(), range.endOffset()),
                 heapBytes,
                 () -> report(source, loader));
     }
@@ -119,7 +118,8 @@ record Downloads(
         BitSet damagedBlocks = new BitSet();
         for (int i = 0; i < range.blocks().size(); i++) {
             Block block = range.blocks().get(i);
-            ByteBuffer batches = ByteBuffer.wrap(bytes).slice(range.positionOf(i), block.sizeBytes());
+            ByteBuffer batches =
+                    ByteBuffer.wrap(bytes).slice(range.positionOf(i), block.sizeBytes());
             String problem = BlockCheck.problem(range.only(i), batches);
             if (problem == null) {
                 damaged.onIntact(key, block.position());

@@ -32,7 +32,9 @@ record RemoteIndex(Downloads downloads, DownloadCache cache) {
     }
 
     TierEntry objectAt(long offset) {
-        return manifest().objectAt(offset, this::page).orElseThrow(() -> downloads.unlisted(offset));
+        return manifest()
+                .objectAt(offset, this::page)
+                .orElseThrow(() -> downloads.unlisted(offset));
     }
 
     /** Null until the manifest and the pages are in the cache. */
@@ -41,7 +43,10 @@ record RemoteIndex(Downloads downloads, DownloadCache cache) {
         List<TierEntry> entries = manifest == null ? null : manifest.entries();
         while (entries != null) {
             TierEntry entry =
-                    entries.stream().filter(one -> offset < one.endOffset()).findFirst().orElse(null);
+                    entries.stream()
+                            .filter(one -> offset < one.endOffset())
+                            .findFirst()
+                            .orElse(null);
             if (entry == null || !entry.isPage()) {
                 return entry;
             }

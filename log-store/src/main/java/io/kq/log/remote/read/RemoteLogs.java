@@ -62,7 +62,8 @@ public final class RemoteLogs implements AutoCloseable {
             ObjectStore store, Limits limits, Executor threads, RequestHeap heap, Clock clock) {
         long indexBytes = limits.cacheBytes() / INDEX_FRACTION;
         long recordBytes = limits.cacheBytes() - indexBytes;
-        int chunkBytes = (int) Math.min(CHUNK_BYTES_MAX, Long.highestOneBit(recordBytes / CHUNKS_MIN));
+        int chunkBytes =
+                (int) Math.min(CHUNK_BYTES_MAX, Long.highestOneBit(recordBytes / CHUNKS_MIN));
         // Later than the store's own timeout, whose error names the cause.
         Duration timeout = BucketAccess.timeoutOf(limits.timeout(), CHUNK_BYTES_MAX).plusSeconds(1);
         int threadCount = limits.threadCount();

@@ -73,7 +73,8 @@ record TimeSearch(RemoteIndex index, long fromOffset, long bound) {
 
     private TimestampAndOffset newest(List<Node> nodes, TimestampAndOffset known) {
         TimestampAndOffset best = known;
-        Comparator<Node> newestFirst = Comparator.comparingLong(Node::maxTimestampMillis).reversed();
+        Comparator<Node> newestFirst =
+                Comparator.comparingLong(Node::maxTimestampMillis).reversed();
         for (Node node : nodes.stream().filter(this::overlaps).sorted(newestFirst).toList()) {
             if (!beats(node.maxTimestampMillis(), node.baseOffset(), best)) {
                 break;

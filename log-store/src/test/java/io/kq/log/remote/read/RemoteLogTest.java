@@ -123,7 +123,10 @@ class RemoteLogTest {
         objects.add(keys.of(entry));
         store.overwrite(
                 keys.of(entry),
-                ByteBuffer.allocate(batches.limit() + encoded.length).put(batches).put(encoded).array());
+                ByteBuffer.allocate(batches.limit() + encoded.length)
+                        .put(batches)
+                        .put(encoded)
+                        .array());
         draft.append(entry, footer.epochs());
     }
 
