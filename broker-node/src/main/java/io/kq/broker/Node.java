@@ -245,6 +245,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
                                         config.dataDirectory(), node.born().identity().clusterId()),
                                 tiered.tiering()));
         stop.add(Stage.PARTITIONS, "partitions", partitions);
+        tiered.remote().ifPresent(remote -> partitions.readTiersFrom(remote.reads()));
         stop.add(Stage.LEAVE, "tiered topics", tiered.tiering().start(partitions));
         return partitions;
     }
