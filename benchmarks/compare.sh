@@ -9,7 +9,7 @@
 #   --minutes N      the time that the run may take (default 45). Warm-ups get what the measured rounds leave; 0: no warm-up.
 #   --rounds N       measured rounds per workload and contender (default 3)
 #   --seconds N      the length of a round (default 4)
-#   --no-kq-client   use only Kafka's client
+#   --kq-client PATTERN   use kq's own client only in the workloads that match; 'none' matches none
 #   --resume         skip the workloads that have stored samples
 #   --report         regenerate the tables and the chart from the stored samples, without measuring
 #

@@ -21,7 +21,7 @@ final class Options {
     private boolean resume;
     private boolean quick;
     private boolean kqOnly;
-    private boolean kqClient = true;
+    private Pattern kqClient = Pattern.compile("");
     private Optional<Path> baseline = Optional.empty();
     private Optional<Path> profiles = Optional.empty();
 
@@ -38,7 +38,7 @@ final class Options {
                 case "--report" -> reportOnly = true;
                 case "--resume" -> resume = true;
                 case "--kq-only" -> kqOnly = true;
-                case "--no-kq-client" -> kqClient = false;
+                case "--kq-client" -> kqClient = Pattern.compile(value(option, rest));
                 case "--baseline" -> baseline = Optional.of(Path.of(value(option, rest)));
                 case "--profile" -> profiles = Optional.of(Path.of(value(option, rest)));
                 case "--quick" -> {
@@ -74,9 +74,10 @@ final class Options {
 
     /** In the order in which they take turns. */
     List<Contender> contenders(Workload workload) {
+        boolean ownClient = workload.kqClient() && kqClient.matcher(workload.name()).find();
         return Arrays.stream(Contender.values())
                 .filter(one -> one != Contender.REFERENCE || !kqOnly)
-                .filter(one -> one != Contender.KQ_CLIENT || (kqClient && workload.kqClient()))
+                .filter(one -> one != Contender.KQ_CLIENT || ownClient)
                 .toList();
     }
 

@@ -62,7 +62,7 @@ final class Workloads {
         return List.of(
                 Workload.of("produce-default", small)
                         .withKqClient()
-                        .warmUpWeight(8)
+                        .warmUpWeight(10)
                         .headline("rate", "Produce, default batching", RECORDS_PER_SECOND),
                 Workload.of("produce-large", large)
                         .withKqClient()
@@ -81,11 +81,11 @@ final class Workloads {
 
     private static List<Workload> consume() {
         Backlog backlog =
-                new Backlog(Payloads.random(1 << 10), Batching.LARGE, PARTITIONS, 300_000);
+                new Backlog(Payloads.random(1 << 10), Batching.LARGE, PARTITIONS, 300_000, true);
         return List.of(
                 Workload.of("consume-backlog", new ConsumeLoad(backlog, false))
                         .withKqClient()
-                        .overheadSeconds(3)
+                        .overheadSeconds(8)
                         .headline("rate", "Consume a backlog", MEBIBYTES_PER_SECOND)
                         .row("cpu", "Consume a backlog: broker CPU", SECONDS_PER_GIGABYTE),
                 Workload.of("consume-groups", new GroupsLoad(backlog, 10))
@@ -114,11 +114,11 @@ final class Workloads {
     }
 
     private static List<Workload> queues() {
-        Backlog backlog = new Backlog(Payloads.random(100), Batching.DEFAULT, 1, 600_000);
+        Backlog backlog = new Backlog(Payloads.random(100), Batching.DEFAULT, 1, 300_000, false);
         return List.of(
                 Workload.of("queue-1", new QueueLoad(backlog, 1))
                         .warmUpWeight(2)
-                        .overheadSeconds(4)
+                        .overheadSeconds(6)
                         .row("rate", "Queue, 1 consumer: accepted records", RECORDS_PER_SECOND),
                 Workload.of("queue-16", new QueueLoad(backlog, 16))
                         .overheadSeconds(3)
@@ -132,12 +132,12 @@ final class Workloads {
         return List.of(
                 Workload.of("failover-leader", new FailoverLoad(false))
                         .warmUpWeight(0)
-                        .overheadSeconds(11)
+                        .overheadSeconds(19)
                         .headline("gap", "Write gap after kill -9 of the leader", SECONDS)
                         .row("restart", "Restart of that node, until it is in sync", SECONDS),
                 Workload.of("failover-controller", new FailoverLoad(true))
                         .warmUpWeight(0)
-                        .overheadSeconds(13)
+                        .overheadSeconds(21)
                         .row("gap", "Write gap if the leader is also the controller", SECONDS));
     }
 }

@@ -32,6 +32,8 @@ public record KafkaClient(String bootstrap, Optional<Path> ca) implements Client
         config.put("receive.buffer.bytes", -1);
         if (ca.isPresent()) {
             config.put("security.protocol", "SSL");
+            // The suite that kq's client prefers.
+            config.put("ssl.cipher.suites", "TLS_AES_128_GCM_SHA256");
             config.put("ssl.truststore.type", "PEM");
             config.put("ssl.truststore.location", ca.get().toString());
         }

@@ -31,12 +31,11 @@ public record KafkaProduct(Path libraries) implements Product {
             listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SSL:SSL,CONTROLLER:PLAINTEXT
             min.insync.replicas=2
             ssl.keystore.type=PEM
-            # As in kq: the kernel sizes socket buffers, and TLS uses AES-128, not the slower AES-256.
+            # As in kq: the kernel sizes socket buffers, and TLS has only version 1.3.
             socket.send.buffer.bytes=-1
             socket.receive.buffer.bytes=-1
             replica.socket.receive.buffer.bytes=-1
             ssl.enabled.protocols=TLSv1.3
-            ssl.cipher.suites=TLS_AES_128_GCM_SHA256
             # These only shorten the waits between rounds.
             log.initial.task.delay.ms=1000
             log.segment.delete.delay.ms=100

@@ -22,6 +22,7 @@ public final class Backlog {
     private final Batching batching;
     private final int partitions;
     private final int recordsPerSecond;
+    private final boolean cold;
     private final Map<Cluster, Filled> filled = new HashMap<>();
 
     private record Filled(String topic, long usedNanos) {}
@@ -30,8 +31,16 @@ public final class Backlog {
      * A backlog that no cluster has yet.
      *
      * @param recordsPerSecond its size for each second of a round's length
+     * @param cold whether newer writes follow it, so that kq's faster path for recent data is
+     *     unused
      */
-    public Backlog(Payloads payloads, Batching batching, int partitions, int recordsPerSecond) {
+    public Backlog(
+            Payloads payloads,
+            Batching batching,
+            int partitions,
+            int recordsPerSecond,
+            boolean cold) {
+        this.cold = cold;
         this.payloads = payloads;
         this.batching = batching;
         this.partitions = partitions;
@@ -51,8 +60,9 @@ public final class Backlog {
         String topic;
         if (known == null || !round.topics().exists(known.topic())) {
             topic = fill(round, payloads, batching, partitions, recordCount(round));
-            // A backlog is older than the tail of the log, for which kq has a faster path.
-            fill(round, Payloads.random(1 << 10), Batching.LARGE, 3, NEWER_MEBIBYTES << 10);
+            if (cold) {
+                fill(round, Payloads.random(1 << 10), Batching.LARGE, 3, NEWER_MEBIBYTES << 10);
+            }
         } else {
             topic = known.topic();
             if (System.nanoTime() - known.usedNanos() > IDLE_MAX.toNanos()) {
