@@ -39,6 +39,13 @@ final class Lz4Codec {
     private static final int FLAG_INDEPENDENT = 1 << 5;
     private static final int STORED_BLOCK = 1 << 31;
 
+    /**
+     * A block does not state its uncompressed size. Making room for the largest one in the output
+     * would allocate 64 KiB for every small batch.
+     */
+    private static final ThreadLocal<byte[]> BLOCK =
+            ThreadLocal.withInitial(() -> new byte[BLOCK_BYTES]);
+
     private Lz4Codec() {}
 
     static void compress(byte[] plain, int from, int length, int level, ByteAppender out) {
@@ -168,12 +175,24 @@ final class Lz4Codec {
 
     private static void decompressBlock(
             byte[] source, int from, int size, ByteAppender out, int room) throws IOException {
-        LZ4SafeDecompressor lz4 = LZ4Factory.fastestInstance().safeDecompressor();
-        out.ensure(Math.min(room, (long) EXPANSION_MAX * size));
-        int available = Math.min(room, out.array().length - out.size());
-        try {
-            int plain = lz4.decompress(source, from, size, out.array(), out.size(), available);
+        int available = (int) Math.min(room, (long) EXPANSION_MAX * size);
+        if (available <= BLOCK_BYTES && available > out.array().length - out.size()) {
+            byte[] block = BLOCK.get();
+            out.write(block, 0, decompressInto(source, from, size, block, 0, available));
+        } else {
+            out.ensure(available);
+            int plain = decompressInto(source, from, size, out.array(), out.size(), available);
             out.setSize(out.size() + plain);
+        }
+    }
+
+    /** Returns the number of bytes written to {@code target}. */
+    private static int decompressInto(
+            byte[] source, int from, int size, byte[] target, int position, int available)
+            throws IOException {
+        LZ4SafeDecompressor lz4 = LZ4Factory.fastestInstance().safeDecompressor();
+        try {
+            return lz4.decompress(source, from, size, target, position, available);
         } catch (LZ4Exception malformed) {
             throw new IOException(
                     "a block is malformed or has more than " + available + " bytes", malformed);
