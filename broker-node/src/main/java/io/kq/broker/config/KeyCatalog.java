@@ -62,6 +62,7 @@ public final class KeyCatalog {
                     NodeKeys.TLS_KEY,
                     NodeKeys.TLS_CA,
                     NodeKeys.TLS_CLIENT_AUTH,
+                    NodeKeys.TLS_PROVIDER,
                     AccessKeys.TLS_LISTENER_CERT,
                     AccessKeys.TLS_LISTENER_KEY,
                     AccessKeys.SSL_ENABLED_PROTOCOLS,

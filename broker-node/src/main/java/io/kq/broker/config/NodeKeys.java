@@ -415,6 +415,14 @@ public final class NodeKeys {
                     "none",
                     "Whether client certificates (mutual TLS) are requested or required.");
 
+    public static final ConfigKey<String> TLS_PROVIDER =
+            ConfigKey.of(
+                    "tls.provider",
+                    ConfigType.oneOf("auto", "jdk"),
+                    "auto",
+                    "The TLS implementation of the client listeners. `auto` uses BoringSSL where it"
+                            + " accepts the same clients as the JDK.");
+
     public static final ConfigKey<Boolean> SECURITY_INSECURE =
             ConfigKey.of(
                     "security.insecure",

@@ -5,6 +5,7 @@ import io.kq.broker.listener.CertificateRules.Demand;
 import io.kq.broker.listener.TlsRules;
 import io.kq.broker.listener.TlsRules.Source;
 import io.kq.protocol.rpc.netty.OpenConnections;
+import io.kq.protocol.rpc.tls.NativeTls;
 import io.kq.protocol.rpc.tls.PeerCertificate;
 import io.kq.protocol.rpc.tls.ServerCertificate;
 import io.kq.protocol.rpc.tls.ServerContexts;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -55,6 +57,12 @@ public final class ListenerTls {
     /** Replaced when the CAs change, along with the sessions that it could resume. */
     private volatile SslContext context;
 
+    /** Empty: all connections use the JDK's {@link #context}. */
+    private final Optional<NativeTls> nativeTls;
+
+    /** Of the latest connection, so that only a change is logged. */
+    private final AtomicReference<String> provider = new AtomicReference<>("");
+
     private interface Load<T> {
         T run() throws IOException;
     }
@@ -63,6 +71,7 @@ public final class ListenerTls {
      * Reads the files.
      *
      * @param isHttp whether it serves HTTP/1.1 in place of gRPC and Kafka
+     * @param mayUseNative whether BoringSSL is allowed
      * @throws StartRefusedException one of them is unusable
      */
     ListenerTls(
@@ -70,6 +79,7 @@ public final class ListenerTls {
             TlsRules rules,
             Demand demand,
             boolean isHttp,
+            boolean mayUseNative,
             Optional<TlsCredentials> node) {
         this.name = name;
         this.rules = rules;
@@ -100,6 +110,16 @@ public final class ListenerTls {
                         .orElseGet(() -> node.orElseThrow().keyManager());
         this.contexts = new ServerContexts(keys, trust, rules.versions(), rules.cipherSuites());
         this.context = newContext();
+        this.nativeTls = mayUseNative && !isHttp ? newNativeTls() : Optional.empty();
+    }
+
+    private Optional<NativeTls> newNativeTls() {
+        try {
+            return NativeTls.of(contexts, clientAuth());
+        } catch (SSLException e) {
+            LOG.warn("Failed to set up BoringSSL; using the JDK's TLS listener={}", name, e);
+            return Optional.empty();
+        }
     }
 
     private <T> T load(Source<?> source, Load<T> load) {
@@ -118,14 +138,17 @@ public final class ListenerTls {
         }
     }
 
+    private ClientAuth clientAuth() {
+        return switch (demand) {
+            case NONE -> ClientAuth.NONE;
+            case REQUESTED -> ClientAuth.OPTIONAL;
+            // HTTP answers a missing certificate with a 401 that explains it.
+            case REQUIRED -> isHttp ? ClientAuth.OPTIONAL : ClientAuth.REQUIRE;
+        };
+    }
+
     private SslContext newContext() {
-        ClientAuth clientAuth =
-                switch (demand) {
-                    case NONE -> ClientAuth.NONE;
-                    case REQUESTED -> ClientAuth.OPTIONAL;
-                    // HTTP answers a missing certificate with a 401 that explains it.
-                    case REQUIRED -> isHttp ? ClientAuth.OPTIONAL : ClientAuth.REQUIRE;
-                };
+        ClientAuth clientAuth = clientAuth();
         try {
             return isHttp ? contexts.forHttp(clientAuth) : contexts.forGrpc(clientAuth);
         } catch (SSLException e) {
@@ -195,7 +218,12 @@ public final class ListenerTls {
 
     /** For a new connection. */
     public SslContext context() {
-        return context;
+        Optional<SslContext> faster = nativeTls.flatMap(NativeTls::context);
+        String selected = faster.isPresent() ? "BoringSSL" : "JDK";
+        if (!selected.equals(provider.getAndSet(selected))) {
+            LOG.info("Selected the TLS provider listener={} provider={}", name, selected);
+        }
+        return faster.orElse(context);
     }
 
     /** The same for a server that does not use Netty's handler. */

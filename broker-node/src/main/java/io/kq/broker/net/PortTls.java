@@ -1,5 +1,6 @@
 package io.kq.broker.net;
 
+import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.Settings;
 import io.kq.broker.listener.ListenerSecurity;
 import io.kq.broker.listener.SecuredListeners;
@@ -33,16 +34,23 @@ public record PortTls(
      */
     public static PortTls load(int nodeId, Settings settings, SecuredListeners listeners) {
         Optional<NodeTls> node = NodeTls.of(nodeId, settings);
+        boolean mayUseNative = settings.get(NodeKeys.TLS_PROVIDER).equals("auto");
         Map<String, ListenerTls> clients = new HashMap<>();
         for (ListenerSecurity listener : listeners.clients()) {
-            load(listener, false, node).ifPresent(tls -> clients.put(listener.name(), tls));
+            load(listener, false, mayUseNative, node)
+                    .ifPresent(tls -> clients.put(listener.name(), tls));
         }
         return new PortTls(
-                node, clients, listeners.registry().flatMap(one -> load(one, true, node)));
+                node,
+                clients,
+                listeners.registry().flatMap(one -> load(one, true, mayUseNative, node)));
     }
 
     private static Optional<ListenerTls> load(
-            ListenerSecurity listener, boolean isHttp, Optional<NodeTls> node) {
+            ListenerSecurity listener,
+            boolean isHttp,
+            boolean mayUseNative,
+            Optional<NodeTls> node) {
         return listener.tls()
                 .map(
                         rules ->
@@ -51,6 +59,7 @@ public record PortTls(
                                         rules,
                                         listener.logins().certificates().demand(),
                                         isHttp,
+                                        mayUseNative,
                                         node.map(NodeTls::credentials)));
     }
 

@@ -14,6 +14,12 @@ import io.kq.broker.net.PortTls;
 import io.kq.protocol.rpc.tls.PemFile;
 import io.kq.runtime.Clock;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.OpenSslSession;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -68,11 +74,12 @@ class ListenerStoresTest {
     /** Returns the server's session. */
     private static SSLSession handshake(Listener listener, Optional<String> presented)
             throws IOException {
-        SSLEngine server = listener.tls().newEngine();
-        SSLEngine client =
-                TestStores.client(presented)
-                        .toHosts()
-                        .newEngine(ByteBufAllocator.DEFAULT, "localhost", 1);
+        return handshake(listener, TestStores.client(presented).toHosts());
+    }
+
+    private static SSLSession handshake(Listener listener, SslContext clients) throws IOException {
+        SSLEngine server = listener.tls().context().newEngine(ByteBufAllocator.DEFAULT);
+        SSLEngine client = clients.newEngine(ByteBufAllocator.DEFAULT, "localhost", 1);
         ByteBuffer toServer = ByteBuffer.allocate(1 << 16);
         ByteBuffer toClient = ByteBuffer.allocate(1 << 16);
         for (int i = 0; i < FLIGHTS_MAX; i++) {
@@ -129,6 +136,56 @@ class ListenerStoresTest {
                         "listener.name.client.ssl.cipher.suites=" + suite);
         assertThat(listener.tls().newEngine().getEnabledCipherSuites()).containsExactly(suite);
         assertThat(handshake(listener, Optional.empty()).getCipherSuite()).isEqualTo(suite);
+    }
+
+    @Test
+    void providerFollowsTheTypeOfTheReloadedKey() throws IOException {
+        Path store = Files.copy(PEM.resolve("public.pem"), directory.resolve("broker.pem"));
+        Listener listener = listener("ssl.keystore.location=" + store);
+        SslContext clients =
+                SslContextBuilder.forClient()
+                        .sslProvider(SslProvider.JDK)
+                        .trustManager(InsecureTrustManagerFactory.INSTANCE)
+                        .build();
+        int version = 0;
+        for (String pem : List.of("ed448.pem", "secp521r1.pem", "ed25519-node-0.pem", NODE)) {
+            reload(listener, Files.write(store, Files.readAllBytes(PEM.resolve(pem))), ++version);
+
+            SSLSession session = handshake(listener, clients);
+
+            assertThat(session.getLocalCertificates()[0])
+                    .isEqualTo(PemFile.read(store).certificates().get(0));
+            assertThat(session.getCipherSuite()).startsWith("TLS_AES");
+            assertThat(session instanceof OpenSslSession)
+                    .as("BoringSSL for %s", pem)
+                    .isEqualTo(OpenSsl.isAvailable() && pem.startsWith("secp"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "tls.provider=jdk",
+                "ssl.enabled.protocols=TLSv1.2,TLSv1.3",
+                "ssl.cipher.suites=TLS_AES_128_GCM_SHA256,TLS_AES_256_GCM_SHA384"
+            })
+    void settingsThatBoringSslCannotFollowSelectTheJdk(String setting) throws IOException {
+        Listener listener = listener("ssl.keystore.location=" + PEM.resolve("public.pem"), setting);
+
+        assertThat(handshake(listener, Optional.empty())).isNotInstanceOf(OpenSslSession.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ed448.pem", "ed25519-node-0.pem", "secp521r1.pem"})
+    void clientCertificatesOfEveryKeyTypeAreAccepted(String pem) throws IOException {
+        Listener listener =
+                listener(
+                        "ssl.keystore.location=" + PEM.resolve("public.pem"),
+                        "ssl.truststore.location=" + PEM.resolve("ca.pem"),
+                        "ssl.client.auth=requested");
+
+        assertThat(handshake(listener, Optional.of(pem)).getPeerCertificates()[0])
+                .isEqualTo(PemFile.read(PEM.resolve(pem)).certificates().get(0));
     }
 
     @Test
