@@ -21,13 +21,18 @@ import io.kq.broker.partition.TopicSettings;
 import io.kq.broker.partition.core.share.AcknowledgeType;
 import io.kq.broker.partition.core.share.Acknowledgement;
 import io.kq.broker.partition.core.share.AcquiredRange;
+import io.kq.broker.partition.core.share.ShareSnapshot;
 import io.kq.broker.partition.core.share.ShareTotals;
+import io.kq.broker.partition.core.share.StateOwner;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.Resource;
 import io.kq.broker.request.TestPolicy;
 import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.share.ShareBacklog;
 import io.kq.broker.share.ShareRead;
+import io.kq.broker.share.codec.SnapshotCodec;
+import io.kq.broker.share.state.ShareKey;
+import io.kq.broker.share.state.StateCommand;
 import io.kq.broker.statelog.StateLog;
 import io.kq.log.LogStore;
 import io.kq.log.LogStoreConfig;
@@ -53,6 +58,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,9 +74,11 @@ class ShareRequestsTest {
     private final HandMadeMetadata metadata = new HandMadeMetadata();
     private final TestPolicy policy = new TestPolicy();
     private final RequestContext root = policy.context(TestPolicy.ROOT);
-    private final Stores stores = new Stores();
+
     private final List<Throwable> faults = new CopyOnWriteArrayList<>();
     private final Map<TopicIdPartition, ShareStart> starts = new ConcurrentHashMap<>();
+    private Path directory;
+    private Stores stores;
     private LogStore store;
     private PartitionRegistry registry;
     private LogOperations logs;
@@ -78,7 +86,18 @@ class ShareRequestsTest {
     private TopicIdPartition jobs;
 
     @BeforeEach
-    void start(@TempDir Path directory) {
+    void start(@TempDir Path temporary) {
+        directory = temporary;
+        metadata.broker(1, 2001, 1);
+        metadata.broker(2, 2002, 1);
+        metadata.metadataVersion(FeatureLevel.METADATA_0_3);
+        jobs = new TopicIdPartition(metadata.topic("jobs", Map.of(), 1), 0);
+        starts.put(jobs, new ShareStart(1, 0));
+        startNode();
+    }
+
+    private void startNode() {
+        stores = new Stores();
         Clock clock = Clock.system();
         FaultHandler collected = (where, cause) -> faults.add(cause);
         store = LogStore.open(directory, LogStoreConfig.defaults(), clock, collected);
@@ -92,9 +111,7 @@ class ShareRequestsTest {
                         TopicSettings.BUILT_IN,
                         NoOtherNodes.outside());
         logs = new LogOperations(registry, metadata, () -> completedFuture(1L), clock);
-        metadata.broker(1, 2001, 1);
-        metadata.broker(2, 2002, 1);
-        metadata.metadataVersion(FeatureLevel.METADATA_0_3);
+
         registry.registered(1);
         Settings settings =
                 ConfigSources.ofNode()
@@ -119,8 +136,7 @@ class ShareRequestsTest {
                                 stores,
                                 clock,
                                 RandomSource.secure()));
-        jobs = new TopicIdPartition(metadata.topic("jobs", Map.of(), 1), 0);
-        starts.put(jobs, new ShareStart(1, 0));
+
         eventually("a leader", () -> leader("jobs").isLeading());
     }
 
@@ -301,6 +317,48 @@ class ShareRequestsTest {
         eventually("the next leader", () -> leader("jobs").leaderEpoch() == 2);
         assertThat(acknowledge("a", 2, 3, ACCEPT)).contains(ErrorCode.INVALID_RECORD_STATE);
         assertAcquired(startFetch("a"), 2, 3, 1);
+    }
+
+    @Test
+    void aRestartedNodeReadsItsStateAndItsRecordsFromTheDisk() {
+        IntStream.range(0, 5).forEach(batch -> produce(4));
+        assertAcquired(startFetch(root, "a", 8, 1), 0, 7, 1);
+        assertThat(acknowledge("a", 0, 5, ACCEPT)).isEmpty();
+        stop();
+        startNode();
+        assertThat(leader("jobs").reads().isHot(6)).isFalse();
+        assertAcquired(startFetch(root, "b", 4, 1), 6, 11, 1);
+        assertAcquired(startFetch("c"), 12, 19, 1);
+    }
+
+    @Test
+    void stateBeyondTheEndOfTheLogIsTruncated() {
+        produce(2);
+        assertAcquired(startFetch("a"), 0, 1, 1);
+        ShareKey key = new ShareKey(GROUP, jobs);
+        StateOwner owner =
+                shares.node()
+                        .apply(0, List.of(StateCommand.claim(key, 1, 0)))
+                        .join()
+                        .get(0)
+                        .state()
+                        .owner();
+        byte[] longer = SnapshotCodec.bytes(ShareSnapshot.startingAt(9, 0));
+        shares.node().apply(0, List.of(StateCommand.write(key, owner.at(1), longer))).join();
+        metadata.lead("jobs", 0, 1, List.of(1));
+        eventually("the next leader", () -> leader("jobs").leaderEpoch() == 1);
+        produce(10);
+        assertAcquired(startFetch("a"), 2, 11, 1);
+    }
+
+    @Test
+    void withoutAnOffsetAGroupStartsWhereItsFirstFetchFoundTheEnd() {
+        starts.put(jobs, new ShareStart(1, ShareStart.BY_CONFIG));
+        produce(3);
+        assertThat(backlog().startOffset()).isEqualTo(-1);
+        CompletableFuture<ShareFetchResult> fetch = startFetch("a");
+        produce(2);
+        assertAcquired(fetch, 3, 4, 1);
     }
 
     @Test
