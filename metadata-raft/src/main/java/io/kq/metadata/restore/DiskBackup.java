@@ -41,8 +41,16 @@ public final class DiskBackup {
 
     /** The groups of a coordination shard. */
     static List<Group> groups(ShardImage image) {
-        return image.groups().entrySet().stream()
-                .map(group -> new Group(group.getKey(), offsets(group.getValue())))
+        return image.groups().values().stream()
+                .map(
+                        known ->
+                                known.ifShare()
+                                        .map(ShareGroupBackup::of)
+                                        .orElseGet(
+                                                () ->
+                                                        new Group(
+                                                                known.group().id(),
+                                                                offsets(known))))
                 .toList();
     }
 

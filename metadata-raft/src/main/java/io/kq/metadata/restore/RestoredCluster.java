@@ -29,6 +29,7 @@ import io.kq.metadata.shard.ShardRecord;
 import io.kq.metadata.shard.ShardRecord.GroupChanged;
 import io.kq.metadata.shard.ShardRecord.OffsetsCommitted;
 import io.kq.metadata.shard.ShardRecord.TopicsKnown;
+import io.kq.metadata.shard.ShareGroupRecords;
 import io.kq.metadata.snapshot.FirstState;
 import io.kq.protocol.OffsetsTopic;
 import io.kq.protocol.TopicIdPartition;
@@ -50,6 +51,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -76,6 +78,12 @@ public final class RestoredCluster {
 
     /** A cluster that was bootstrapped with an unset clock could count up to a lower one. */
     private static final long UNREACHABLE_PRODUCER_ID = 1L << 48;
+
+    /**
+     * No shard commits this many batches, whose sequence numbers are the state epochs of share
+     * groups.
+     */
+    private static final long BATCHES_PER_MILLI = 1_000;
 
     private final ClusterBackup backup;
     private final String clusterId;
@@ -225,6 +233,9 @@ public final class RestoredCluster {
         Map<UUID, Topic> topics = new HashMap<>();
         topics().forEach(topic -> topics.put(topic.id(), topic));
         Map<Integer, List<ShardRecord>> records = new TreeMap<>();
+        // Also a shard without groups: the brokers may have state of a share group that the backup
+        // lacks.
+        IntStream.range(0, shardCount).forEach(shard -> records.put(shard, new ArrayList<>()));
         for (Group group : backup.groups()) {
             int shard = KeyHash.partition(group.id().getBytes(UTF_8), shardCount);
             records.computeIfAbsent(shard, s -> new ArrayList<>()).addAll(records(group, topics));
@@ -234,12 +245,23 @@ public final class RestoredCluster {
                 (shard, all) ->
                         shards.put(
                                 shard,
-                                ShardImage.restored(FirstState.INDEX, FirstState.TERM, 0, all)));
+                                ShardImage.restored(
+                                        FirstState.INDEX, FirstState.TERM, firstBatch(), all)));
         return shards;
+    }
+
+    private long firstBatch() {
+        return nowMillis * BATCHES_PER_MILLI;
     }
 
     /** Partitions that are made later are then new to the group (rule 19 of groups). */
     private List<ShardRecord> records(Group group, Map<UUID, Topic> topics) {
+        if (group.shareOffsets().isPresent()) {
+            return ShareGroupRecords.snapshot(
+                    ShareGroupBackup.restored(
+                            group.id(), group.shareOffsets().get(), topics, firstBatch()),
+                    nowMillis);
+        }
         Map<TopicIdPartition, CommittedOffset> offsets = new HashMap<>();
         Map<UUID, Integer> partitionCounts = new HashMap<>();
         group.offsets()

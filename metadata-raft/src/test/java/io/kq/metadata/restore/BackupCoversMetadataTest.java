@@ -6,6 +6,8 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.kq.internal.v1.MetadataRecord.RecordCase;
+import io.kq.internal.v1.ShareGroupStartsChangedRecord;
+import io.kq.internal.v1.ShareGroupTopicsChangedRecord;
 import io.kq.internal.v1.TopicCreatedRecord;
 import io.kq.metadata.codec.BatchCodec;
 import io.kq.metadata.codec.ShardCodec;
@@ -82,6 +84,9 @@ class BackupCoversMetadataTest {
                     io.kq.internal.v1.ShardRecord.RecordCase.GROUP_REMOVED,
                     io.kq.internal.v1.ShardRecord.RecordCase.MEMBER_CHANGED,
                     io.kq.internal.v1.ShardRecord.RecordCase.MEMBER_REMOVED,
+                    io.kq.internal.v1.ShardRecord.RecordCase.SHARE_GROUP_CHANGED,
+                    io.kq.internal.v1.ShardRecord.RecordCase.SHARE_GROUP_MEMBER_CHANGED,
+                    io.kq.internal.v1.ShardRecord.RecordCase.SHARE_GROUP_ASSIGNMENT_CHANGED,
                     io.kq.internal.v1.ShardRecord.RecordCase.SHARE_CHANGED,
                     io.kq.internal.v1.ShardRecord.RecordCase.SHARE_REMOVED,
                     io.kq.internal.v1.ShardRecord.RecordCase.OFFSETS_REMOVED,
@@ -173,6 +178,9 @@ class BackupCoversMetadataTest {
             }
         }
         fields.removeIf(field -> field.getContainingOneof() != null);
+        // These records are differences, and those of a snapshot are from an empty group.
+        fields.remove(ShareGroupTopicsChangedRecord.getDescriptor().findFieldByName("removed"));
+        fields.remove(ShareGroupStartsChangedRecord.getDescriptor().findFieldByName("removed"));
         assertThat(seen).containsAll(fields);
     }
 

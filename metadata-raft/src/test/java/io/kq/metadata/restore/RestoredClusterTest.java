@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.metadata.decision.ElectionDecisions;
+import io.kq.metadata.group.ShareStart;
 import io.kq.metadata.image.ImageRecords;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
@@ -14,16 +15,19 @@ import io.kq.metadata.shard.GroupImage;
 import io.kq.metadata.shard.ShardImage;
 import io.kq.protocol.OffsetsTopic;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.backup.BackupText;
 import io.kq.protocol.backup.ClusterBackup;
 import io.kq.protocol.backup.ClusterBackup.Balancing;
 import io.kq.protocol.backup.ClusterBackup.Group;
 import io.kq.protocol.backup.ClusterBackup.Offset;
 import io.kq.protocol.backup.ClusterBackup.Partition;
 import io.kq.protocol.backup.ClusterBackup.Rules;
+import io.kq.protocol.backup.ClusterBackup.ShareOffset;
 import io.kq.protocol.backup.ClusterBackup.Topic;
 import io.kq.protocol.record.KeyHash;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -99,8 +103,8 @@ class RestoredClusterTest {
     @Test
     void putsGroupsWhereTheyAreLookedFor() {
         Map<Integer, ShardImage> shards = RESTORED.shards();
-        assertThat(shards).containsOnlyKeys(KeyHash.partition("drivers".getBytes(UTF_8), 4));
-        GroupImage group = shards.values().iterator().next().group("drivers").orElseThrow();
+        assertThat(shards.values().stream().filter(shard -> !shard.groups().isEmpty())).hasSize(1);
+        GroupImage group = shardOf("drivers", shards).group("drivers").orElseThrow();
         assertThat(group.offsets())
                 .containsExactly(
                         Map.entry(
@@ -108,6 +112,30 @@ class RestoredClusterTest {
                                 new CommittedOffset(120, 7, "words", 9)));
         assertThat(group.topics().names()).containsExactly("trucks");
         assertThat(group.topics().partitionCounts()).containsExactly(Map.entry(TRUCKS, 2));
+    }
+
+    private static ShardImage shardOf(String groupId, Map<Integer, ShardImage> shards) {
+        return Objects.requireNonNull(shards.get(KeyHash.partition(groupId.getBytes(UTF_8), 4)));
+    }
+
+    @Test
+    void aShareGroupResumesAtItsOffsetsAboveEveryOldStateEpoch() {
+        TopicIdPartition first = new TopicIdPartition(TRUCKS, 0);
+        ShareOffset at = new ShareOffset(120, ShareOffset.NEW_EPOCH);
+        Group jobs = Group.share("jobs", Map.of(first, at, new TopicIdPartition(GONE, 0), at));
+        ClusterBackup backup = BackupText.parse(BackupText.of(BACKUP.withGroups(List.of(jobs))));
+
+        Map<Integer, ShardImage> shards = new RestoredCluster(backup, "new", 4, NOW).shards();
+
+        long epoch = NOW * 1_000;
+        assertThat(backup.contents()).endsWith("0 consumer groups, 1 share group");
+        assertThat(shardOf("jobs", shards).shareGroupOrEmpty("jobs").starts())
+                .containsOnly(
+                        Map.entry(first, new ShareStart(epoch, 120)),
+                        Map.entry(new TopicIdPartition(TRUCKS, 1), new ShareStart(epoch, 0)));
+        assertThat(shards.values())
+                .hasSize(4)
+                .allMatch(shard -> shard.lastBatchSequence() == epoch);
     }
 
     @Test
@@ -216,6 +244,7 @@ class RestoredClusterTest {
 
         assertThat(other.metadata().topics()).isEmpty();
         assertThat(other.shards().values())
+                .filteredOn(shard -> !shard.groups().isEmpty())
                 .singleElement()
                 .satisfies(shard -> assertThat(shard.groupOrEmpty("monitor").offsets()).isEmpty());
         assertThat(new RestoredCluster(backup, "new", 1, NOW).metadata().topics())

@@ -1,7 +1,10 @@
 package io.kq.metadata.restore;
 
+import io.kq.metadata.group.ShareStart;
+import io.kq.metadata.group.TopicIndex;
 import io.kq.metadata.image.ImageRecords;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.record.BalancerPolicy;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord.AclCreated;
@@ -21,6 +24,7 @@ import io.kq.metadata.shard.CommittedOffset;
 import io.kq.metadata.shard.ShardImage;
 import io.kq.metadata.shard.ShardRecord.GroupChanged;
 import io.kq.metadata.shard.ShardRecord.OffsetsCommitted;
+import io.kq.metadata.shard.ShareGroupRecord;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.AclOperation;
@@ -36,7 +40,10 @@ import io.kq.protocol.tier.TierPointer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** One of everything that a cluster can hold and that a backup is to have. */
 final class SampleMetadata {
@@ -137,9 +144,30 @@ final class SampleMetadata {
                                     "drivers",
                                     Map.of(
                                             new TopicIdPartition(ORDERS, 1),
-                                            new CommittedOffset(120, 7, "words", 9)))));
+                                            new CommittedOffset(120, 7, "words", 9))),
+                            new ShareGroupRecord.ShareGroupChanged("jobs", 1, "", 3),
+                            new ShareGroupRecord.ShareGroupTopicsChanged(
+                                    "jobs",
+                                    Map.of(
+                                            orders().name(),
+                                            new TopicIndex.Topic(
+                                                    ORDERS, orders().partitions().size())),
+                                    Set.of()),
+                            new ShareGroupRecord.ShareGroupStartsChanged(
+                                    "jobs",
+                                    IntStream.range(0, orders().partitions().size())
+                                            .boxed()
+                                            .collect(
+                                                    Collectors.toMap(
+                                                            i -> new TopicIdPartition(ORDERS, i),
+                                                            i -> new ShareStart(4, 10 + i))),
+                                    Set.of())));
 
     private SampleMetadata() {}
+
+    private static TopicImage orders() {
+        return IMAGE.topic(ORDERS).orElseThrow();
+    }
 
     private static QuotaChanged quota(Optional<String> user, Optional<String> clientId) {
         return new QuotaChanged(

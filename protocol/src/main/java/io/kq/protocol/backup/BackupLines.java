@@ -16,6 +16,7 @@ import io.kq.protocol.backup.ClusterBackup.GroupConfig;
 import io.kq.protocol.backup.ClusterBackup.Offset;
 import io.kq.protocol.backup.ClusterBackup.Partition;
 import io.kq.protocol.backup.ClusterBackup.Rules;
+import io.kq.protocol.backup.ClusterBackup.ShareOffset;
 import io.kq.protocol.backup.ClusterBackup.Topic;
 import io.kq.protocol.backup.ClusterBackup.UserCredential;
 import io.kq.protocol.quota.Quota;
@@ -67,6 +68,8 @@ final class BackupLines {
     private final List<Partition> partitions = new ArrayList<>();
     private final Map<String, String> configs = new HashMap<>();
     private final Map<TopicIdPartition, Offset> offsets = new HashMap<>();
+
+    private final Map<TopicIdPartition, ShareOffset> shareOffsets = new HashMap<>();
 
     private BackupLines() {}
 
@@ -133,7 +136,7 @@ final class BackupLines {
                             new TierId(
                                     UUID.fromString(field.get(0)), Long.parseLong(field.get(1))));
             case "formerly-compacted" -> formerlyCompacted.add(UUID.fromString(field.get(0)));
-            case "topic", "group" -> {
+            case "topic", "group", "share-group" -> {
                 finish();
                 open = new ArrayList<>(List.of(kind));
                 open.addAll(field);
@@ -146,6 +149,11 @@ final class BackupLines {
                                     Integer.parseInt(field.get(0))));
             case "adding", "removing" -> move(kind, numbers(field));
             case "offset" -> offsets.put(partition(field.get(0)), offset(field));
+            case "share-offset" ->
+                    shareOffsets.put(
+                            partition(field.get(0)),
+                            new ShareOffset(
+                                    Long.parseLong(field.get(1)), Long.parseLong(field.get(2))));
             default -> throw new IllegalArgumentException(kind);
         }
     }
@@ -173,10 +181,13 @@ final class BackupLines {
                             Long.parseLong(open.get(4))));
         } else if (open.get(0).equals("group")) {
             groups.add(new Group(open.get(1), offsets));
+        } else if (open.get(0).equals("share-group")) {
+            groups.add(Group.share(open.get(1), shareOffsets));
         }
         partitions.clear();
         configs.clear();
         offsets.clear();
+        shareOffsets.clear();
     }
 
     private static Balancing balancing(List<String> field) {

@@ -2,6 +2,7 @@ package io.kq.protocol.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.backup.ClusterBackup.Balancing;
 import io.kq.protocol.backup.ClusterBackup.BrokerSetting;
@@ -10,6 +11,7 @@ import io.kq.protocol.backup.ClusterBackup.GroupConfig;
 import io.kq.protocol.backup.ClusterBackup.Offset;
 import io.kq.protocol.backup.ClusterBackup.Partition;
 import io.kq.protocol.backup.ClusterBackup.Rules;
+import io.kq.protocol.backup.ClusterBackup.ShareOffset;
 import io.kq.protocol.backup.ClusterBackup.Topic;
 import io.kq.protocol.backup.ClusterBackup.UserCredential;
 import io.kq.protocol.quota.Quota;
@@ -188,7 +190,19 @@ public final class BackupText {
         tiers.formerlyCompacted().forEach(topicId -> line("formerly-compacted", topicId));
     }
 
+    private void writeShareGroup(String id, Map<TopicIdPartition, ShareOffset> offsets) {
+        line("share-group", id);
+        new TreeMap<>(offsets)
+                .forEach(
+                        (partition, at) ->
+                                line("share-offset", partition, at.offset(), at.stateEpoch()));
+    }
+
     private void write(Group group) {
+        if (group.shareOffsets().isPresent()) {
+            writeShareGroup(group.id(), group.shareOffsets().get());
+            return;
+        }
         line("group", group.id());
         Map<String, Offset> byName = new TreeMap<>();
         group.offsets().forEach((partition, at) -> byName.put(partition.toString(), at));

@@ -10,6 +10,7 @@ import io.kq.protocol.tier.TierPointer;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -218,11 +219,40 @@ public record ClusterBackup(
         }
     }
 
-    /** A consumer group with what it has committed. */
-    public record Group(String id, Map<TopicIdPartition, Offset> offsets) {
+    /**
+     * A consumer group with what it has committed, or a share group.
+     *
+     * @param shareOffsets present for a share group, which has no {@code offsets}
+     */
+    public record Group(
+            String id,
+            Map<TopicIdPartition, Offset> offsets,
+            Optional<Map<TopicIdPartition, ShareOffset>> shareOffsets) {
         public Group {
             offsets = Map.copyOf(offsets);
+            shareOffsets = shareOffsets.map(Map::copyOf);
         }
+
+        /** A consumer group. */
+        public Group(String id, Map<TopicIdPartition, Offset> offsets) {
+            this(id, offsets, Optional.empty());
+        }
+
+        /** A share group. */
+        public static Group share(String id, Map<TopicIdPartition, ShareOffset> offsets) {
+            return new Group(id, Map.of(), Optional.of(offsets));
+        }
+    }
+
+    /**
+     * Where a share group resumes in a partition.
+     *
+     * @param offset -1: the group had not started there
+     * @param stateEpoch if the brokers still have the group's state of this epoch, that state
+     *     applies instead; {@link #NEW_EPOCH} matches none
+     */
+    public record ShareOffset(long offset, long stateEpoch) {
+        public static final long NEW_EPOCH = 0;
     }
 
     /**
@@ -257,7 +287,10 @@ public record ClusterBackup(
     public String contents() {
         StringBuilder text = new StringBuilder(count(topics.size(), "topic"));
         text.append(" with ").append(count(partitionCount(), "partition"));
-        text.append(", ").append(count(groups.size(), "consumer group"));
+        int shareGroups =
+                (int) groups.stream().filter(group -> group.shareOffsets().isPresent()).count();
+        text.append(", ").append(count(groups.size() - shareGroups, "consumer group"));
+        addCount(text, shareGroups, "share group");
         addCount(text, rules.acls().size(), "ACL");
         addCount(text, rules.quotas().size(), "quota");
         addCount(text, rules.brokerSettings().size(), "setting");

@@ -57,7 +57,10 @@ public final class ShareGroupOffsets {
         return read(context, groupId).thenCompose(group -> offsets(context, topics, group, wanted));
     }
 
-    /** The same, but a group that does not exist has no offsets. */
+    /**
+     * The same, but a group that does not exist has no offsets. Nor has a partition that has never
+     * had a record, unless its offset was reset.
+     */
     public CompletableFuture<List<ShareOffset>> describeEach(
             RequestContext context, String groupId, Optional<Set<NamedPartition>> wanted) {
         TopicChecks topics = TopicChecks.afterGroup(context, Operation.FETCH_OFFSETS, groupId);
@@ -74,7 +77,34 @@ public final class ShareGroupOffsets {
                                         ? CompletableFuture.completedFuture(
                                                 ShareGroup.empty(groupId))
                                         : CompletableFuture.failedFuture(failure))
-                .thenCompose(group -> offsets(context, topics, group, wanted));
+                .thenCompose(
+                        group ->
+                                offsets(context, topics, group, wanted)
+                                        .thenApply(
+                                                all ->
+                                                        all.stream()
+                                                                .map(one -> asInKafka(group, one))
+                                                                .toList()));
+    }
+
+    private static ShareOffset asInKafka(ShareGroup group, ShareOffset offset) {
+        boolean untouched =
+                offset.startOffset() == 0
+                        && offset.lag() == 0
+                        && offset.topicId()
+                                .map(
+                                        id ->
+                                                group.starts()
+                                                        .get(
+                                                                new TopicIdPartition(
+                                                                        id,
+                                                                        offset.partition()
+                                                                                .partition())))
+                                .filter(start -> start.offset() == ShareStart.BY_CONFIG)
+                                .isPresent();
+        return untouched
+                ? ShareOffset.none(offset.partition(), offset.topicId(), Optional.empty())
+                : offset;
     }
 
     private CompletableFuture<ShareGroup> read(RequestContext context, String groupId) {

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -245,6 +246,26 @@ class ShareGroupApisTest {
                                 .map(topic -> error(topic.errorCode())))
                 .containsExactly(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(offsets(wire, "g")).isEmpty();
+    }
+
+    @Test
+    void aPartitionThatNeverHadARecordHasNoOffsetUnlessItWasReset() {
+        groups.share()
+                .offsets()
+                .useProgress(
+                        (groupId, starts) ->
+                                CompletableFuture.completedFuture(
+                                        starts.keySet().stream()
+                                                .collect(
+                                                        Collectors.toMap(
+                                                                partition -> partition,
+                                                                partition ->
+                                                                        new ShareProgress.Position(
+                                                                                0, 0, 0)))));
+
+        alter("g", 0, "a");
+
+        assertThat(offsets(wire, "g")).containsExactly("a-0 0 0 NONE", "a-1 -1 -1 NONE");
     }
 
     @Test

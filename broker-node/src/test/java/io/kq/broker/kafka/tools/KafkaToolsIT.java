@@ -8,9 +8,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.tools.BrokerApiVersionsCommand;
 import org.apache.kafka.tools.ClusterTool;
 import org.apache.kafka.tools.ConsoleProducer;
@@ -26,7 +28,9 @@ import org.apache.kafka.tools.ProducerPerformance;
 import org.apache.kafka.tools.TopicCommand;
 import org.apache.kafka.tools.TransactionsCommand;
 import org.apache.kafka.tools.consumer.ConsoleConsumer;
+import org.apache.kafka.tools.consumer.ConsoleShareConsumer;
 import org.apache.kafka.tools.consumer.group.ConsumerGroupCommand;
+import org.apache.kafka.tools.consumer.group.ShareGroupCommand;
 import org.apache.kafka.tools.reassign.ReassignPartitionsCommand;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -191,6 +195,52 @@ class KafkaToolsIT {
             assertThat(second.lines()).isNotEmpty();
         }
         assertThat(lag()).isZero();
+    }
+
+    private static List<String> shareGroups(String arguments) throws Exception {
+        return run(ShareGroupCommand::main, arguments);
+    }
+
+    /** The start offset and the lag of the only partition. */
+    private static String queuePosition() throws Exception {
+        return shareGroups("--describe --offsets --group workers").stream()
+                .filter(line -> line.startsWith("workers jobs 0 "))
+                .map(line -> line.split(" ", -1))
+                .map(row -> row[3] + " " + row[row.length - 1])
+                .findFirst()
+                .orElse("none");
+    }
+
+    @Test
+    void shareGroupIsResetConsumedDescribedAndDeleted() throws Exception {
+        topics("--create --topic jobs --partitions 1 --replication-factor 2");
+        produce("--topic jobs", "old", "first", "second");
+        try (Admin admin = cluster.admin()) {
+            admin.alterShareGroupOffsets("workers", Map.of(new TopicPartition("jobs", 0), 1L))
+                    .all()
+                    .get();
+        }
+        eventually("the leader reports the start", () -> queuePosition().equals("1 2"));
+
+        assertThat(
+                        run(
+                                ConsoleShareConsumer::main,
+                                "--topic jobs --group workers --timeout-ms 60000 --max-messages 2"))
+                .containsExactly("first", "second");
+        eventually("both records are accepted", () -> queuePosition().equals("3 0"));
+        assertThat(shareGroups("--list")).contains("workers");
+        eventually(
+                "the member has left",
+                () ->
+                        shareGroups("--describe --state --group workers").stream()
+                                .anyMatch(line -> line.endsWith("Empty 0")));
+
+        shareGroups("--reset-offsets --to-earliest --execute --topic jobs --group workers");
+        eventually("the reset shows", () -> queuePosition().equals("0 3"));
+        shareGroups("--delete-offsets --topic jobs --group workers");
+        assertThat(queuePosition()).isEqualTo("none");
+        shareGroups("--delete --group workers");
+        assertThat(shareGroups("--list")).doesNotContain("workers");
     }
 
     @Test
