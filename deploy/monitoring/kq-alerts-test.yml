@@ -373,3 +373,25 @@ tests:
         exp_samples:
           - labels: ALERTS{alertname="KqNodeDown", alertstate="firing", job="kq", instance="kq-1", pod="kq-1", severity="warning"}
             value: 1
+
+  - name: a share group gives up a record, and later cannot write its dead letters
+    interval: 1m
+    input_series:
+      - series: kq_share_dead_letter_records_total{job="kq", instance="a", group="workers", topic="jobs"}
+        values: '0x4 1x35'
+      - series: kq_share_dead_letter_failing_partitions{job="kq", instance="a", group="workers", topic="jobs"}
+        values: '0x29 1x10'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 4m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 6m
+        exp_samples:
+          - labels: ALERTS{alertname="KqDeadLetters", alertstate="firing", job="kq", group="workers", topic="jobs", severity="warning"}
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 36m
+        exp_samples:
+          - labels: ALERTS{alertname="KqDeadLettersStuck", alertstate="firing", job="kq", group="workers", topic="jobs", severity="warning"}
+            value: 1

@@ -196,6 +196,25 @@ groups:
           runbook: "Replace GROUP with the group in the summary. Check that it has members, and which partitions lag. If all do, add members, up to one per partition. If one does, its member is stuck or one key is hot."
           command: "kq groups --describe --group GROUP -o wide"
 
+      - alert: KqDeadLetters
+        expr: sum by (job, group, topic) (increase(kq_share_dead_letter_records_total[15m])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "Share group {{ $labels.group }} has given up records of {{ $labels.topic }}"
+          runbook: "Replace GROUP with the group in the summary. Look at the dead letters, fix the worker or the producer, and send them back with kq dead-letters --redrive."
+          command: "kq dead-letters --list --group GROUP"
+
+      - alert: KqDeadLettersStuck
+        expr: sum by (job, group, topic) (kq_share_dead_letter_failing_partitions) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Share group {{ $labels.group }} cannot write its dead letters for {{ $labels.topic }}"
+          runbook: "The records are kept, and count against the partition's limit of unfinished records. Check that the dead-letter topic exists, has errors.deadletterqueue.group.enable=true and accepts writes."
+          command: "kq cluster health"
+
       - alert: KqProduceSlow
         expr: |
           histogram_quantile(0.99,
