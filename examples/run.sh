@@ -3,6 +3,7 @@
 #
 #   examples/run.sh KafkaLines HOST:PORT TOPIC < FILE
 #   examples/run.sh TrucksGps [HOST:PORT [TRUCKS [POSITIONS]]]
+#   examples/run.sh JobQueue [HOST:PORT]
 #   examples/run.sh AtMostOnce|AtLeastOnce|EffectivelyOnce HOST:PORT TOPIC GROUP [IDLE_SECONDS]
 #
 # The class path is the one of kq's commands (lib/cli.classpath). All of lib/ would be too much: a node's logging is in

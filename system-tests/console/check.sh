@@ -40,6 +40,7 @@ if [[ -n $story ]]; then
   exit "$status"
 fi
 KQ=$KQ ADMIN=http://127.0.0.1:$((base + 3)) SHOTS=$home/shots node "$home/schemas.mjs" || status=1
+KQ=$KQ ADMIN=http://127.0.0.1:$((base + 3)) SHOTS=$home/shots node "$home/queues.mjs" || status=1
 kill "$dev"
 KQ=$KQ DATA=$home/closed PORT=$((base + 20)) SHOTS=$home/shots node "$home/closed.mjs" || status=1
 # The balancer needs a cluster that has lost no node.

@@ -11,6 +11,7 @@ import quorum from "./pages/quorum.js";
 import quotas from "./pages/quotas.js";
 import { subject, subjects } from "./pages/schemas.js";
 import settings from "./pages/settings.js";
+import shareGroup from "./pages/share-group.js";
 import topicGroups from "./pages/topic-groups.js";
 import topic from "./pages/topic.js";
 import topics from "./pages/topics.js";
@@ -28,6 +29,7 @@ const PAGES = {
   "topics/*/groups": topicGroups,
   groups,
   "groups/*": group,
+  "groups/*/share": shareGroup,
   schemas: subjects,
   "schemas/*": subject,
   transactions,

@@ -110,6 +110,7 @@ export default function group(app, name) {
     calls,
     take(call, body) {
       if (call === calls()[2]) history.add(body);
+      if (call === own && body.summary.type === "share") location.replace(`#/${own}/share`);
     },
     view() {
       const about = app.body(own);

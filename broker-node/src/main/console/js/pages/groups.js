@@ -23,6 +23,7 @@ export const stateBadge = (summary) => badge(stateOf(summary), { GROUP_STATE_STA
  * @returns {string}
  */
 export function typeOf(summary) {
+  if (summary.type === "share") return "Share";
   if (summary.type !== "classic") return "Consumer";
   return summary.protocolType && summary.protocolType !== "consumer" ? `Classic (${summary.protocolType})` : "Classic";
 }

@@ -102,7 +102,6 @@ record NodeServices(
             PartitionRegistry partitions,
             BrokerLifecycle lifecycle,
             StopSequence stop) {
-        Clock clock = environment.clock();
         MetadataSource metadata = knowledge.source();
         QuorumDescriber describer =
                 new QuorumDescriber(metadata, knowledge::quorum, config.quorum().peers());
@@ -136,10 +135,10 @@ record NodeServices(
                                 logs,
                                 new SchemaService(schemas.registry()),
                                 GroupService.of(groups, channels, groupBudget()),
+                                NodeQueues.service(this, groups, shares, logOperations, stop),
                                 new TransactionService(transactions.requests()),
                                 new TopicService(metadata, admin),
-                                new TrafficService(
-                                        config.nodeId(), metadata, logs.traffic(), channels, clock),
+                                trafficService(logs),
                                 new PartitionService(metadata, admin),
                                 NodeBalancer.service(balancer, admin),
                                 replicaService(admin, logOperations),
@@ -180,6 +179,11 @@ record NodeServices(
                 logs.traffic(),
                 environment,
                 stop);
+    }
+
+    private TrafficService trafficService(LogService logs) {
+        return new TrafficService(
+                config.nodeId(), knowledge.source(), logs.traffic(), channels, environment.clock());
     }
 
     private MetadataFeedService feedService() {

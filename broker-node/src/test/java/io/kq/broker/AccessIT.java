@@ -25,6 +25,7 @@ import io.kq.protocol.schema.SchemaDefinition;
 import io.kq.protocol.schema.SchemaType;
 import io.kq.protocol.schema.codec.SchemaCodec;
 import io.kq.v1.AlterConfigsRequest;
+import io.kq.v1.AlterShareOffsetsRequest;
 import io.kq.v1.CommitOffsetsRequest;
 import io.kq.v1.CommitOffsetsResponse;
 import io.kq.v1.ConfigChange;
@@ -41,6 +42,7 @@ import io.kq.v1.ProduceOnceRequest;
 import io.kq.v1.RegisterSchemaRequest;
 import io.kq.v1.RegisterSchemaResponse;
 import io.kq.v1.SchemaServiceGrpc;
+import io.kq.v1.ShareGroupServiceGrpc;
 import io.kq.v1.TopicServiceGrpc;
 import io.kq.v1.TransactionServiceGrpc;
 import io.kq.v1.TransactionalProducer;
@@ -48,6 +50,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -123,8 +126,11 @@ class AccessIT {
     }
 
     private void holdToRow(String name, PublicMethod method, List<Right> rights) {
-        if (name.contains("GroupService")) {
+        if (name.contains(".GroupService")) {
             commitForTheGroup();
+        }
+        if (name.endsWith("/GetShareGroup")) {
+            replaceWithShareGroup();
         }
         if (name.contains("TransactionService")) {
             openTransaction();
@@ -213,6 +219,16 @@ class AccessIT {
                     default -> ResourceType.CLUSTER_NAME;
                 };
         return GuardedNode.allows(user, right.operation(), right.type(), name);
+    }
+
+    private void replaceWithShareGroup() {
+        Channel root = node.as(GuardedNode.ROOT);
+        var deleted = PublicMethod.of("kq.v1.GroupService").get("kq.v1.GroupService/DeleteGroup");
+        Objects.requireNonNull(deleted).call(root);
+        AlterShareOffsetsRequest.Builder request =
+                AlterShareOffsetsRequest.newBuilder().setGroup(PublicMethod.GROUP);
+        request.addOffsetsBuilder().setTopic(PublicMethod.TOPIC);
+        var unused = ShareGroupServiceGrpc.newBlockingStub(root).alterShareOffsets(request.build());
     }
 
     private void openTransaction() {

@@ -15,6 +15,7 @@ import io.kq.cli.cluster.ClusterStatusCommand;
 import io.kq.cli.cluster.ClusterUpgradeCommand;
 import io.kq.cli.configs.ConfigsCommand;
 import io.kq.cli.consume.ConsumeCommand;
+import io.kq.cli.deadletters.DeadLettersCommand;
 import io.kq.cli.dev.DevCommand;
 import io.kq.cli.dev.ServerCommand;
 import io.kq.cli.dev.StoppedServerCommand;
@@ -98,8 +99,13 @@ final class CommandTable {
                     new Entry(
                             "groups",
                             DATA,
-                            "Consumer groups: list, describe, lag, reset, delete",
+                            "Consumer and share groups: list, lag, reset, delete",
                             GroupsCommand::new),
+                    new Entry(
+                            "dead-letters",
+                            DATA,
+                            "Show a share group's dead letters, or send them back",
+                            DeadLettersCommand::new),
                     new Entry(
                             "offsets",
                             DATA,

@@ -30,6 +30,7 @@ record Operands(List<String> verbs, @Nullable String nameOption) {
                     entry(
                             "groups",
                             of("list describe delete reset-offsets delete-offsets", "--group")),
+                    entry("dead-letters", of("list redrive", "--group")),
                     entry("acls", of("list add remove", null)),
                     entry("configs", of("describe alter", null)),
                     entry("records", of("delete", "--topic")),

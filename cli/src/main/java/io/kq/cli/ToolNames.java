@@ -25,6 +25,8 @@ final class ToolNames {
                     entry("console-producer", "produce"),
                     entry("console-consumer", "consume"),
                     entry("consumer-groups", "groups"),
+                    entry("share-groups", "groups"),
+                    entry("console-share-consumer", "consume"),
                     entry("get-offsets", "offsets"),
                     entry("delete-records", "records"),
                     entry("leader-election", "leaders"),
@@ -43,8 +45,6 @@ final class ToolNames {
                     entry("certs", "kq certs"),
                     entry("config", "kq config"),
                     entry("client-metrics", "kafka-client-metrics"),
-                    entry("share-groups", "kafka-share-groups"),
-                    entry("console-share-consumer", "kafka-console-share-consumer"),
                     entry("streams-groups", "kafka-streams-groups"),
                     entry("replica-verification", "kafka-replica-verification"));
 
@@ -87,6 +87,7 @@ final class ToolNames {
         return switch (plain) {
             case "delete-records" -> List.of("--delete");
             case "leader-election" -> List.of("--elect");
+            case "share-groups", "console-share-consumer" -> List.of("--share");
             default -> List.of();
         };
     }

@@ -19,6 +19,7 @@ import io.kq.client.admin.ProducerDescription;
 import io.kq.client.admin.ReassignmentDescription;
 import io.kq.client.admin.ReplicaDescription;
 import io.kq.client.admin.SchemaRegistry;
+import io.kq.client.admin.ShareGroups;
 import io.kq.client.admin.TopicCreated;
 import io.kq.client.admin.TopicDescription;
 import io.kq.client.admin.TopicPage;
@@ -45,6 +46,7 @@ import io.kq.client.rpc.access.UserCalls;
 import io.kq.client.rpc.group.GroupCalls;
 import io.kq.client.rpc.login.Credentials;
 import io.kq.client.rpc.schema.SchemaCalls;
+import io.kq.client.rpc.share.ShareGroupCalls;
 import io.kq.client.rpc.transaction.TransactionCalls;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.acl.AclBinding;
@@ -89,6 +91,7 @@ final class AdminClient implements KqAdmin {
     private final QuotaCalls quotas;
     private final UserCalls users;
     private final SchemaRegistry schemas;
+    private final ShareGroups shareGroups;
     private final ReplicaCalls replicas;
     private final TransactionCalls transactions;
     private final OffsetCalls stableOffsets;
@@ -120,6 +123,7 @@ final class AdminClient implements KqAdmin {
         quotas = new QuotaCalls(unary, RandomSource.secure());
         users = new UserCalls(unary, RandomSource.secure());
         schemas = new SchemaCalls(unary);
+        shareGroups = new ShareGroupCalls(unary, loop);
     }
 
     @Override
@@ -403,6 +407,11 @@ final class AdminClient implements KqAdmin {
     @Override
     public SchemaRegistry schemas() {
         return schemas;
+    }
+
+    @Override
+    public ShareGroups shareGroups() {
+        return shareGroups;
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.kq.client.properties.LoginProperties;
 import io.kq.client.properties.PropertyException;
 import io.kq.client.properties.PropertyValues;
 import io.kq.client.properties.TlsProperties;
+import io.kq.client.share.ShareConfig;
 import io.kq.runtime.text.PropertiesFile;
 import io.kq.runtime.text.Property;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -213,5 +215,10 @@ public final class ClientProperties {
     /** The same settings for a group that the caller names. */
     public GroupConfig group(String id) {
         return ConsumerTranslation.group(values, id);
+    }
+
+    /** The settings of a member of this share group. */
+    public ShareConfig share(String id, Set<String> topics) {
+        return ConsumerTranslation.share(values, id, topics);
     }
 }

@@ -4,10 +4,12 @@ import io.kq.client.ConsumerConfig.Isolation;
 import io.kq.client.ConsumerConfig.Reset;
 import io.kq.client.group.GroupConfig;
 import io.kq.client.properties.PropertyValues;
+import io.kq.client.share.ShareConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Translates the properties of Kafka's consumer. */
 final class ConsumerTranslation {
@@ -76,6 +78,15 @@ final class ConsumerTranslation {
                 defaults.rebalanceTimeout(),
                 positive(values, "max.poll.interval.ms").orElse(defaults.pollInterval()),
                 autoCommit);
+    }
+
+    static ShareConfig share(PropertyValues values, String id, Set<String> topics) {
+        ShareConfig defaults = ShareConfig.of(id, topics);
+        return defaults.withRecordsMax(
+                        values.count("max.poll.records", 1, ShareConfig.RECORDS_LIMIT)
+                                .orElse(defaults.recordsMax()))
+                .withPollInterval(
+                        positive(values, "max.poll.interval.ms").orElse(defaults.pollInterval()));
     }
 
     private static Optional<Duration> positive(PropertyValues values, String key) {

@@ -19,6 +19,7 @@ import io.kq.client.admin.ProducerDescription;
 import io.kq.client.admin.ReassignmentDescription;
 import io.kq.client.admin.ReplicaDescription;
 import io.kq.client.admin.SchemaRegistry;
+import io.kq.client.admin.ShareGroups;
 import io.kq.client.admin.TopicCreated;
 import io.kq.client.admin.TopicDescription;
 import io.kq.client.admin.TopicPage;
@@ -485,6 +486,10 @@ public interface KqAdmin extends AutoCloseable {
     /** The cluster's schema registry, over this client's connections. */
     default SchemaRegistry schemas() {
         throw new RejectedException(ErrorCode.UNSUPPORTED, "This KqAdmin has no schema registry.");
+    }
+
+    default ShareGroups shareGroups() {
+        throw new RejectedException(ErrorCode.UNSUPPORTED, "This KqAdmin has no share groups.");
     }
 
     /** Forgets a broker that is down and has no replicas. */

@@ -4,6 +4,7 @@ import io.kq.client.ConsumerConfig.Reset;
 import io.kq.client.properties.ClientRole;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,6 +56,13 @@ final class PropertyClients {
                 properties.group().orElseThrow(() -> missing("group.id", "KqConsumer")));
     }
 
+    static KqShareConsumer shareConsumer(Map<?, ?> settings, Set<String> topics) {
+        ClientProperties properties = checked(settings, ClientRole.SHARE_CONSUMER);
+        String group =
+                properties.get("group.id").orElseThrow(() -> missing("group.id", "KqConsumer"));
+        return KqShareConsumer.open(properties.client(), properties.share(group, topics));
+    }
+
     private static ClientProperties checked(Map<?, ?> settings, ClientRole role) {
         ClientProperties properties = ClientProperties.of(settings);
         properties.requireKnownKeys();
@@ -63,6 +71,8 @@ final class PropertyClients {
             warnUnlessBytes(properties, "serializer", "TypedProducer");
         } else if (role == ClientRole.CONSUMER) {
             warnUnlessBytes(properties, "deserializer", "TypedConsumer");
+        } else if (role == ClientRole.SHARE_CONSUMER) {
+            warnUnlessBytes(properties, "deserializer", "TypedShareConsumer");
         }
         return properties;
     }

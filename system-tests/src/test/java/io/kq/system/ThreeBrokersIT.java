@@ -57,6 +57,19 @@ class ThreeBrokersIT {
         }
     }
 
+    @Test
+    void jobQueueRetriesOneJobAndGivesUpAnother() {
+        Ran ran = shell.run(EXAMPLES + "/run.sh JobQueue " + cluster.bootstrap());
+        assertThat(ran.err()).isEmpty();
+        assertThat(ran.out())
+                .isEqualTo(
+                        """
+                        4 workers finished 19 of 20 jobs
+                        redeliveries: 3, dead letters: 1
+                        next: kq dead-letters list resizers
+                        """);
+    }
+
     /** As behind an address that leads to any of them. */
     @Test
     void topicIsThereForWhoeverAsksAnotherNodeNext() {

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -145,6 +146,11 @@ public final class PartitionReads implements AutoCloseable {
     /** Repeats a pass on the threads that wake it. Cancelling the result ends the wait. */
     public <R> CompletableFuture<R> poll(PartitionPoll.Pass<R> pass, Duration waitMax) {
         return PartitionPoll.run(pass, waitMax, registry.timers(), background);
+    }
+
+    /** Runs work that reads and decompresses batches on a background thread. */
+    public <T> CompletableFuture<T> unpack(Function<UnpackBudget, T> work) {
+        return CompletableFuture.completedFuture(budget).thenApplyAsync(work, background);
     }
 
     /** A poll for slices, not yet started, that belongs to {@code loop}. */

@@ -71,6 +71,9 @@ public enum Operation {
     /** The permission with which a Kafka client can make any member leave. */
     REMOVE_MEMBERS(Audit.EACH, named(READ, GROUP)),
     COMMIT_OFFSETS(Audit.SUMMED, named(READ, GROUP), named(READ, TOPIC)),
+    /** Acquiring records. Acknowledging them is {@link #GROUP_MEMBERSHIP}. */
+    SHARE_FETCH(Audit.NONE, named(READ, GROUP), named(READ, TOPIC)),
+    LEAVE_SHARE_GROUP(Audit.NONE, named(READ, GROUP)),
     /** Unlike commits, these are an operator's changes. */
     RESET_SHARE_OFFSETS(Audit.EACH, named(READ, GROUP), named(READ, TOPIC)),
     FETCH_OFFSETS(Audit.NONE, named(DESCRIBE, GROUP), named(DESCRIBE, TOPIC)),
@@ -177,6 +180,8 @@ public enum Operation {
         if (this == PRODUCE) {
             return Optional.of(QuotaKind.PRODUCER_BYTE_RATE);
         }
-        return this == FETCH ? Optional.of(QuotaKind.CONSUMER_BYTE_RATE) : Optional.empty();
+        return this == FETCH || this == SHARE_FETCH
+                ? Optional.of(QuotaKind.CONSUMER_BYTE_RATE)
+                : Optional.empty();
     }
 }

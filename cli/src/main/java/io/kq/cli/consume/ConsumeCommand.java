@@ -9,6 +9,7 @@ import io.kq.cli.shell.Session;
 import io.kq.cli.shell.Shell;
 import io.kq.client.ConsumerConfig.Reset;
 import io.kq.client.group.GroupConfig;
+import io.kq.client.share.ShareConfig;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +42,7 @@ import picocli.CommandLine.Option;
             "  kq consume --topic first_topic --from-beginning",
             "  kq consume first_topic --last 10",
             "  kq consume -t first_topic --group first-application-group",
+            "  kq consume -t jobs --group workers --share",
             "  kq consume -t first_topic --since 10m --until-end -o jsonl",
             "  kq consume -t trucks --property print.key=true --property key.separator=:",
             "  kq consume -t trucks -f '%%t[%%p]@%%o %%k=%%v\\n'"
@@ -55,13 +57,16 @@ public final class ConsumeCommand implements Callable<Integer> {
     @ArgGroup(validate = false, order = 2, heading = "%nConsumer group:%n")
     private Group group = new Group();
 
-    @ArgGroup(validate = false, heading = "%nRange:%n", order = 3)
+    @ArgGroup(validate = false, heading = "%nQueue:%n", order = 3)
+    private ShareOptions share = new ShareOptions();
+
+    @ArgGroup(validate = false, heading = "%nRange:%n", order = 4)
     private StartOptions start = new StartOptions();
 
-    @ArgGroup(validate = false, heading = "%nOutput format:%n", order = 4)
+    @ArgGroup(validate = false, heading = "%nOutput format:%n", order = 5)
     private Printing printing = new Printing();
 
-    @ArgGroup(validate = false, heading = "%nConsumer settings:%n", order = 5)
+    @ArgGroup(validate = false, heading = "%nConsumer settings:%n", order = 6)
     private Reading reading = new Reading();
 
     @Mixin private FormatterOptions formatter = new FormatterOptions();
@@ -104,8 +109,9 @@ public final class ConsumeCommand implements Callable<Integer> {
                 paramLabel = "KEY=VALUE",
                 description = {
                     "print.timestamp, print.partition, print.offset,",
-                    "print.headers, print.key, print.value: true or",
-                    "false; key.separator=X (default: tab),",
+                    "print.delivery, print.headers, print.key,",
+                    "print.value: true or false;",
+                    "key.separator=X (default: tab),",
                     "line.separator=X, null.literal=X,",
                     "key.deserializer=CLASS, value.deserializer=CLASS",
                     "Repeatable."
@@ -173,6 +179,7 @@ public final class ConsumeCommand implements Callable<Integer> {
         }
         start.check();
         Pattern include = pattern();
+        share.check(start, include != null);
         try (Session session =
                 Session.open(
                         shell,
@@ -181,6 +188,10 @@ public final class ConsumeCommand implements Callable<Integer> {
                         OutputFormat.TABLE,
                         OutputFormat.JSON,
                         OutputFormat.JSONL)) {
+            if (share.enabled) {
+                work(session);
+                return ExitCode.OK;
+            }
             ConsumerProperties properties = ConsumerProperties.of(session);
             if (start.fromBeginning) {
                 properties.requireNoOtherStart();
@@ -190,14 +201,22 @@ public final class ConsumeCommand implements Callable<Integer> {
                     group(session, properties)
                             .map(member -> member(session, properties, member, include))
                             .orElseGet(() -> all(session, properties, include));
-            if (printing.decodeKeys || printing.decodeValues) {
-                writer =
-                        new DecodedRecords(
-                                session, writer, printing.decodeKeys, printing.decodeValues);
-            }
-            new ConsumeRun(session, reads, start, writer).run();
+            new ConsumeRun(session, reads, start, decoding(session, writer)).run();
         }
         return ExitCode.OK;
+    }
+
+    private void work(Session session) {
+        ShareConfig config =
+                ConsumerProperties.share(session, group.id, String.valueOf(source.topic));
+        new ShareRun(session, config, start, share.outcome(), decoding(session, writer(session)))
+                .run();
+    }
+
+    private RecordWriter decoding(Session session, RecordWriter writer) {
+        return printing.decodeKeys || printing.decodeValues
+                ? new DecodedRecords(session, writer, printing.decodeKeys, printing.decodeValues)
+                : writer;
     }
 
     /**

@@ -8,7 +8,9 @@ import io.kq.client.ConsumerConfig.Reset;
 import io.kq.client.KqConsumer.Position;
 import io.kq.client.group.GroupConfig;
 import io.kq.client.properties.ClientRole;
+import io.kq.client.share.ShareConfig;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +67,21 @@ public final class ConsumerProperties {
         if (typed == null) {
             return properties.group();
         }
+        return Optional.of(properties.group(checkedGroup(typed)));
+    }
+
+    /** The settings of a member of the share group that the option or {@code group.id} names. */
+    static ShareConfig share(Session session, @Nullable String typed, String topic) {
+        ClientProperties properties = session.properties(ClientRole.SHARE_CONSUMER);
+        warnOfIgnored(session, "key.deserializer", "value.deserializer");
+        String group =
+                typed == null
+                        ? properties.get(GROUP).orElse(ShareOptions.DEFAULT_GROUP)
+                        : new ConsumerProperties(properties).checkedGroup(typed);
+        return properties.share(group, Set.of(topic));
+    }
+
+    private String checkedGroup(String typed) {
         String set = properties.get(GROUP).orElse(typed);
         if (!set.equals(typed)) {
             throw CommandFailure.usage(
@@ -73,7 +90,7 @@ public final class ConsumerProperties {
         if (typed.isEmpty()) {
             throw CommandFailure.usage("--group must not be empty");
         }
-        return Optional.of(properties.group(typed));
+        return typed;
     }
 
     /** Kafka refuses the same. */

@@ -54,6 +54,11 @@ final class DecodedRecords implements RecordWriter {
     }
 
     @Override
+    public void setDeliveryCount(int count) {
+        writer.setDeliveryCount(count);
+    }
+
+    @Override
     @SuppressWarnings(
             "NullAway") // the class file does not say that the record's arrays may be null
     public void write(Terminal terminal, ConsumerRecord record) {

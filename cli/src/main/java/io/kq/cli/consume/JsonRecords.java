@@ -16,6 +16,9 @@ final class JsonRecords implements RecordWriter {
     private final boolean array;
     private boolean first = true;
 
+    /** 0: not of a share group. */
+    private int deliveryCount;
+
     JsonRecords(boolean array) {
         this.array = array;
     }
@@ -25,6 +28,11 @@ final class JsonRecords implements RecordWriter {
         if (array) {
             terminal.print("[");
         }
+    }
+
+    @Override
+    public void setDeliveryCount(int count) {
+        deliveryCount = count;
     }
 
     @Override
@@ -61,12 +69,15 @@ final class JsonRecords implements RecordWriter {
         }
     }
 
-    private static String json(ConsumerRecord record, boolean keyIsJson, boolean valueIsJson) {
+    private String json(ConsumerRecord record, boolean keyIsJson, boolean valueIsJson) {
         JsonText json = new JsonText();
         json.beginObject();
         json.name("topic").value(record.topic());
         json.name("partition").value(record.partition());
         json.name("offset").value(record.offset());
+        if (deliveryCount > 0) {
+            json.name("deliveryCount").value(deliveryCount);
+        }
         json.time("timestamp", record.timestampMillis());
         json.name("timestampType").value(record.logAppendTime() ? "LogAppendTime" : "CreateTime");
         field(json, "key", record.key(), keyIsJson);

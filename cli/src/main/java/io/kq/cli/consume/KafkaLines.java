@@ -28,6 +28,7 @@ final class KafkaLines implements RecordWriter {
                     "print.timestamp",
                     "print.partition",
                     "print.offset",
+                    "print.delivery",
                     "print.headers",
                     "print.key",
                     "print.value",
@@ -42,6 +43,7 @@ final class KafkaLines implements RecordWriter {
     private final boolean timestamp;
     private final boolean partition;
     private final boolean offset;
+    private final boolean delivery;
     private final boolean headers;
     private final boolean key;
     private final boolean value;
@@ -57,6 +59,9 @@ final class KafkaLines implements RecordWriter {
     /** Whether something stands before the next field of the line that is being written. */
     private boolean continued;
 
+    /** 0: not of a share group. */
+    private int deliveryCount;
+
     /**
      * Of properties such as {@code print.key=true}, checked here.
      *
@@ -71,6 +76,7 @@ final class KafkaLines implements RecordWriter {
         timestamp = flag(properties, "print.timestamp", false);
         partition = flag(properties, "print.partition", false);
         offset = flag(properties, "print.offset", false);
+        delivery = flag(properties, "print.delivery", false);
         headers = flag(properties, "print.headers", false);
         key = flag(properties, "print.key", false);
         value = flag(properties, "print.value", true);
@@ -108,6 +114,11 @@ final class KafkaLines implements RecordWriter {
     }
 
     @Override
+    public void setDeliveryCount(int count) {
+        deliveryCount = count;
+    }
+
+    @Override
     public void write(Terminal terminal, ConsumerRecord record) {
         // Converted first, so that a record that fails leaves no partial line.
         byte[] keyBytes;
@@ -135,6 +146,10 @@ final class KafkaLines implements RecordWriter {
         }
         if (offset) {
             field(terminal, ("Offset:" + record.offset()).getBytes(UTF_8));
+        }
+        if (delivery) {
+            String count = deliveryCount > 0 ? Integer.toString(deliveryCount) : "NOT_PRESENT";
+            field(terminal, ("Delivery:" + count).getBytes(UTF_8));
         }
         if (headers) {
             headers(terminal, record.headers(), headerValues);

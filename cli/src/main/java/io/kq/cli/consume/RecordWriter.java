@@ -9,6 +9,9 @@ interface RecordWriter {
     /** Before the first record. */
     default void begin(Terminal terminal) {}
 
+    /** Of the next record, if it comes from a share group. */
+    default void setDeliveryCount(int count) {}
+
     void write(Terminal terminal, ConsumerRecord record);
 
     /** The same for a record whose key or value has been replaced with JSON text. */

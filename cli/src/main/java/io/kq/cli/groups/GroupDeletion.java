@@ -27,6 +27,10 @@ final class GroupDeletion {
     /** Deletes all that can be; the first that cannot is what the command fails with. */
     void groups(GroupSelection selection) {
         List<String> names = selection.names(session);
+        if (selection.share && !selection.all) {
+            // Fails for a group of another type, before anything is deleted.
+            names.forEach(name -> selection.find(session, name));
+        }
         if (names.isEmpty()) {
             session.notice("There are no groups: nothing to delete.");
         }
@@ -48,7 +52,7 @@ final class GroupDeletion {
                 session.notice("error: " + failure.message() + " [" + failure.reason() + "]");
             }
         }
-        print(deleted);
+        print(deleted, selection.share ? "share" : "consumer");
         if (first != null) {
             throw first;
         }
@@ -67,7 +71,7 @@ final class GroupDeletion {
         }
     }
 
-    private void print(List<String> deleted) {
+    private void print(List<String> deleted, String kind) {
         switch (session.format()) {
             case JSON, JSONL -> {
                 JsonText json = new JsonText();
@@ -79,7 +83,9 @@ final class GroupDeletion {
                 if (!deleted.isEmpty()) {
                     session.terminal()
                             .println(
-                                    "Deletion of requested consumer groups ("
+                                    "Deletion of requested "
+                                            + kind
+                                            + " groups ("
                                             + deleted.stream()
                                                     .map(name -> "'" + name + "'")
                                                     .collect(Collectors.joining(", "))
@@ -89,23 +95,18 @@ final class GroupDeletion {
         }
     }
 
-    void offsets(String group, TopicScope scope, boolean allowActive) {
+    void offsets(GroupSelection selection, TopicScope scope, boolean allowActive) {
+        String group = selection.one("--delete-offsets");
         if (!scope.isUsed()) {
             throw CommandFailure.usage("--delete-offsets requires --topic or --all-topics");
         }
         SortedSet<TopicPartition> partitions = new TreeSet<>(scope.resolve(session));
         Set<TopicPartition> deleted;
         try {
-            if (scope.all) {
-                partitions.addAll(
-                        session.await(session.admin().describeGroup(group)).offsets().keySet());
-            }
             deleted =
-                    session.await(
-                            allowActive
-                                    ? session.admin()
-                                            .deleteUnsubscribedGroupOffsets(group, partitions)
-                                    : session.admin().deleteGroupOffsets(group, partitions));
+                    selection.isShare(selection.find(session, group))
+                            ? deleteShareOffsets(group, scope, partitions)
+                            : deleteCommitted(group, scope, partitions, allowActive);
         } catch (RejectedException e) {
             throw switch (e.code()) {
                 case GROUP_NOT_FOUND -> GroupSelection.notFound(session, e, group);
@@ -114,6 +115,38 @@ final class GroupDeletion {
             };
         }
         printOffsets(group, partitions, deleted);
+    }
+
+    /** With {@code --all-topics}, it adds the group's partitions to {@code partitions}. */
+    private Set<TopicPartition> deleteCommitted(
+            String group, TopicScope scope, Set<TopicPartition> partitions, boolean allowActive) {
+        if (scope.all) {
+            partitions.addAll(
+                    session.await(session.admin().describeGroup(group)).offsets().keySet());
+        }
+        return session.await(
+                allowActive
+                        ? session.admin().deleteUnsubscribedGroupOffsets(group, partitions)
+                        : session.admin().deleteGroupOffsets(group, partitions));
+    }
+
+    /** The same for a share group. */
+    private Set<TopicPartition> deleteShareOffsets(
+            String group, TopicScope scope, Set<TopicPartition> partitions) {
+        if (scope.topics.stream().anyMatch(typed -> typed.contains(":"))) {
+            throw CommandFailure.usage(
+                    "--topic cannot name partitions: a share group's offsets are deleted by topic");
+        }
+        Set<TopicPartition> stored = new TreeSet<>(ShareOffsets.of(session, group).partitions());
+        if (scope.all) {
+            partitions.addAll(stored);
+        }
+        stored.retainAll(partitions);
+        Set<String> topics = stored.stream().map(TopicPartition::topic).collect(Collectors.toSet());
+        if (!topics.isEmpty()) {
+            session.await(session.admin().shareGroups().deleteOffsets(group, topics));
+        }
+        return stored;
     }
 
     private void printOffsets(

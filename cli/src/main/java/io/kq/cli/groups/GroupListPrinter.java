@@ -26,10 +26,11 @@ final class GroupListPrinter {
      *     alone
      * @param type whether types are shown
      */
-    static void print(Session session, @Nullable String states, boolean type) {
+    static void print(Session session, @Nullable String states, boolean type, boolean shareOnly) {
         Set<String> wanted = states == null ? Set.of() : states(states);
         List<GroupListing> groups =
                 session.await(session.admin().listGroups()).stream()
+                        .filter(group -> !shareOnly || group.isShare())
                         .filter(
                                 group ->
                                         wanted.isEmpty()

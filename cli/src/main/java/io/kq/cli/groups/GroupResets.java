@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * {@code --reset-offsets} for each selected group. As in Kafka's tool, a group that cannot be reset
@@ -46,12 +46,10 @@ final class GroupResets {
             Map<String, SortedMap<TopicPartition, Long>> wanted = fromFile(file);
             reset(
                     List.copyOf(wanted.keySet()),
-                    group ->
+                    (group, reset) ->
                             ResetPlan.ofFile(session, wanted.getOrDefault(group, new TreeMap<>())));
         } else if (scope.isUsed()) {
-            reset(
-                    selection.names(session),
-                    group -> new OffsetReset(session, group, options).plan(scope, selection.all));
+            reset(selection.names(session), (group, reset) -> reset.plan(scope, selection.all));
         } else {
             throw CommandFailure.usage("--reset-offsets requires --topic or --all-topics");
         }
@@ -101,14 +99,16 @@ final class GroupResets {
     }
 
     private void reset(
-            List<String> groups, Function<String, SortedMap<TopicPartition, Long>> planner) {
+            List<String> groups,
+            BiFunction<String, OffsetReset, SortedMap<TopicPartition, Long>> planner) {
         Map<String, SortedMap<TopicPartition, Long>> done = new LinkedHashMap<>();
         Map<String, CommandFailure> failed = new LinkedHashMap<>();
         for (String group : groups) {
             try {
-                SortedMap<TopicPartition, Long> plan = planner.apply(group);
+                OffsetReset reset = new OffsetReset(session, selection, group, options);
+                SortedMap<TopicPartition, Long> plan = planner.apply(group, reset);
                 if (!plan.isEmpty()) {
-                    new OffsetReset(session, group, options).apply(plan);
+                    reset.apply(plan);
                     done.put(group, plan);
                 }
             } catch (CommandFailure | RejectedException e) {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Option;
 
@@ -26,8 +27,13 @@ final class GroupSelection {
             description = "A group id. Repeatable.")
     List<String> groups = new ArrayList<>();
 
-    @Option(names = "--all-groups", description = "All groups.")
+    @Option(names = "--all-groups", description = "All consumer groups, or all share groups.")
     boolean all;
+
+    @Option(
+            names = "--share",
+            description = "Only share groups; a reset creates one. (kafka-share-groups)")
+    boolean share;
 
     boolean isEmpty() {
         return groups.isEmpty() && !all;
@@ -57,6 +63,7 @@ final class GroupSelection {
     List<String> names(Session session) {
         return all
                 ? session.await(session.admin().listGroups()).stream()
+                        .filter(group -> group.isShare() == share)
                         .map(GroupListing::group)
                         .toList()
                 : groups.stream().distinct().toList();
@@ -73,7 +80,7 @@ final class GroupSelection {
                 asked.add(session.admin().describeGroup(unasked.next()));
             }
             try {
-                described.add(session.await(asked.remove()));
+                described.add(requireType(session.await(asked.remove())));
             } catch (RejectedException e) {
                 if (e.code() != ErrorCode.GROUP_NOT_FOUND) {
                     throw e;
@@ -84,6 +91,34 @@ final class GroupSelection {
             }
         }
         return described;
+    }
+
+    /** The same group, unless {@code --share} was given and it is of another type. */
+    GroupDescription requireType(GroupDescription group) {
+        if (share && !group.listing().isShare()) {
+            throw CommandFailure.of(
+                            ErrorCode.GROUP_NOT_FOUND,
+                            "Group '" + group.listing().group() + "' is not a share group.")
+                    .next("kq groups --list --type");
+        }
+        return group;
+    }
+
+    /** Empty if it does not exist, or the caller may change but not describe it. */
+    Optional<GroupDescription> find(Session session, String name) {
+        try {
+            return Optional.of(requireType(session.await(session.admin().describeGroup(name))));
+        } catch (RejectedException e) {
+            if (e.code() == ErrorCode.GROUP_NOT_FOUND) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Whether the group is a share group, or would be created as one. */
+    boolean isShare(Optional<GroupDescription> group) {
+        return group.map(found -> found.listing().isShare()).orElse(share);
     }
 
     /** A group that was named and does not exist: says which one may have been meant. */

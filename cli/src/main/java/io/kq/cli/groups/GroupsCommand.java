@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -31,13 +32,14 @@ import picocli.CommandLine.Option;
         },
         description = {
             "",
-            "List, describe and delete consumer groups, and reset their offsets.",
-            "(kafka-consumer-groups)",
+            "List, describe and delete consumer groups and share groups, and reset their",
+            "offsets. (kafka-consumer-groups)",
             "",
             "With --describe, --verbose adds epochs and assignments.",
             "",
             "LAG is the number of records after the committed offset; -o wide also shows the",
             "age of the first of them. Stop a group's members before you reset its offsets.",
+            "A share group shows its BACKLOG instead: the records that are not finished.",
             "",
             "Examples:",
             "  kq groups describe first-application-group",
@@ -161,14 +163,13 @@ public final class GroupsCommand implements Callable<Integer> {
 
     private void run(Session session) {
         if (action.list) {
-            GroupListPrinter.print(session, view.state, view.type);
+            GroupListPrinter.print(session, view.state, view.type, selection.share);
         } else if (action.describe) {
             describe(session);
         } else if (action.delete) {
             new GroupDeletion(session).groups(selection);
         } else if (action.deleteOffsets) {
-            new GroupDeletion(session)
-                    .offsets(selection.one("--delete-offsets"), scope, action.allowActive);
+            new GroupDeletion(session).offsets(selection, scope, action.allowActive);
         } else if (!action.removedMembers.isEmpty()) {
             MemberRemoval.run(session, selection.one("--remove-member"), action.removedMembers);
         } else {
@@ -245,12 +246,17 @@ public final class GroupsCommand implements Callable<Integer> {
     }
 
     private void describeOnce(Session session) {
-        GroupPrinter printer = printer(session);
+        GroupPrinter forConsumers = printer(session);
+        GroupPrinter forShares =
+                view.members || view.state != null ? forConsumers : new BacklogPrinter(session);
+        Function<GroupDescription, GroupPrinter> printer =
+                group -> group.listing().isShare() ? forShares : forConsumers;
         List<GroupDescription> groups = selection.describe(session);
         if (session.format().isJson()) {
-            session.printJson("groups", groups, printer::write);
+            session.printJson(
+                    "groups", groups, (json, group) -> printer.apply(group).write(json, group));
         } else {
-            groups.forEach(printer::print);
+            groups.forEach(group -> printer.apply(group).print(group));
         }
     }
 

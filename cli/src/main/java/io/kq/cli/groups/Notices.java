@@ -12,8 +12,9 @@ final class Notices {
     static void beforeDescription(Session session, GroupDescription group) {
         if (group.members().isEmpty()) {
             session.notice("");
+            String kind = group.listing().isShare() ? "Share" : "Consumer";
             session.notice(
-                    "Consumer group '" + group.listing().group() + "' has no active members.");
+                    kind + " group '" + group.listing().group() + "' has no active members.");
         } else if (group.listing().isRebalancing()) {
             session.notice("");
             session.notice(

@@ -22,7 +22,14 @@ final class OffsetReset {
     private final String group;
     private final ResetOptions options;
 
-    OffsetReset(Session session, String group, ResetOptions options) {
+    /** Empty: the reset creates the group. */
+    private final Optional<GroupDescription> known;
+
+    private final boolean share;
+
+    OffsetReset(Session session, GroupSelection selection, String group, ResetOptions options) {
+        this.known = selection.find(session, group);
+        this.share = selection.isShare(known);
         this.session = session;
         this.group = group;
         this.options = options;
@@ -33,7 +40,12 @@ final class OffsetReset {
         Map<TopicPartition, GroupOffset> offsets = new HashMap<>();
         plan.forEach((partition, offset) -> offsets.put(partition, GroupOffset.of(offset)));
         try {
-            session.await(session.admin().setGroupOffsets(group, offsets, !options.execute));
+            session.await(
+                    share
+                            ? session.admin()
+                                    .shareGroups()
+                                    .setOffsets(group, plan, !options.execute)
+                            : session.admin().setGroupOffsets(group, offsets, !options.execute));
         } catch (RejectedException e) {
             throw e.code() == ErrorCode.GROUP_NOT_EMPTY ? GroupSelection.notEmpty(e, group) : e;
         }
@@ -45,8 +57,12 @@ final class OffsetReset {
      * @param mayBeEmpty whether a group without committed offsets is no error
      */
     SortedMap<TopicPartition, Long> plan(TopicScope scope, boolean mayBeEmpty) {
-        Optional<GroupDescription> known = describe();
-        SortedSet<TopicPartition> partitions = partitions(scope, known);
+        Optional<ShareOffsets> starts =
+                known.filter(found -> share).map(found -> ShareOffsets.of(session, group));
+        SortedSet<TopicPartition> partitions = partitions(scope);
+        if (scope.all) {
+            starts.ifPresent(offsets -> partitions.addAll(offsets.partitions()));
+        }
         if (partitions.isEmpty() && mayBeEmpty) {
             session.notice("Group '" + group + "' has no committed offsets.");
             return new TreeMap<>();
@@ -56,25 +72,14 @@ final class OffsetReset {
         }
         return new ResetPlan(
                         session,
-                        known.map(GroupDescription::committed).orElse(Map.of()),
+                        starts.map(ShareOffsets::known)
+                                .or(() -> known.map(GroupDescription::committed))
+                                .orElse(Map.of()),
                         partitions)
                 .make(options);
     }
 
-    /** A group may be made by its first offsets. */
-    private Optional<GroupDescription> describe() {
-        try {
-            return Optional.of(session.await(session.admin().describeGroup(group)));
-        } catch (RejectedException e) {
-            if (e.code() == ErrorCode.GROUP_NOT_FOUND) {
-                return Optional.empty();
-            }
-            throw e;
-        }
-    }
-
-    private SortedSet<TopicPartition> partitions(
-            TopicScope scope, Optional<GroupDescription> known) {
+    private SortedSet<TopicPartition> partitions(TopicScope scope) {
         SortedSet<TopicPartition> partitions = new TreeSet<>(scope.resolve(session));
         if (scope.all) {
             GroupDescription there =

@@ -6,8 +6,10 @@ import io.kq.client.KqAdmin;
 import io.kq.client.KqConsumer;
 import io.kq.client.KqGroupConsumer;
 import io.kq.client.KqProducer;
+import io.kq.client.KqShareConsumer;
 import io.kq.client.ProducerConfig;
 import io.kq.client.group.GroupConfig;
+import io.kq.client.share.ShareConfig;
 
 /** Opens clients: the one way from a command to a cluster. Tests hand in their own. */
 public interface Clients {
@@ -19,6 +21,10 @@ public interface Clients {
     KqConsumer consumer(ClientConfig config, ConsumerConfig consumer);
 
     KqGroupConsumer member(ClientConfig config, ConsumerConfig consumer, GroupConfig group);
+
+    default KqShareConsumer shareConsumer(ClientConfig config, ShareConfig share) {
+        return KqShareConsumer.open(config, share);
+    }
 
     /** Clients of real clusters. */
     static Clients real() {

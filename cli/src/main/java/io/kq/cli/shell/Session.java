@@ -7,9 +7,11 @@ import io.kq.client.KqAdmin;
 import io.kq.client.KqConsumer;
 import io.kq.client.KqGroupConsumer;
 import io.kq.client.KqProducer;
+import io.kq.client.KqShareConsumer;
 import io.kq.client.ProducerConfig;
 import io.kq.client.group.GroupConfig;
 import io.kq.client.properties.ClientRole;
+import io.kq.client.share.ShareConfig;
 import io.kq.protocol.RejectedException;
 import java.util.Arrays;
 import java.util.Collection;
@@ -272,6 +274,11 @@ public final class Session implements AutoCloseable {
     /** A new member of a consumer group; the caller closes it. */
     public KqGroupConsumer member(ConsumerConfig config, GroupConfig group) {
         return shell.clients().member(settings.client(), config, group);
+    }
+
+    /** A new member of a share group; the caller closes it. */
+    public KqShareConsumer shareConsumer(ShareConfig config) {
+        return shell.clients().shareConsumer(settings.client(), config);
     }
 
     /**

@@ -5,6 +5,7 @@ import io.kq.cli.shell.Session;
 import io.kq.client.KqAdmin;
 import io.kq.client.admin.GroupDescription;
 import io.kq.client.admin.GroupListing;
+import io.kq.client.admin.ShareGroupDescription;
 import io.kq.client.admin.TopicDescription;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
@@ -51,12 +52,15 @@ final class Sampler {
         List<GroupListing> listed = told(admin.listGroups()).orElse(List.of());
         List<GroupDescription> groups = describe(listed);
         Map<TopicPartition, Long> ends = ends(groups);
+        Map<String, OptionalLong> backlogs = backlogs(groups);
         Map<String, Sample.Group> lags = new HashMap<>();
         for (GroupDescription group : groups) {
             lags.put(
                     group.listing().group(),
                     new Sample.Group(
-                            group.listing().state(), group.members().size(), lag(group, ends)));
+                            group.listing().state(),
+                            group.members().size(),
+                            backlogs.getOrDefault(group.listing().group(), lag(group, ends))));
         }
         Clock clock = session.terminal().clock();
         return new Sample(
@@ -95,6 +99,28 @@ final class Sampler {
         Map<TopicPartition, Long> ends = new HashMap<>();
         asked.forEach(some -> told(some).ifPresent(ends::putAll));
         return ends;
+    }
+
+    /** A share group's backlog takes the place of its lag. */
+    private Map<String, OptionalLong> backlogs(List<GroupDescription> groups) {
+        Map<String, CompletableFuture<ShareGroupDescription>> asked = new HashMap<>();
+        for (GroupDescription group : groups) {
+            if (group.listing().isShare()) {
+                String name = group.listing().group();
+                asked.put(name, admin.shareGroups().describe(name));
+            }
+        }
+        Map<String, OptionalLong> backlogs = new HashMap<>();
+        asked.forEach(
+                (name, answer) ->
+                        backlogs.put(
+                                name,
+                                told(answer).stream()
+                                        .flatMap(group -> group.partitions().stream())
+                                        .mapToLong(ShareGroupDescription.Partition::backlog)
+                                        .filter(backlog -> backlog >= 0)
+                                        .reduce(Long::sum)));
+        return backlogs;
     }
 
     private static OptionalLong lag(GroupDescription group, Map<TopicPartition, Long> ends) {

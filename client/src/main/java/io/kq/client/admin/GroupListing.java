@@ -3,7 +3,7 @@ package io.kq.client.admin;
 /**
  * A consumer group in a list.
  *
- * @param type "consumer", or "classic" for a group that uses Kafka's classic protocol
+ * @param type "consumer", "classic" for a group that uses Kafka's classic protocol, or "share"
  * @param state as Kafka names it: Empty, Reconciling, Stable, and for a classic group
  *     PreparingRebalance and CompletingRebalance
  * @param coordinatorId the node that coordinates it
@@ -27,6 +27,11 @@ public record GroupListing(
     /** Whether the group uses Kafka's classic protocol. */
     public boolean isClassic() {
         return type.equals("classic");
+    }
+
+    /** Whether it is a share group, which has no committed offsets. */
+    public boolean isShare() {
+        return type.equals("share");
     }
 
     /** Whether its members are waiting for a new assignment, or giving up partitions. */

@@ -4,5 +4,6 @@ package io.kq.client.properties;
 public enum ClientRole {
     ADMIN,
     PRODUCER,
-    CONSUMER
+    CONSUMER,
+    SHARE_CONSUMER
 }

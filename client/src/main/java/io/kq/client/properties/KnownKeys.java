@@ -110,6 +110,11 @@ public final class KnownKeys {
                     json.key.type json.value.type enable.partition.eof fetch.wait.max.ms
                     """);
 
+    private static final Set<String> SHARE_CONSUMER =
+            words(
+                    "group.id max.poll.interval.ms max.poll.records key.deserializer"
+                            + " value.deserializer");
+
     /** librdkafka's names, as in the files that hosted services offer for download. */
     private static final Map<String, String> ALIASES =
             Map.of(
@@ -148,14 +153,16 @@ public final class KnownKeys {
                 || CONNECTION_IGNORED.contains(key)
                 || IGNORED_PREFIXES.stream().anyMatch(key::startsWith)
                 || (role == ClientRole.PRODUCER && PRODUCER_IGNORED.contains(key))
-                || (role == ClientRole.CONSUMER && CONSUMER_IGNORED.contains(key));
+                || (role == ClientRole.CONSUMER && CONSUMER_IGNORED.contains(key))
+                || (role == ClientRole.SHARE_CONSUMER && belongsTo(ClientRole.CONSUMER, key));
     }
 
     /** Whether kq's client of this kind uses it. */
     public static boolean takesEffect(ClientRole role, String key) {
         return CONNECTION.contains(key)
                 || (role == ClientRole.PRODUCER && PRODUCER.contains(key))
-                || (role == ClientRole.CONSUMER && CONSUMER.contains(key));
+                || (role == ClientRole.CONSUMER && CONSUMER.contains(key))
+                || (role == ClientRole.SHARE_CONSUMER && SHARE_CONSUMER.contains(key));
     }
 
     /** Whether it is about encryption. */

@@ -114,6 +114,12 @@ public final class PropertyValues {
         return text(key).map(text -> number(key, text, Quantity::bytes, min, max, expected));
     }
 
+    /** A whole number. */
+    public Optional<Integer> count(String key, int min, int max) {
+        String expected = "a number from " + min + " to " + max;
+        return text(key).map(text -> (int) number(key, text, Long::parseLong, min, max, expected));
+    }
+
     /** A number of milliseconds, or a duration with a unit. */
     public Optional<Duration> duration(String key, long minMillis, long maxMillis) {
         String expected = "a number of milliseconds from " + minMillis + " to " + maxMillis;

@@ -27,7 +27,7 @@ record PlainCommand(String input, String arguments) {
     private static final Pattern CLUSTER_VERB =
             Pattern.compile(
                     "acls|cluster|configs|(consumer-)?groups|leaders|node|offsets|reassign|topics"
-                            + "|(console-)?producer?|consume");
+                            + "|(console-)?producer?|consume|dead-letters");
 
     /** A relative path would be resolved against the JVM's directory, not the shell's. */
     private static final Pattern NAMES_FILE =

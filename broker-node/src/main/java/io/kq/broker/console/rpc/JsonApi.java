@@ -51,6 +51,7 @@ public final class JsonApi {
         routes.addAll(new RecordRoutes(clock).all());
         routes.addAll(GroupRoutes.all());
         routes.addAll(LagRoutes.all());
+        routes.addAll(ShareRoutes.all());
         routes.addAll(SchemaRoutes.all());
         routes.addAll(SecurityRoutes.all());
         routes.addAll(TransactionRoutes.all());

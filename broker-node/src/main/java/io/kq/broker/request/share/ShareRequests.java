@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -157,6 +158,11 @@ public final class ShareRequests implements AutoCloseable {
     /** How long the group's records are locked. */
     public Duration lockDuration(String groupId) {
         return Duration.ofMillis(host.group(groupId).config().lockDurationMillis());
+    }
+
+    /** The group's dead-letter topic, if it has one. */
+    public Optional<String> deadLetterTopic(String groupId) {
+        return host.group(groupId).config().deadLetters().map(letters -> letters.topic());
     }
 
     /**

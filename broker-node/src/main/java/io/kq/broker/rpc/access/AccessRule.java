@@ -38,7 +38,9 @@ record AccessRule<Q>(Operation operation, Check check, Function<Q, List<Resource
     /** The gates audit a call with its request's text, and charge whole frames to the quota. */
     @Override
     public boolean accountsFor(Operation performed) {
-        return performed == operation && check != Check.CALL_WITH_SECRETS;
+        boolean sameQuota =
+                performed.quota().isPresent() && performed.quota().equals(operation.quota());
+        return (performed == operation || sameQuota) && check != Check.CALL_WITH_SECRETS;
     }
 
     /** A resource that the caller may not describe is reported as missing. */

@@ -67,6 +67,8 @@ import io.kq.v1.RemoveMembersRequest;
 import io.kq.v1.ReplicaServiceGrpc;
 import io.kq.v1.SchemaServiceGrpc;
 import io.kq.v1.SendTransactionOffsetsRequest;
+import io.kq.v1.ShareGroupServiceGrpc;
+import io.kq.v1.ShareOffset;
 import io.kq.v1.TopicPartition;
 import io.kq.v1.TopicServiceGrpc;
 import io.kq.v1.TrafficServiceGrpc;
@@ -96,6 +98,7 @@ final class AccessTable {
         partitions();
         cluster();
         groups();
+        shareGroups();
         transactions();
         security();
         schemas();
@@ -212,6 +215,41 @@ final class AccessTable {
                         groupAnd(
                                 request.getGroup(),
                                 topics(request.getPartitionsList(), TopicPartition::getTopic)));
+    }
+
+    private static void shareGroups() {
+        items(ShareGroupServiceGrpc.getJoinMethod(), GROUP_MEMBERSHIP);
+        row(
+                ShareGroupServiceGrpc.getReceiveMethod(),
+                Operation.SHARE_FETCH,
+                Check.CALL,
+                request -> groupAnd(request.getGroup(), request.getTopicsList()));
+        row(
+                ShareGroupServiceGrpc.getAcknowledgeMethod(),
+                GROUP_MEMBERSHIP,
+                Check.CALL,
+                request -> groupAnd(request.getGroup(), List.of(request.getTopic())));
+        group(
+                ShareGroupServiceGrpc.getLeaveMethod(),
+                Operation.LEAVE_SHARE_GROUP,
+                request -> request.getGroup());
+        group(
+                ShareGroupServiceGrpc.getGetShareGroupMethod(),
+                DESCRIBE_GROUPS,
+                request -> request.getGroup());
+        row(
+                ShareGroupServiceGrpc.getAlterShareOffsetsMethod(),
+                Operation.RESET_SHARE_OFFSETS,
+                Check.CALL,
+                request ->
+                        groupAnd(
+                                request.getGroup(),
+                                topics(request.getOffsetsList(), ShareOffset::getTopic)));
+        row(
+                ShareGroupServiceGrpc.getDeleteShareOffsetsMethod(),
+                DELETE_OFFSETS,
+                Check.CALL,
+                request -> groupAnd(request.getGroup(), request.getTopicsList()));
     }
 
     private static void transactions() {
@@ -348,6 +386,10 @@ final class AccessTable {
 
     private static <T> Stream<Resource> topics(Collection<T> items, Function<T, String> name) {
         return items.stream().map(name).map(Resource::topic);
+    }
+
+    private static List<Resource> groupAnd(String group, List<String> topics) {
+        return groupAnd(group, topics.stream().map(Resource::topic));
     }
 
     /** Each topic once: a request may name many of its partitions. */

@@ -159,7 +159,7 @@ public final class GroupCodec {
         };
     }
 
-    static GetGroupResponse toProto(DescribedGroup group) {
+    public static GetGroupResponse toProto(DescribedGroup group) {
         return GetGroupResponse.newBuilder()
                 .setSummary(toProto(group.listing()))
                 .setGroupEpoch(group.epoch())

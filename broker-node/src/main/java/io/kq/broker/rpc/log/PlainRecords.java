@@ -1,7 +1,5 @@
 package io.kq.broker.rpc.log;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
@@ -9,13 +7,13 @@ import io.kq.protocol.record.BatchRecord;
 import io.kq.protocol.record.CompressionCodec;
 import io.kq.protocol.record.RecordBatchBuilder;
 import io.kq.protocol.record.RecordBatchHeader;
+import io.kq.protocol.rpc.RecordMessages;
 import io.kq.v1.Header;
 import io.kq.v1.Record;
 import io.kq.v1.Records;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Records in plain form, packed on their way in and unpacked on their way out. */
 final class PlainRecords {
@@ -98,35 +96,9 @@ final class PlainRecords {
     static Records unpacked(List<BatchRecord> records) {
         Records.Builder all = Records.newBuilder();
         for (int i = 0; i < records.size(); i++) {
-            all.addRecords(unpacked(records.get(i)));
+            all.addRecords(RecordMessages.toProto(records.get(i)));
         }
         return all.build();
-    }
-
-    private static Record unpacked(BatchRecord record) {
-        Record.Builder plain = Record.newBuilder().setOffset(record.offset());
-        if (record.timestampMillis() != -1) {
-            plain.setTimestampMs(record.timestampMillis());
-        }
-        if (record.key() != null) {
-            plain.setKey(wrapped(record.key()));
-        }
-        if (record.value() != null) {
-            plain.setValue(wrapped(record.value()));
-        }
-        for (int i = 0; i < record.headers().size(); i++) {
-            BatchRecord.Header header = record.headers().get(i);
-            Header.Builder plainHeader = Header.newBuilder().setKey(header.key());
-            if (header.value() != null) {
-                plainHeader.setValue(wrapped(header.value()));
-            }
-            plain.addHeaders(plainHeader);
-        }
-        return plain.build();
-    }
-
-    private static ByteString wrapped(byte @Nullable [] bytes) {
-        return bytes == null ? ByteString.EMPTY : UnsafeByteOperations.unsafeWrap(bytes);
     }
 
     private static RejectedException invalid(String what) {

@@ -63,7 +63,7 @@ public final class GroupMapping {
         return partitions;
     }
 
-    static GroupListing listing(GroupSummary summary) {
+    public static GroupListing listing(GroupSummary summary) {
         return new GroupListing(
                 summary.getGroup(),
                 summary.getType(),
@@ -106,7 +106,7 @@ public final class GroupMapping {
                 offsets);
     }
 
-    private static GroupDescription.Member member(GroupMember proto) {
+    public static GroupDescription.Member member(GroupMember proto) {
         return new GroupDescription.Member(
                 proto.getMemberId(),
                 proto.getInstanceId(),

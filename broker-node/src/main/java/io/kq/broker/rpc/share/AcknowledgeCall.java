@@ -1,0 +1,86 @@
+package io.kq.broker.rpc.share;
+
+import io.kq.broker.partition.core.share.AcknowledgeType;
+import io.kq.broker.partition.core.share.Acknowledgement;
+import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.group.NamedPartition;
+import io.kq.broker.rpc.forward.Forwarder;
+import io.kq.metadata.image.PartitionImage;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.v1.AcknowledgeRequest;
+import io.kq.v1.AcknowledgeResponse;
+import io.kq.v1.ShareGroupServiceGrpc;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** One Acknowledge call, here or at the partition's leader. */
+final class AcknowledgeCall {
+
+    private static final Duration FORWARD_TIMEOUT = Duration.ofSeconds(30);
+
+    private AcknowledgeCall() {}
+
+    static CompletableFuture<AcknowledgeResponse> start(
+            ShareServices node, RequestContext context, AcknowledgeRequest request) {
+        node.shares().authorize(context, request.getGroup(), request.getMemberId());
+        List<Acknowledgement> ranges =
+                request.getAcknowledgementsList().stream()
+                        .map(AcknowledgeCall::fromProto)
+                        .sorted(Comparator.comparingLong(Acknowledgement::firstOffset))
+                        .toList();
+        Acknowledgement.requireOrdered(ranges);
+        TopicIdPartition id =
+                node.groups()
+                        .partitions()
+                        .resolve(new NamedPartition(request.getTopic(), request.getPartition()));
+        PartitionImage partition = node.image().partition(id).orElse(null);
+        if (partition != null
+                && partition.leader() != node.nodeId()
+                && QueueRoutes.isReachable(node, partition)
+                && !context.isForwarded()) {
+            return new Forwarder(node.nodeId(), node.channels())
+                    .send(
+                            partition.leader(),
+                            ShareGroupServiceGrpc.getAcknowledgeMethod(),
+                            request,
+                            context.timeLeft(FORWARD_TIMEOUT),
+                            context)
+                    .orElseThrow(() -> PeerLeader.unknownAddress(partition.leader()));
+        }
+        return node.shares()
+                .acknowledge(context, request.getGroup(), request.getMemberId(), Map.of(id, ranges))
+                .thenApply(
+                        errors -> {
+                            RejectedException error = errors.get(id);
+                            if (error != null) {
+                                throw error;
+                            }
+                            return AcknowledgeResponse.getDefaultInstance();
+                        });
+    }
+
+    private static Acknowledgement fromProto(io.kq.v1.Acknowledgement proto) {
+        AcknowledgeType type =
+                switch (proto.getType()) {
+                    case ACKNOWLEDGE_TYPE_ACCEPT -> AcknowledgeType.ACCEPT;
+                    case ACKNOWLEDGE_TYPE_RELEASE -> AcknowledgeType.RELEASE;
+                    case ACKNOWLEDGE_TYPE_REJECT -> AcknowledgeType.REJECT;
+                    case ACKNOWLEDGE_TYPE_RENEW -> AcknowledgeType.RENEW;
+                    case ACKNOWLEDGE_TYPE_UNSPECIFIED, UNRECOGNIZED ->
+                            throw new RejectedException(
+                                    ErrorCode.INVALID_ARGUMENT,
+                                    "The acknowledgement of offset "
+                                            + proto.getOffset()
+                                            + " has type "
+                                            + proto.getTypeValue()
+                                            + "; it must be ACCEPT, RELEASE, REJECT or RENEW.");
+                };
+        long last = proto.hasLastOffset() ? proto.getLastOffset() : proto.getOffset();
+        return new Acknowledgement(proto.getOffset(), last, type);
+    }
+}

@@ -1,0 +1,184 @@
+package io.kq.cli.deadletters;
+
+import io.kq.cli.failure.CommandFailure;
+import io.kq.cli.failure.ExitCode;
+import io.kq.cli.shell.Explanation;
+import io.kq.cli.shell.GlobalOptions;
+import io.kq.cli.shell.JsonText;
+import io.kq.cli.shell.OutputFormat;
+import io.kq.cli.shell.Session;
+import io.kq.cli.shell.Shell;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.share.DeadLetterQueue;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code kq dead-letters}: the records that a share group gave up. */
+@Command(
+        customSynopsis = {
+            "kq dead-letters --list --group G [--all] [OPTIONS]",
+            "   or: kq dead-letters --redrive --group G [--skip-failed] [OPTIONS]"
+        },
+        description = {
+            "",
+            "Show a share group's dead letters, or send them back to their source.",
+            "",
+            "A redrive produces each record again, with its key, value and headers, so every",
+            "consumer of the source topic sees it. The consumer group G.redrive remembers",
+            "what was sent back.",
+            "",
+            "Examples:",
+            "  kq dead-letters list workers",
+            "  kq dead-letters list workers --all -o jsonl",
+            "  kq dead-letters redrive workers --max-messages 10"
+        })
+public final class DeadLettersCommand implements Callable<Integer> {
+
+    /** Between two looks for Ctrl-C. */
+    private static final int STEP_COUNT = 500;
+
+    private final Shell shell;
+
+    @ArgGroup(validate = false, heading = "%nOptions:%n", order = 1)
+    private Options options = new Options();
+
+    @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)
+    private GlobalOptions global = new GlobalOptions();
+
+    /** The command's own options. */
+    static final class Options {
+        @Option(names = "--list", description = "Show the dead letters that were not sent back.")
+        boolean list;
+
+        @Option(names = "--redrive", description = "Send them back.")
+        boolean redrive;
+
+        @Option(
+                names = {"-g", "--group"},
+                paramLabel = "G",
+                description = "The share group.")
+        @Nullable String group;
+
+        @Option(names = "--all", description = "With --list: also those that were sent back.")
+        boolean all;
+
+        @Option(names = "--max-messages", paramLabel = "N", description = "At most this many.")
+        long countMax = Long.MAX_VALUE;
+
+        @Option(
+                names = "--skip-failed",
+                description = "With --redrive: pass over those that can never be sent back.")
+        boolean skipFailed;
+    }
+
+    public DeadLettersCommand(Shell shell) {
+        this.shell = shell;
+    }
+
+    @Override
+    public Integer call() {
+        String group = checkedGroup();
+        try (Session session =
+                Session.open(
+                        shell, global, OutputFormat.TABLE, OutputFormat.JSON, OutputFormat.JSONL)) {
+            try {
+                DeadLetterQueue queue = open(session, group);
+                if (options.list) {
+                    DeadLetterPrinter.print(session, queue, options.all, options.countMax);
+                } else {
+                    redrive(session, queue, group);
+                }
+            } catch (RejectedException e) {
+                throw Explanation.of(e);
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    private String checkedGroup() {
+        if (options.list == options.redrive) {
+            throw CommandFailure.usage("exactly one of --list and --redrive is required")
+                    .next("kq dead-letters --help");
+        }
+        if (options.all && !options.list) {
+            throw CommandFailure.usage("--all requires --list");
+        }
+        if (options.skipFailed && !options.redrive) {
+            throw CommandFailure.usage("--skip-failed requires --redrive");
+        }
+        if (options.countMax < 1) {
+            throw CommandFailure.usage("--max-messages must be at least 1");
+        }
+        String group = options.group;
+        if (group == null || group.isEmpty()) {
+            throw CommandFailure.usage("--group is required").next("kq groups --list --share");
+        }
+        return group;
+    }
+
+    private static DeadLetterQueue open(Session session, String group) {
+        try {
+            return session.admin().shareGroups().deadLetters(group);
+        } catch (RejectedException e) {
+            if (e.code() == ErrorCode.GROUP_NOT_FOUND) {
+                throw CommandFailure.from(e).next("kq groups --list --share");
+            } else if (e.code() == ErrorCode.FAILED_PRECONDITION) {
+                throw CommandFailure.from(e)
+                        .next(
+                                "kq configs --alter --entity-type groups --entity-name G"
+                                    + " --add-config errors.deadletterqueue.topic.name=dlq.NAME");
+            }
+            throw e;
+        }
+    }
+
+    private void redrive(Session session, DeadLetterQueue queue, String group) {
+        var interrupts = session.terminal().interrupts();
+        // Ending in the middle of a step would forget what it has sent.
+        interrupts.onInterrupt(interrupts::awaitCommandEnd);
+        Map<Integer, Long> ends = queue.ends();
+        long sent = 0;
+        long skipped = 0;
+        Optional<RejectedException> failure = Optional.empty();
+        boolean more = true;
+        while (more && failure.isEmpty() && !interrupts.requested()) {
+            long count = Math.min(STEP_COUNT, options.countMax - sent - skipped);
+            DeadLetterQueue.Redrive step = queue.redrive(ends, count, options.skipFailed);
+            step.skipped().forEach(why -> session.warn(why.getMessage()));
+            sent += step.sentCount();
+            skipped += step.skippedCount();
+            failure = step.failure();
+            more = step.sentCount() + step.skippedCount() == STEP_COUNT;
+        }
+        printOutcome(session, queue, group, sent, skipped);
+        if (failure.isPresent()) {
+            throw DeadLetterQueue.isSkippable(failure.get())
+                    ? CommandFailure.from(failure.get())
+                            .next("add --skip-failed to pass over such dead letters")
+                    : Explanation.of(failure.get());
+        }
+    }
+
+    private static void printOutcome(
+            Session session, DeadLetterQueue queue, String group, long sent, long skipped) {
+        if (session.format().isJson()) {
+            JsonText json = new JsonText().beginObject();
+            json.name("group").value(group).name("deadLetterTopic").value(queue.topic());
+            json.name("sent").value(sent).name("skipped").value(skipped);
+            session.terminal().println(json.endObject().toString());
+            return;
+        }
+        session.terminal()
+                .println(
+                        "Sent back "
+                                + sent
+                                + (sent == 1 ? " dead letter" : " dead letters")
+                                + (skipped > 0 ? ", and skipped " + skipped + "." : "."));
+    }
+}

@@ -1,0 +1,13 @@
+package io.kq.client.share;
+
+/** What a member says about a record that it holds. */
+public enum AcknowledgeType {
+    /** Processed: it is never delivered again. */
+    ACCEPT,
+    /** Failed: it is delivered again after the group's backoff, up to the delivery limit. */
+    RELEASE,
+    /** It cannot be processed: it goes to the group's dead-letter topic, if there is one. */
+    REJECT,
+    /** Still in progress: its lock starts again. */
+    RENEW
+}

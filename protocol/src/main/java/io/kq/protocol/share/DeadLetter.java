@@ -1,0 +1,32 @@
+package io.kq.protocol.share;
+
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicPartition;
+import io.kq.protocol.record.BatchRecord;
+import java.util.Optional;
+
+/**
+ * A record that a share group gave up.
+ *
+ * @param partition of the dead-letter topic
+ * @param offset in that partition
+ * @param timestampMillis of the dead letter
+ * @param cause the broker's words for why it was given up
+ * @param redriven whether a redrive has sent it back or skipped it
+ * @param original the key, value and headers, from the dead letter's copy or from the source
+ * @param problem why there is no original
+ */
+public record DeadLetter(
+        int partition,
+        long offset,
+        long timestampMillis,
+        Source source,
+        int deliveryCount,
+        String cause,
+        boolean redriven,
+        Optional<BatchRecord> original,
+        Optional<RejectedException> problem) {
+
+    /** Where the record was. */
+    public record Source(TopicPartition partition, long offset) {}
+}
