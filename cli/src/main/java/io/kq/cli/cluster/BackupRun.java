@@ -3,12 +3,14 @@ package io.kq.cli.cluster;
 import io.kq.cli.shell.Session;
 import io.kq.client.admin.GroupDescription;
 import io.kq.client.admin.GroupListing;
+import io.kq.client.admin.ShareGroupDescription;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.backup.ClusterBackup;
 import io.kq.protocol.backup.ClusterBackup.Group;
 import io.kq.protocol.backup.ClusterBackup.Offset;
+import io.kq.protocol.backup.ClusterBackup.ShareOffset;
 import io.kq.protocol.schema.RegistryRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,7 +33,11 @@ final class BackupRun {
         Map<String, UUID> ids = new HashMap<>();
         metadata.topics().forEach(topic -> ids.put(topic.name(), topic.id()));
         List<Group> groups = new ArrayList<>();
-        List<GroupListing> listed = session.await(session.admin().listGroups());
+        List<GroupListing> all = session.await(session.admin().listGroups());
+        all.stream()
+                .filter(GroupListing::isShare)
+                .forEach(group -> addShareGroup(session, group.group(), ids, groups));
+        List<GroupListing> listed = all.stream().filter(group -> !group.isShare()).toList();
         for (int from = 0; from < listed.size(); from += GROUPS_AT_ONCE) {
             List<CompletableFuture<GroupDescription>> asked =
                     listed.subList(from, Math.min(listed.size(), from + GROUPS_AT_ONCE)).stream()
@@ -64,6 +70,33 @@ final class BackupRun {
                 throw gone;
             }
         }
+    }
+
+    /** Fails if a leader does not respond: without an offset the queue could skip its backlog. */
+    private static void addShareGroup(
+            Session session, String id, Map<String, UUID> ids, List<Group> groups) {
+        ShareGroupDescription group;
+        try {
+            group = session.await(session.admin().shareGroups().describe(id));
+        } catch (RejectedException gone) {
+            if (gone.code() == ErrorCode.GROUP_NOT_FOUND) {
+                return;
+            }
+            throw gone;
+        }
+        Map<TopicIdPartition, ShareOffset> offsets = new HashMap<>();
+        for (ShareGroupDescription.Partition partition : group.partitions()) {
+            if (partition.error().isPresent()) {
+                throw partition.error().get();
+            }
+            UUID topicId = ids.get(partition.id().topic());
+            if (topicId != null) {
+                offsets.put(
+                        new TopicIdPartition(topicId, partition.id().partition()),
+                        new ShareOffset(partition.startOffset(), ShareOffset.NEW_EPOCH));
+            }
+        }
+        groups.add(Group.share(id, offsets));
     }
 
     private static Map<TopicIdPartition, Offset> offsets(

@@ -20,6 +20,8 @@ import io.kq.client.share.AcknowledgeType;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
+import io.kq.protocol.backup.BackupFile;
+import io.kq.protocol.backup.ClusterBackup.ShareOffset;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.system.harness.Cluster;
 import io.kq.system.harness.Ran;
@@ -29,6 +31,7 @@ import io.kq.v1.Acknowledgement;
 import io.kq.v1.JoinShareGroupRequest;
 import io.kq.v1.ReceiveRequest;
 import io.kq.v1.ShareGroupServiceGrpc;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -111,6 +114,28 @@ class QueueClientsIT {
         }
         assertThat(queue.total(Partition::backlog)).isZero();
         assertThat(queue.describe().members()).isEmpty();
+    }
+
+    @Test
+    void aBackupHasTheStartOffsetOfAQueue() throws IOException {
+        Queue queue = queue("saved", 1);
+        queue.produce(3);
+        try (KqShareConsumer consumer = queue.consumer()) {
+            take(consumer, 3).forEach(Delivery::accept);
+            consumer.commit();
+        }
+        Path file = directory.resolve("queues.backup");
+
+        assertThat(kq("cluster backup " + file)).contains("share group");
+
+        assertThat(BackupFile.read(file).groups())
+                .filteredOn(group -> group.id().equals("saved"))
+                .singleElement()
+                .satisfies(
+                        group ->
+                                assertThat(group.shareOffsets().orElseThrow().values())
+                                        .containsExactly(
+                                                new ShareOffset(3, ShareOffset.NEW_EPOCH)));
     }
 
     @Test
