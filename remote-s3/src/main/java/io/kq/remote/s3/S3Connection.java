@@ -1,5 +1,11 @@
 package io.kq.remote.s3;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.Locale;
+import java.util.HashMap;
+import java.util.Map;
+import software.amazon.awssdk.core.useragent.BusinessMetricFeatureId;
 import io.kq.log.remote.BucketAccess;
 import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.ObjectStoreException.Kind;
@@ -55,7 +61,7 @@ final class S3Connection implements AutoCloseable {
             String source = current.credentials().resolveCredentials().providerName().orElse("");
             // The SDK skips a source that fails, so a pod can end up with its host's role.
             if (!credentialSource.getAndSet(source).equals(source)) {
-                LOG.info("Found credentials for remote storage source={}", source);
+                LOG.info("Found credentials for remote storage source={}", readable(source));
             }
         } catch (SdkException | IllegalStateException e) {
             throw new ObjectStoreException(
@@ -66,6 +72,18 @@ final class S3Connection implements AutoCloseable {
                     e);
         }
         return current.client();
+    }
+
+    /** The SDK names a source by the codes of its User-Agent header, such as "g". */
+    static String readable(String codes) {
+        Map<String, String> names = new HashMap<>();
+        for (BusinessMetricFeatureId id : BusinessMetricFeatureId.values()) {
+            names.put(id.value(), id.name().toLowerCase(Locale.ROOT).replace("credentials_", ""));
+        }
+        names.put(BusinessMetricFeatureId.CREDENTIALS_CODE.value(), "settings");
+        return Stream.of(codes.split(",", -1))
+                .map(code -> names.getOrDefault(code, code))
+                .collect(Collectors.joining(","));
     }
 
     private synchronized Opened open() throws ObjectStoreException {

@@ -44,6 +44,11 @@ class S3ObjectStoreTest implements ObjectStoreContract {
     }
 
     @Test
+    void namesTheSourceOfCredentialsInWords() {
+        assertThat(S3Connection.readable("e,g,other")).isEqualTo("settings,env_vars,other");
+    }
+
+    @Test
     void staysBelowItsPrefix() throws IOException {
         server.objects.put("some/prefix2/a", new byte[1]);
         server.objects.put("some/prefix/", new byte[0]);
