@@ -333,6 +333,25 @@ tests:
           - labels: ALERTS{alertname="KqMoveStalled", alertstate="firing", job="kq", severity="warning"}
             value: 1
 
+  - name: remote storage fails, and an object is damaged
+    interval: 1m
+    input_series:
+      - series: kq_health_findings{job="kq", instance="a", finding="remote_storage_failing", level="warning"}
+        values: '1x10'
+      - series: kq_health_findings{job="kq", instance="b", finding="remote_object_damaged", level="critical"}
+        values: '0x3 1x6'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 4m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 6m
+        exp_samples:
+          - labels: ALERTS{alertname="KqRemoteStorageFailing", alertstate="firing", job="kq", instance="a", severity="warning"}
+            value: 1
+          - labels: ALERTS{alertname="KqRemoteObjectDamaged", alertstate="firing", job="kq", instance="b", severity="critical"}
+            value: 1
+
   - name: the offset store fills up
     interval: 1m
     input_series:

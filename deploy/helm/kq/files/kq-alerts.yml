@@ -124,6 +124,26 @@ groups:
           runbook: "Run kq inspect --verify on the data directory, and check the disk."
           command: "kq doctor"
 
+      - alert: KqRemoteStorageFailing
+        expr: max by (job, instance) (kq_health_findings{finding=~"remote_storage_failing|remote_storage_blocked"}) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} cannot use its remote storage: records stay on its disk"
+          runbook: "kq doctor names the cause, and how long the disk will last."
+          command: "kq doctor"
+
+      - alert: KqRemoteObjectDamaged
+        expr: max by (job, instance) (kq_health_findings{finding=~"remote_object_damaged"}) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Consumers of {{ $labels.instance }} cannot read {{ $value }} missing or damaged parts of remote storage"
+          runbook: "kq doctor names the partitions. Restore the objects from the bucket's versions or a backup."
+          command: "kq doctor"
+
       - alert: KqMoveStalled
         expr: max by (job) (kq_health_findings{finding="move_stalled"}) > 0
         for: 5m

@@ -9,6 +9,7 @@ import { count, perSecond, plural, short } from "../format.js";
 import { History } from "../history.js";
 import { ROWS, paged } from "../table.js";
 import { action, header, refusal } from "../ui.js";
+import { tierSection } from "./topic-tiers.js";
 import { trouble } from "./topics.js";
 
 /** With more brokers, a row lists its replicas in one cell. */
@@ -58,7 +59,8 @@ export default function topic(app, name) {
   const own = path("topics", name);
   const paging = { page: 0 };
   const offsets = (position) => `${own}/offsets?position=${position}&firstPartition=${paging.page * ROWS}&partitionCount=${ROWS}`;
-  const calls = () => [own, offsets("earliest"), offsets("latest"), `${own}/configs`, `history/${own}`];
+  const tiers = () => `${own}/tiers?firstPartition=${paging.page * ROWS}&partitionCount=${ROWS}`;
+  const calls = () => [own, offsets("earliest"), offsets("latest"), `${own}/configs`, `history/${own}`, tiers()];
   const history = new History();
   const configSorting = { by: "Name" };
   let all = false;
@@ -156,6 +158,7 @@ export default function topic(app, name) {
           h("p", { class: "lead" }, plural(partitions.length, "partition"), " ", trouble(summary(partitions))),
           map(partitions),
           legend(partitions),
+          tierSection(app.body(tiers())?.partitions ?? []),
           h("section", { class: "card" },
             h("h2", {}, "Records produced"),
             h("p", { class: "figures" }, h("span", {}, h("b", {}, perSecond(History.last(values))), " now")),

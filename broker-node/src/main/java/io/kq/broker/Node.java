@@ -123,7 +123,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         stop.add(Stage.LEAVE, "membership", leaving::leave);
         stop.add(Stage.STORE, "broker epoch", () -> proof.record(lifecycle.brokerEpoch()));
 
-        NodeServices.Served served = services.serve(storage, partitions, lifecycle, stop);
+        NodeServices.Served served = services.serve(storage, partitions, lifecycle, tiered, stop);
         stop.await(knowledge.follow(config, channels, environment, stop));
         services.watch(served, storage, partitions, health, stop);
         awaitActive(lifecycle.start(), config, metadata, stop);

@@ -101,6 +101,7 @@ record NodeServices(
             NodeStorage storage,
             PartitionRegistry partitions,
             BrokerLifecycle lifecycle,
+            NodeTiering tiering,
             StopSequence stop) {
         MetadataSource metadata = knowledge.source();
         QuorumDescriber describer =
@@ -123,7 +124,7 @@ record NodeServices(
         LogOperations logOperations = logOperations(partitions, transactions, lifecycle, stop);
         ShareRequests shares =
                 NodeShares.start(this, partitions, logOperations, admin, groups, stop);
-        LocalHealth health = localHealth(storage, partitions, lifecycle, balancer, shares);
+        LocalHealth health = localHealth(storage, partitions, lifecycle, balancer, shares, tiering);
         LogService logs = logService(logOperations);
 
         NodeAccess access = access(logs, stop);
@@ -141,7 +142,7 @@ record NodeServices(
                                 trafficService(logs),
                                 new PartitionService(metadata, admin),
                                 NodeBalancer.service(balancer, admin),
-                                replicaService(admin, logOperations),
+                                replicaService(admin, logOperations, health),
                                 new AclService(security),
                                 new QuotaService(security),
                                 new UserService(security),
@@ -232,14 +233,16 @@ record NodeServices(
                         stop);
     }
 
-    private ReplicaService replicaService(AdminOperations admin, LogOperations logs) {
+    private ReplicaService replicaService(
+            AdminOperations admin, LogOperations logs, LocalHealth health) {
         int nodeId = config.nodeId();
         return new ReplicaService(
                 nodeId,
                 knowledge.source(),
                 admin.cluster(),
                 logs.producers(),
-                new Forwarder(nodeId, channels));
+                new Forwarder(nodeId, channels),
+                health.tiered());
     }
 
     private LocalHealth localHealth(
@@ -247,7 +250,8 @@ record NodeServices(
             PartitionRegistry partitions,
             BrokerLifecycle lifecycle,
             Balancer balancer,
-            ShareRequests shares) {
+            ShareRequests shares,
+            NodeTiering tiering) {
         return new LocalHealth(
                 config.nodeId(),
                 knowledge.source(),
@@ -260,7 +264,8 @@ record NodeServices(
                 born.stores(),
                 balancer::stalledMoves,
                 config.access().listeners().needingUsers(),
-                shares::reports);
+                shares::reports,
+                tiering.state(partitions));
     }
 
     private ClusterService clusterService(
@@ -368,7 +373,8 @@ record NodeServices(
                         served.health()::assess,
                         born.stores(),
                         served.health().outOfTouch(),
-                        served.requests().shares()::reports);
+                        served.requests().shares()::reports,
+                        served.health().tiered());
         NodeMetrics metrics =
                 new NodeMetrics(
                         sources,

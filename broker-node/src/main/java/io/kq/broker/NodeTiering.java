@@ -6,10 +6,13 @@ import io.kq.broker.config.RemoteKeys;
 import io.kq.broker.config.Settings;
 import io.kq.broker.config.TieringKeys;
 import io.kq.broker.config.TopicDefaultKeys;
+import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.request.admin.ImageWaits;
 import io.kq.broker.rpc.node.GrpcTierPeers;
+import io.kq.broker.tiering.TieredStorage;
 import io.kq.broker.tiering.Tiering;
 import io.kq.broker.tiering.TieringConfig;
+import io.kq.log.PartitionLog;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.decision.TierConfigs;
 import io.kq.protocol.config.TopicConfig;
@@ -48,6 +51,22 @@ record NodeTiering(Optional<NodeRemoteStorage> remote, Tiering tiering) {
                         settings.get(TieringKeys.UPLOAD_THREADS));
         stop.add(Stage.SERVICES, "tiering", tiering);
         return new NodeTiering(remote, tiering);
+    }
+
+    /** Empty without {@code remote.storage.url}. */
+    Optional<TieredStorage> state(PartitionRegistry partitions) {
+        return remote.map(
+                opened ->
+                        new TieredStorage(
+                                opened.store(),
+                                opened.reads(),
+                                tiering::status,
+                                tiering::storeProblem,
+                                id ->
+                                        partitions
+                                                .logOf(id)
+                                                .map(PartitionLog::logStartOffset)
+                                                .orElse(-1L)));
     }
 
     /** What this node checks topic configs against while it is the controller. */

@@ -20,6 +20,7 @@ import io.kq.client.admin.ReassignmentDescription;
 import io.kq.client.admin.ReplicaDescription;
 import io.kq.client.admin.SchemaRegistry;
 import io.kq.client.admin.ShareGroups;
+import io.kq.client.admin.TierDescription;
 import io.kq.client.admin.TopicCreated;
 import io.kq.client.admin.TopicDescription;
 import io.kq.client.admin.TopicPage;
@@ -435,6 +436,11 @@ final class AdminClient implements KqAdmin {
     public CompletableFuture<List<ReplicaDescription>> listReplicas(
             int brokerId, Collection<String> topics) {
         return replicas.replicas(brokerId, topics);
+    }
+
+    @Override
+    public CompletableFuture<List<TierDescription>> describeTiers(String topic) {
+        return replicas.tiers(topic);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.kq.broker.request.AccessRecord;
 import io.kq.broker.request.LogTraffic;
 import io.kq.broker.rpc.server.CallCounts;
 import io.kq.broker.share.ShareReport;
+import io.kq.broker.tiering.TieredStorage;
 import io.kq.log.disk.DirectoryReport;
 import io.kq.metadata.Coordination;
 import io.kq.metadata.MetadataQuorum;
@@ -39,6 +40,7 @@ import java.util.function.Supplier;
  * @param outOfTouch whether no controller has answered for a session timeout, so that other nodes
  *     may lead this one's partitions by now
  * @param shares the share partitions that are loaded here
+ * @param tiered empty on a node without remote storage
  */
 public record MeterSources(
         int nodeId,
@@ -60,7 +62,8 @@ public record MeterSources(
         Supplier<Assessment> health,
         Stores stores,
         BooleanSupplier outOfTouch,
-        Supplier<List<ShareReport>> shares) {
+        Supplier<List<ShareReport>> shares,
+        Optional<TieredStorage> tiered) {
 
     /** Whether this node is the active controller. */
     boolean isController() {

@@ -26,6 +26,7 @@ public final class NodeMetrics {
     private final QuorumMetrics quorum;
     private final HealthMetrics health;
     private final StoreMetrics stores;
+    private final Optional<RemoteMetrics> remote;
 
     /** With kq's own names only. */
     public NodeMetrics(MeterSources sources, int labelsMax) {
@@ -62,6 +63,9 @@ public final class NodeMetrics {
                         labelsMax);
         health = new HealthMetrics(registry, sources.health());
         stores = new StoreMetrics(registry, sources.stores());
+        remote =
+                sources.tiered()
+                        .map(tiered -> new RemoteMetrics(scraped, tiered, omitted, labelsMax));
         groups = new GroupMetrics(registry, scraped, sources, omitted, labelsMax);
         shares = new ShareMetrics(scraped, sources, omitted, labelsMax);
         new TransactionMetrics(sources).register(registry);
@@ -100,6 +104,7 @@ public final class NodeMetrics {
         shares.refresh();
         health.refresh();
         stores.refresh();
+        remote.ifPresent(RemoteMetrics::refresh);
         return registry.scrape();
     }
 

@@ -27,6 +27,7 @@ public final class HealthModel {
         facts.reports().values().forEach(report -> findings.addAll(NodeFindings.of(report)));
         findings.addAll(partitions.findings());
         findings.addAll(MoveFindings.of(facts));
+        findings.addAll(RemoteFindings.of(facts));
         findings.addAll(DeadLetterFailure.findings(facts.reports().values()));
         findings.addAll(StoreFindings.of(facts.reports().values()));
 

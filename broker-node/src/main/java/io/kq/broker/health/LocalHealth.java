@@ -5,6 +5,7 @@ import io.kq.broker.census.PartitionCensus;
 import io.kq.broker.census.TopicPartitionImage;
 import io.kq.broker.partition.ReplicaCondition;
 import io.kq.broker.share.ShareReport;
+import io.kq.broker.tiering.TieredStorage;
 import io.kq.log.disk.DirectoryReport;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.MetadataSource;
@@ -28,6 +29,7 @@ import java.util.function.Supplier;
  * @param replicas the condition of a replica that is assigned to this node
  * @param brokenCodecs the result of {@link CodecProbe}
  * @param passwordListeners those of this node that accept nothing but passwords
+ * @param tiered empty on a node without remote storage
  */
 public record LocalHealth(
         int nodeId,
@@ -41,7 +43,8 @@ public record LocalHealth(
         Stores stores,
         Supplier<List<StalledMove>> stalledMoves,
         List<String> passwordListeners,
-        Supplier<List<ShareReport>> shares) {
+        Supplier<List<ShareReport>> shares,
+        Optional<TieredStorage> tiered) {
 
     /** Bounds the size of a report. */
     private static final int HALTED_MAX = 10_000;
@@ -72,7 +75,9 @@ public record LocalHealth(
                                         .map(MetadataQuorum::unreachableNodes)
                                         .orElse(Map.of()))),
                 stores.read(),
-                DeadLetterFailure.of(shares.get()));
+                DeadLetterFailure.of(shares.get()),
+                tiered.map(storage -> RemoteReport.of(storage, metadata.image(), directories.get()))
+                        .orElse(RemoteReport.NONE));
     }
 
     /** The health model applied to this node's report alone. */

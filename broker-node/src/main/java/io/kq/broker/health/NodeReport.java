@@ -22,7 +22,8 @@ public record NodeReport(
         List<Directory> directories,
         Optional<Details> details,
         Map<Store, Usage> stores,
-        List<DeadLetterFailure> deadLetterFailures) {
+        List<DeadLetterFailure> deadLetterFailures,
+        RemoteReport remote) {
 
     public NodeReport {
         directories = List.copyOf(directories);
@@ -37,6 +38,16 @@ public record NodeReport(
             Optional<Details> details,
             Map<Store, Usage> stores) {
         this(nodeId, directories, details, stores, List.of());
+    }
+
+    /** Of a node without remote storage. */
+    public NodeReport(
+            int nodeId,
+            List<Directory> directories,
+            Optional<Details> details,
+            Map<Store, Usage> stores,
+            List<DeadLetterFailure> deadLetterFailures) {
+        this(nodeId, directories, details, stores, deadLetterFailures, RemoteReport.NONE);
     }
 
     /** A report without stores. */

@@ -124,11 +124,13 @@ final class SampleNode implements HostedPartitions, Coordination {
                                 stores,
                                 List::of,
                                 List.of(),
-                                List::of)
+                                List::of,
+                                Optional.empty())
                         ::assess,
                 stores,
                 () -> outOfTouch,
-                SampleNode::shares);
+                SampleNode::shares,
+                Optional.of(SampleTiers.one(clock)));
     }
 
     private static List<ShareReport> shares() {

@@ -37,7 +37,8 @@ class LocalHealthTest {
                         new Stores(),
                         List::of,
                         List.of(),
-                        List::of);
+                        List::of,
+                        Optional.empty());
 
         assertThat(health.report().details())
                 .hasValue(

@@ -134,6 +134,20 @@ final class SampleCluster {
         return this;
     }
 
+    SampleCluster remote(int node, RemoteReport remote) {
+        edits.put(
+                node,
+                report ->
+                        new NodeReport(
+                                report.nodeId(),
+                                report.directories(),
+                                report.details(),
+                                report.stores(),
+                                report.deadLetterFailures(),
+                                remote));
+        return this;
+    }
+
     SampleCluster directory(int node, DiskHealth state, int quarantined, boolean indexMissing) {
         Directory directory = new Directory("/data", state, "I/O error", quarantined, indexMissing);
         edits.put(node, report -> new NodeReport(node, List.of(directory), report.details()));

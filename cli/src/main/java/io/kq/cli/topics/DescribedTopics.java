@@ -26,12 +26,12 @@ final class DescribedTopics {
                 topics.filter(filter::accepts).map(t -> filtered(t, filter, minIsr));
         switch (session.format()) {
             case JSON, JSONL ->
-                    TopicJson.print(
+                    TopicJson.describe(
                             session,
                             shown.filter(t -> !filter.ofPartitions() || !t.partitions().isEmpty()));
             case NAME -> shown.forEach(topic -> terminal.println(topic.name()));
-            case TABLE -> shown.forEach(topic -> print(terminal, topic, filter, false));
-            case WIDE -> shown.forEach(topic -> print(terminal, topic, filter, true));
+            case TABLE -> shown.forEach(topic -> print(session, topic, filter, false));
+            case WIDE -> shown.forEach(topic -> print(session, topic, filter, true));
         }
     }
 
@@ -42,12 +42,18 @@ final class DescribedTopics {
     }
 
     private static void print(
-            Terminal terminal, TopicDescription topic, DescribeFilter filter, boolean wide) {
+            Session session, TopicDescription topic, DescribeFilter filter, boolean wide) {
+        Terminal terminal = session.terminal();
         if (!filter.ofPartitions()) {
             terminal.println(topicLine(topic, wide));
         }
         if (!filter.withOverrides) {
-            topic.partitions().forEach(p -> terminal.println(partitionLine(topic, p, wide)));
+            TopicTiers tiers = TopicTiers.of(session, topic);
+            for (PartitionDescription partition : topic.partitions()) {
+                terminal.println(
+                        partitionLine(topic, partition, wide)
+                                + tiers.fields(partition.index(), wide));
+            }
         }
     }
 

@@ -22,7 +22,19 @@ final class TopicJson {
         session.printJson("topics", topics, TopicJson::write);
     }
 
+    /** The same with their tiers. */
+    static void describe(Session session, Stream<TopicDescription> topics) {
+        session.printJson(
+                "topics",
+                topics,
+                (json, topic) -> write(json, topic, TopicTiers.of(session, topic)));
+    }
+
     static void write(JsonText json, TopicDescription topic) {
+        write(json, topic, TopicTiers.NONE);
+    }
+
+    private static void write(JsonText json, TopicDescription topic, TopicTiers tiers) {
         json.beginObject();
         json.name("name").value(topic.name());
         json.name("topicId").value(topic.topicId().toString());
@@ -31,11 +43,11 @@ final class TopicJson {
         json.name("internal").value(topic.internal());
         json.time("createdAt", topic.createdAtMillis());
         json.name("configs").strings(topic.configs());
-        json.name("partitions").array(topic.partitions(), p -> write(json, p));
+        json.name("partitions").array(topic.partitions(), p -> write(json, p, tiers));
         json.endObject();
     }
 
-    private static void write(JsonText json, PartitionDescription partition) {
+    private static void write(JsonText json, PartitionDescription partition, TopicTiers tiers) {
         json.beginObject();
         json.name("partition").value(partition.index());
         json.name("leader").value(partition.leader());
@@ -47,6 +59,7 @@ final class TopicJson {
         json.name("offline").numbers(partition.offline());
         json.name("adding").numbers(partition.adding());
         json.name("removing").numbers(partition.removing());
+        tiers.write(json, partition.index());
         json.endObject();
     }
 }

@@ -2,15 +2,21 @@ package io.kq.client.rpc;
 
 import io.kq.client.admin.ProducerDescription;
 import io.kq.client.admin.ReplicaDescription;
+import io.kq.client.admin.TierDescription;
 import io.kq.protocol.TopicPartition;
+import io.kq.v1.DescribeTiersRequest;
 import io.kq.v1.ListProducersRequest;
 import io.kq.v1.ListProducersResponse;
 import io.kq.v1.ListReplicasRequest;
 import io.kq.v1.ListReplicasResponse;
+import io.kq.v1.LocalTier;
 import io.kq.v1.PartitionProducer;
+import io.kq.v1.PartitionTier;
 import io.kq.v1.ReplicaServiceGrpc;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
@@ -65,6 +71,43 @@ public final class ReplicaCalls {
                                 request.toBuilder().setPageToken(token).build()),
                 ListProducersResponse::getNextPageToken,
                 page -> page.getProducersList().stream().map(one -> producer(partition, one)));
+    }
+
+    /** See {@code KqAdmin.describeTiers}. */
+    public CompletableFuture<List<TierDescription>> tiers(String topic) {
+        return Pages.all(
+                token ->
+                        calls.call(
+                                ReplicaServiceGrpc.getDescribeTiersMethod(),
+                                DescribeTiersRequest.newBuilder()
+                                        .setTopic(topic)
+                                        .setFirstPartition(
+                                                token.isEmpty() ? 0 : Integer.parseInt(token))
+                                        .setPartitionCount(Pages.SIZE)
+                                        .build()),
+                page ->
+                        page.getNextPartition() == 0
+                                ? ""
+                                : Integer.toString(page.getNextPartition()),
+                page -> page.getPartitionsList().stream().map(one -> tier(topic, one)));
+    }
+
+    private static TierDescription tier(String topic, PartitionTier one) {
+        return new TierDescription(
+                new TopicPartition(topic, one.getPartition()),
+                one.getRemoteEndOffset(),
+                one.getRemoteBytes(),
+                one.hasLocal() ? Optional.of(local(one.getLocal())) : Optional.empty());
+    }
+
+    private static TierDescription.Local local(LocalTier local) {
+        return new TierDescription.Local(
+                local.getStartOffset(),
+                local.getSizeBytes(),
+                local.getLagRecords(),
+                local.getLagBytes(),
+                Duration.ofMillis(local.getLagMs()),
+                Optional.of(local.getUploadError()).filter(error -> !error.isEmpty()));
     }
 
     private static ProducerDescription producer(TopicPartition partition, PartitionProducer one) {

@@ -27,7 +27,7 @@ public final class MeteredObjectStore implements ObjectStore {
     public record Outage(Duration duration, String cause) {}
 
     /** The totals of one kind of request. */
-    public record Totals(long count, long errorCount, long bytes, long nanos) {}
+    public record Totals(long count, long errorCount, long bytes) {}
 
     private record Failure(long sinceNanos, long lastNanos, String cause) {}
 
@@ -38,7 +38,6 @@ public final class MeteredObjectStore implements ObjectStore {
         final LongAdder count = new LongAdder();
         final LongAdder errorCount = new LongAdder();
         final LongAdder bytes = new LongAdder();
-        final LongAdder nanos = new LongAdder();
 
         /** Null if the latest request succeeded. Written under this object's lock. */
         volatile @Nullable Failure failure;
@@ -141,7 +140,6 @@ public final class MeteredObjectStore implements ObjectStore {
         } finally {
             pending.remove(started);
             meter.count.increment();
-            meter.nanos.add(clock.nanoTime() - started.startNanos);
         }
     }
 
@@ -207,8 +205,7 @@ public final class MeteredObjectStore implements ObjectStore {
 
     public Totals totals(Request request) {
         Meter meter = meter(request);
-        return new Totals(
-                meter.count.sum(), meter.errorCount.sum(), meter.bytes.sum(), meter.nanos.sum());
+        return new Totals(meter.count.sum(), meter.errorCount.sum(), meter.bytes.sum());
     }
 
     private Meter meter(Request request) {

@@ -38,7 +38,7 @@ class MeteredObjectStoreTest implements ObjectStoreContract {
         store.get("a");
 
         assertThat(store.outage()).contains(new Outage(Duration.ofMinutes(1), "the store is down"));
-        assertThat(store.totals(Request.PUT)).isEqualTo(new MeteredObjectStore.Totals(3, 2, 3, 0));
+        assertThat(store.totals(Request.PUT)).isEqualTo(new MeteredObjectStore.Totals(3, 2, 3));
 
         memory.faults(MemoryObjectStore.Faults.NONE);
         store.put("b", text("b"));

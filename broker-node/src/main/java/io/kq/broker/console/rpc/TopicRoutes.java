@@ -12,9 +12,11 @@ import io.kq.v1.CreatePartitionsRequest;
 import io.kq.v1.CreateTopicRequest;
 import io.kq.v1.DeleteTopicRequest;
 import io.kq.v1.DescribeConfigsRequest;
+import io.kq.v1.DescribeTiersRequest;
 import io.kq.v1.GetTopicRequest;
 import io.kq.v1.GetTopicResponse;
 import io.kq.v1.ListTopicsRequest;
+import io.kq.v1.ReplicaServiceGrpc;
 import io.kq.v1.Topic;
 import io.kq.v1.TopicPartition;
 import io.kq.v1.TopicServiceGrpc;
@@ -84,7 +86,8 @@ final class TopicRoutes {
                                                                 AlterConfigsRequest.newBuilder())
                                                         .setResource(resource(call))
                                                         .build()))),
-                get("topics/*/offsets", TopicRoutes::offsets));
+                get("topics/*/offsets", TopicRoutes::offsets),
+                get("topics/*/tiers", TopicRoutes::tiers));
     }
 
     private static String name(ApiCall call) {
@@ -106,6 +109,21 @@ final class TopicRoutes {
 
     static Topic topic(ApiCall call, OwnNode node) {
         return response(call, node).getTopic();
+    }
+
+    private static Reply tiers(ApiCall call, OwnNode node) {
+        return new Reply(
+                node.ask(
+                        ReplicaServiceGrpc.getDescribeTiersMethod(),
+                        DescribeTiersRequest.newBuilder()
+                                .setTopic(name(call))
+                                .setFirstPartition(intParameter(call, "firstPartition"))
+                                .setPartitionCount(intParameter(call, "partitionCount"))
+                                .build()));
+    }
+
+    private static int intParameter(ApiCall call, String name) {
+        return (int) Math.min(Integer.MAX_VALUE, call.number(name).orElse(0));
     }
 
     private static Reply offsets(ApiCall call, OwnNode node) {

@@ -52,6 +52,7 @@ import io.kq.v1.CreatePartitionsRequest;
 import io.kq.v1.CreateTopicRequest;
 import io.kq.v1.DeleteGroupRequest;
 import io.kq.v1.DeleteTopicRequest;
+import io.kq.v1.DescribeTiersRequest;
 import io.kq.v1.DescribeTransactionRequest;
 import io.kq.v1.GetGroupRequest;
 import io.kq.v1.GetTopicRequest;
@@ -122,6 +123,10 @@ final class AccessTable {
                 ReplicaServiceGrpc.getListProducersMethod(),
                 DESCRIBE_PRODUCERS,
                 ListProducersRequest::getTopic);
+        topic(
+                ReplicaServiceGrpc.getDescribeTiersMethod(),
+                DESCRIBE_TOPICS,
+                DescribeTiersRequest::getTopic);
         cluster(ReplicaServiceGrpc.getListReplicasMethod(), DESCRIBE_CLUSTER);
 
         cluster(LogServiceGrpc.getWriteAbortMarkerMethod(), ALTER_CLUSTER);

@@ -11,16 +11,20 @@ import io.kq.broker.request.log.Producers;
 import io.kq.broker.rpc.Answers;
 import io.kq.broker.rpc.access.Access;
 import io.kq.broker.rpc.forward.Forwarder;
+import io.kq.broker.tiering.TieredStorage;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.v1.DescribeTiersRequest;
+import io.kq.v1.DescribeTiersResponse;
 import io.kq.v1.ListProducersRequest;
 import io.kq.v1.ListProducersResponse;
 import io.kq.v1.ListReplicasRequest;
 import io.kq.v1.ListReplicasResponse;
 import io.kq.v1.ReplicaServiceGrpc;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -36,13 +40,16 @@ public final class ReplicaService extends ReplicaServiceGrpc.ReplicaServiceImplB
     private final ClusterAdmin cluster;
     private final Producers producers;
     private final Forwarder forwarder;
+    private final Optional<TieredStorage> tiered;
 
     public ReplicaService(
             int nodeId,
             MetadataSource metadata,
             ClusterAdmin cluster,
             Producers producers,
-            Forwarder forwarder) {
+            Forwarder forwarder,
+            Optional<TieredStorage> tiered) {
+        this.tiered = tiered;
         this.nodeId = nodeId;
         this.metadata = metadata;
         this.cluster = cluster;
@@ -60,6 +67,39 @@ public final class ReplicaService extends ReplicaServiceGrpc.ReplicaServiceImplB
     public void listProducers(
             ListProducersRequest request, StreamObserver<ListProducersResponse> observer) {
         Answers.unary(observer, () -> producers(Access.current().context(), request), page -> page);
+    }
+
+    @Override
+    public void describeTiers(
+            DescribeTiersRequest request, StreamObserver<DescribeTiersResponse> observer) {
+        Answers.unary(observer, () -> tiers(Access.current().context(), request), page -> page);
+    }
+
+    /** A leader that does not respond leaves out only its own part. */
+    private CompletableFuture<DescribeTiersResponse> tiers(
+            RequestContext context, DescribeTiersRequest request) {
+        TierPages page = TierPages.of(request, metadata.image());
+        Duration timeout = context.timeLeft(FORWARD_TIMEOUT).dividedBy(2);
+        var method = ReplicaServiceGrpc.getDescribeTiersMethod();
+        List<CompletableFuture<DescribeTiersResponse>> others =
+                page.leaders().stream()
+                        .filter(leader -> leader != nodeId && !context.isForwarded())
+                        .flatMap(
+                                leader ->
+                                        forwarder
+                                                .send(leader, method, request, timeout, context)
+                                                .stream())
+                        .map(
+                                call ->
+                                        call.exceptionally(
+                                                e -> DescribeTiersResponse.getDefaultInstance()))
+                        .toList();
+        return CompletableFuture.allOf(others.toArray(CompletableFuture[]::new))
+                .thenApply(
+                        done ->
+                                page.response(
+                                        page.own(tiered),
+                                        others.stream().map(CompletableFuture::join).toList()));
     }
 
     private CompletableFuture<ListReplicasResponse> replicas(

@@ -71,6 +71,7 @@ final class NodeReportCodec {
                     .setReason(failure.reason());
         }
         return proto.setControllerId(details.controllerId())
+                .setRemoteStorage(RemoteReportCodec.toProto(report.remote()))
                 .putAllBrokenCodecs(details.brokenCodecs())
                 .setOpeningLogCount(details.openingLogCount())
                 .build();
@@ -120,7 +121,8 @@ final class NodeReportCodec {
                                                 one.getGroupId(),
                                                 one.getRecordCount(),
                                                 one.getReason()))
-                        .toList());
+                        .toList(),
+                RemoteReportCodec.fromProto(proto.getRemoteStorage()));
     }
 
     private static Map<Integer, Unreachable> unreachable(DescribeNodeResponse proto) {

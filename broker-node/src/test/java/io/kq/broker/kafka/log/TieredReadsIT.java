@@ -5,10 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.broker.kafka.testing.KafkaCluster;
+import io.kq.v1.DescribeTiersRequest;
 import io.kq.v1.FetchData;
 import io.kq.v1.FetchOnceRequest;
 import io.kq.v1.FetchSubscription;
 import io.kq.v1.LogServiceGrpc;
+import io.kq.v1.PartitionTier;
+import io.kq.v1.ReplicaServiceGrpc;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -139,6 +142,19 @@ class TieredReadsIT {
 
         assertThat(offsets)
                 .isEqualTo(IntStream.range(0, TRANSACTIONS).mapToObj(i -> 2L * i).toList());
+    }
+
+    @Test
+    void describeShowsBothTiers() {
+        PartitionTier tier =
+                ReplicaServiceGrpc.newBlockingStub(cluster.channel(0))
+                        .describeTiers(
+                                DescribeTiersRequest.newBuilder().setTopic("history").build())
+                        .getPartitions(0);
+
+        assertThat(tier.getRemoteEndOffset()).isEqualTo(END);
+        assertThat(tier.getRemoteBytes()).isGreaterThan(3000L * TRANSACTIONS);
+        assertThat(tier.getLocal().getStartOffset()).isBetween(END - 4, END);
     }
 
     @Test
