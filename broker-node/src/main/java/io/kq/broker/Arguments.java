@@ -9,15 +9,18 @@ import java.util.Optional;
 /**
  * What {@link BrokerMain} was called with.
  *
- * @param backup the file that is to be made or used; only in those modes
+ * @param backup the file that is to be made or used; only in those modes, and empty for a restore
+ *     from the object store
  * @param execute not only say what would be done
+ * @param allowLoss restore although objects are missing or damaged
  */
 record Arguments(
         Mode mode,
         Optional<Path> config,
         List<String> overrides,
         Optional<Path> backup,
-        boolean execute) {
+        boolean execute,
+        boolean allowLoss) {
 
     static final String USAGE =
             """
@@ -30,6 +33,9 @@ record Arguments(
               --backup FILE          back up this stopped voter's metadata
               --restore FILE         restore this stopped node from a cluster backup;
                                      a dry run unless --execute is given
+              --restore --from-bucket
+                                     the same from remote.storage.url alone
+              --allow-loss           restore although objects are missing or damaged
               --version              print the version
               --help                 print this help
             """;
@@ -83,16 +89,26 @@ record Arguments(
         List<String> overrides = new ArrayList<>();
         Optional<Path> backup = Optional.empty();
         boolean execute = false;
+        boolean fromBucket = false;
+        boolean allowLoss = false;
         for (int i = 0; i < arguments.length; i++) {
             switch (arguments[i]) {
                 case "--config" -> config = Optional.of(Path.of(value(arguments, ++i)));
                 case "--override" -> overrides.add(value(arguments, ++i));
                 case "--check-config" -> mode = Mode.CHECK_CONFIG;
                 case "--show-config" -> mode = Mode.SHOW_CONFIG;
-                case "--backup", "--restore" -> {
-                    mode = arguments[i].equals("--backup") ? Mode.BACKUP : Mode.RESTORE;
+                case "--backup" -> {
+                    mode = Mode.BACKUP;
                     backup = Optional.of(Path.of(value(arguments, ++i)));
                 }
+                case "--restore" -> {
+                    mode = Mode.RESTORE;
+                    if (i + 1 < arguments.length && !arguments[i + 1].startsWith("--")) {
+                        backup = Optional.of(Path.of(arguments[++i]));
+                    }
+                }
+                case "--from-bucket" -> fromBucket = true;
+                case "--allow-loss" -> allowLoss = true;
                 case "--execute" -> execute = true;
                 case "--version" -> mode = Mode.VERSION;
                 case "--help", "-h" -> mode = Mode.HELP;
@@ -103,7 +119,19 @@ record Arguments(
                                 "see --help; settings are given as --override KEY=VALUE");
             }
         }
-        return new Arguments(mode, config, overrides, backup, execute);
+        if (mode == Mode.RESTORE && backup.isPresent() == fromBucket) {
+            throw StartRefusedException.config(
+                    "INVALID_ARGUMENT",
+                    "restore needs either a backup file or --from-bucket",
+                    "see kq server restore --help");
+        }
+        if (mode != Mode.RESTORE && mode != Mode.HELP && (fromBucket || allowLoss)) {
+            throw StartRefusedException.config(
+                    "INVALID_ARGUMENT",
+                    "--from-bucket and --allow-loss are options of restore",
+                    "see kq server restore --help");
+        }
+        return new Arguments(mode, config, overrides, backup, execute, allowLoss);
     }
 
     private static String value(String[] arguments, int i) {

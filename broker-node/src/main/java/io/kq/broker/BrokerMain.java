@@ -6,6 +6,7 @@ import io.kq.broker.config.Host;
 import io.kq.broker.config.KernelKeys;
 import io.kq.broker.config.NativeCheck;
 import io.kq.broker.config.NodeKeys;
+import io.kq.broker.config.RemoteKeys;
 import io.kq.broker.config.Settings;
 import io.kq.broker.config.Settings.Origin;
 import io.kq.broker.config.SettingsFile;
@@ -15,9 +16,12 @@ import io.kq.broker.logging.Logging;
 import io.kq.broker.logging.LoggingConfig;
 import io.kq.broker.logging.LoggingConfig.Format;
 import io.kq.broker.paging.MemoryAdvice;
-import io.kq.broker.restore.ClusterRestore;
 import io.kq.broker.restore.DiskBackupFile;
+import io.kq.broker.restore.RestoreCommand;
 import io.kq.broker.restore.StoppedNode;
+import io.kq.log.remote.ObjectStore;
+import io.kq.log.remote.ObjectStores;
+import io.kq.runtime.Terminals;
 import io.kq.runtime.Threads;
 import io.kq.runtime.io.DiskFull;
 import io.kq.runtime.io.FileProblem;
@@ -37,6 +41,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -151,7 +156,7 @@ public final class BrokerMain {
     /** What is done while the node does not run. */
     private static void onDisks(
             Arguments arguments, NodeConfig config, Host host, PrintStream out, PrintStream err) {
-        Path file = arguments.backup().orElseThrow();
+
         StoppedNode node =
                 new StoppedNode(
                         config.nodeId(),
@@ -160,7 +165,7 @@ public final class BrokerMain {
                         NodeAddresses.raft(config, config.listeners().metadata(), host),
                         config.settings().get(NodeKeys.COORDINATION_SHARDS));
         NodeEnvironment environment = NodeEnvironment.ofProcess(host);
-        long now = environment.clock().epochMillis();
+
         try (DirectoryHold hold = DirectoryHold.take(config.dataDirectories())) {
             hold.unusable()
                     .forEach(
@@ -174,17 +179,47 @@ public final class BrokerMain {
                                         "fix it, or remove it from data.dirs");
                             });
             if (arguments.mode() == Arguments.Mode.BACKUP) {
-                DiskBackupFile.write(file, node, now, out);
-                return;
-            }
-            ClusterRestore restore = ClusterRestore.plan(file, node);
-            restore.describe(out);
-            if (arguments.execute()) {
-                restore.execute(environment.random(), now);
-                restore.tellNext(out);
+                DiskBackupFile.write(
+                        arguments.backup().orElseThrow(),
+                        node,
+                        environment.clock().epochMillis(),
+                        out);
             } else {
-                err.println("Dry run: nothing changed. Add --execute to apply.");
+                restore(
+                        arguments,
+                        node,
+                        config.settings(),
+                        new RestoreCommand.Surroundings(
+                                out,
+                                err,
+                                Terminals.find().isPresent(),
+                                environment.clock(),
+                                environment.random(),
+                                duration -> TimeUnit.MILLISECONDS.sleep(duration.toMillis())));
             }
+        }
+    }
+
+    private static void restore(
+            Arguments arguments,
+            StoppedNode node,
+            Settings settings,
+            RestoreCommand.Surroundings outside) {
+        Optional<ObjectStore> store =
+                settings.find(RemoteKeys.URL)
+                        .map(
+                                url ->
+                                        ObjectStores.open(
+                                                url, RemoteKeys.access(settings), outside.clock()));
+        try {
+            new RestoreCommand(node, store, outside)
+                    .run(
+                            new RestoreCommand.Options(
+                                    arguments.backup(),
+                                    arguments.execute(),
+                                    arguments.allowLoss()));
+        } finally {
+            store.ifPresent(ObjectStore::close);
         }
     }
 

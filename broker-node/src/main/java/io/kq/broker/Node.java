@@ -83,11 +83,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
 
         stop.add(Stage.LEAVE, "settings", follow(settings, nodeId, metadata));
 
-        Peer self = new Peer(nodeId, addresses.loopNode());
-        ImageNodeChannels channels =
-                new ImageNodeChannels(
-                        metadata, born.stale(), known(config, born), self, born.sockets(), clock);
-        stop.add(Stage.REST, "channels", channels);
+        ImageNodeChannels channels = channels(config, born, addresses, metadata, clock, stop);
 
         String clusterId = born.identity().clusterId();
         CleanShutdown proof = new CleanShutdown(config.dataDirectories(), clusterId);
@@ -125,6 +121,9 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
 
         NodeServices.Served served = services.serve(storage, partitions, lifecycle, tiered, stop);
         stop.await(knowledge.follow(config, channels, environment, stop));
+        NodeTransactions.endOrphans(
+                services, served.requests().log(), tiered.tiering()::isCommitted, stop);
+        NodeBackups.start(services, tiered, served.requests(), stop);
         services.watch(served, storage, partitions, health, stop);
         awaitActive(lifecycle.start(), config, metadata, stop);
         health.checkStartup();
@@ -192,7 +191,14 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         return cleaner;
     }
 
-    /** Voters that the settings do not name are where they were when that was written down. */
+    private static ImageNodeChannels channels(NodeConfig config, NodeBirth born, NodeAddresses addresses, MetadataSource metadata, Clock clock, StopSequence stop) {
+Peer self = new Peer(config.nodeId(), addresses.loopNode());
+ImageNodeChannels channels = new ImageNodeChannels(metadata, born.stale(), known(config, born), self, born.sockets(), clock);
+stop.add(Stage.REST, "channels", channels);
+return channels;
+}
+
+/** Voters that the settings do not name are where they were when that was written down. */
     private static List<Peer> known(NodeConfig config, NodeBirth born) {
         List<Peer> known = new ArrayList<>();
         born.identity()

@@ -11,6 +11,7 @@ import io.kq.broker.request.transaction.CommitSearch;
 import io.kq.broker.request.transaction.OrphanedTransactions;
 import io.kq.broker.request.transaction.TransactionRequests;
 import io.kq.broker.request.transaction.TransactionRouter;
+import io.kq.broker.request.transaction.UploadedOutcomes;
 import io.kq.broker.rpc.log.GrpcRemoteMarkers;
 import io.kq.broker.rpc.log.MarkerService;
 import io.kq.broker.rpc.transaction.GrpcRemoteTransactions;
@@ -60,6 +61,12 @@ record NodeTransactions(
                 .serveNodesEarly(
                         new TransactionCoordinatorService(router, node.environment().clock()));
         node.born().server().serveNodesEarly(new MarkerService(log));
+    }
+
+    /** In a restored cluster, ends the transactions that were open at the loss. */
+    static void endOrphans(
+            NodeServices node, LogOperations log, UploadedOutcomes uploaded, StopSequence stop) {
+        GrpcRemoteMarkers remote = new GrpcRemoteMarkers(node.channels());
         EventLoop loop = EventLoop.start("kq-orphaned-transactions", node.environment().faults());
         stop.add(Stage.LEAVE, "orphaned transactions", loop);
         CommitSearch search =
@@ -68,6 +75,6 @@ record NodeTransactions(
                                 nodeId == node.config().nodeId()
                                         ? log.lastCommits().find(partitions, producers)
                                         : remote.findCommits(nodeId, partitions, producers));
-        new OrphanedTransactions(log, search, loop).start();
+        new OrphanedTransactions(log, search, uploaded, loop).start();
     }
 }

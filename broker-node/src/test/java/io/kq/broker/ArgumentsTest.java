@@ -1,6 +1,7 @@
 package io.kq.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,9 +22,20 @@ class ArgumentsTest {
                     server show-config --config f            | --show-config --config f
                     server backup b --config f               | --backup b --config f
                     server restore b --config f --execute    | --restore b --config f --execute
+                    server restore --from-bucket --config f  | --restore --config f --from-bucket
                     """)
     void typedCommandMeansTheSameAsItsOptions(String typed, String options) {
         assertThat(parse(typed)).isEqualTo(parse(options));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "server restore --config f",
+        "server restore b --from-bucket",
+        "server start --from-bucket"
+    })
+    void restoreNeedsExactlyOneSource(String typed) {
+        assertThatThrownBy(() -> parse(typed)).hasMessageContaining("--from-bucket");
     }
 
     private static Arguments parse(String line) {

@@ -98,7 +98,8 @@ public final class RemoteKeys {
                     READ_THREADS,
                     TieringKeys.UPLOAD_INTERVAL,
                     TieringKeys.UPLOAD_THREADS,
-                    TieringKeys.DELETE_DELAY);
+                    TieringKeys.DELETE_DELAY,
+                    TieringKeys.BACKUP_INTERVAL);
 
     private RemoteKeys() {}
 

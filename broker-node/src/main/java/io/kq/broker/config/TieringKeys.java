@@ -29,5 +29,14 @@ public final class TieringKeys {
                     "How long objects stay after their records or their topic were deleted, so that"
                             + " reads and uploads in progress can end.");
 
+    public static final ConfigKey<Duration> BACKUP_INTERVAL =
+            ConfigKey.of(
+                    "remote.backup.interval",
+                    ConfigType.duration(Duration.ofMillis(100), Duration.ofDays(7), "100ms .. 7d"),
+                    "1m",
+                    "How often the active controller uploads a metadata backup to the store, and so"
+                        + " how old a restored group's offsets can be. Changes of topics, configs,"
+                        + " ACLs, users and schemas are uploaded within about 5 seconds.");
+
     private TieringKeys() {}
 }

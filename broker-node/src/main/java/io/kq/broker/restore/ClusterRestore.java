@@ -41,7 +41,11 @@ import java.util.Set;
  */
 public final class ClusterRestore {
 
-    private final Path file;
+    private static final String FROM_BUCKET = "--from-bucket";
+
+    /** How the operator names the backup on the other nodes. */
+    private final String argument;
+
     private final ClusterBackup backup;
     private final StoppedNode node;
     private final String clusterId;
@@ -51,12 +55,12 @@ public final class ClusterRestore {
     private final int lostCount;
 
     private ClusterRestore(
-            Path file,
+            String argument,
             ClusterBackup backup,
             StoppedNode node,
             List<LeftAside> leftAside,
             int lostCount) {
-        this.file = file;
+        this.argument = argument;
         this.backup = backup;
         this.node = node;
         this.clusterId = restoredId(backup);
@@ -80,6 +84,16 @@ public final class ClusterRestore {
                     file + " cannot be used: " + problem(e),
                     "use another backup; kq cluster backup creates one");
         }
+        return plan(backup, file.toString(), "this " + file, node);
+    }
+
+    /** The same for the backup under a key of the object store. */
+    static ClusterRestore planFromBucket(ClusterBackup backup, String key, StoppedNode node) {
+        return plan(backup, key, FROM_BUCKET, node);
+    }
+
+    private static ClusterRestore plan(
+            ClusterBackup backup, String file, String argument, StoppedNode node) {
         RestoredCluster.problem(backup)
                 .ifPresent(
                         why -> {
@@ -99,7 +113,9 @@ public final class ClusterRestore {
             for (Path directory : node.directories()) {
                 leftAside.addAll(LeftAside.logsWithoutTopic(directory, node.id(), backup));
             }
-            return new ClusterRestore(file, backup, node, leftAside, lostCount(backup, node));
+            // A restore from the store expects empty disks, and lowers the offsets itself.
+            int lostCount = argument.equals(FROM_BUCKET) ? 0 : lostCount(backup, node);
+            return new ClusterRestore(argument, backup, node, leftAside, lostCount);
         } catch (IOException e) {
             throw unusable(e);
         }
@@ -168,12 +184,12 @@ public final class ClusterRestore {
                             + identity.clusterId()
                             + ", but the backup is of cluster "
                             + backup.clusterId(),
-                    "use a backup of that cluster");
+                    "use a backup of that cluster, or an empty data directory");
         }
     }
 
     /** What is on the disk of a voter may be newer, and would be given up for what is older. */
-    private static void refuseOlder(Path file, ClusterBackup backup, StoppedNode node)
+    private static void refuseOlder(String file, ClusterBackup backup, StoppedNode node)
             throws IOException {
         Optional<Long> changed = LeftAside.lastChange(node.raftDirectory());
         if (changed.isPresent() && changed.get() > backup.takenAtMillis()) {
@@ -190,6 +206,15 @@ public final class ClusterRestore {
                     "back up this node's metadata, and use that backup on all nodes: kq server"
                             + " backup");
         }
+    }
+
+    ClusterBackup backup() {
+        return backup;
+    }
+
+    /** Of the restored cluster. */
+    String clusterId() {
+        return clusterId;
     }
 
     /** Says what {@link #execute} would do. */
@@ -230,13 +255,18 @@ public final class ClusterRestore {
 
     /** Does it. Whoever is interrupted may run it again. */
     public void execute(RandomSource random, long nowMillis) {
+        execute(backup, random, nowMillis);
+    }
+
+    /** The same with the backup as the object store has brought it up to date. */
+    void execute(ClusterBackup updated, RandomSource random, long nowMillis) {
         try {
             for (LeftAside left : leftAside) {
                 left.rename();
             }
             LeftAside.rename(node.raftDirectory());
             if (node.isFounder()) {
-                new RestoredCluster(backup, clusterId, node.shardCount(), nowMillis)
+                new RestoredCluster(updated, clusterId, node.shardCount(), nowMillis)
                         .firstState()
                         .write(node.raftDirectory());
             }
@@ -277,7 +307,10 @@ public final class ClusterRestore {
                         .filter(id -> id != node.founder().nodeId())
                         .toList();
         out.println("Done. Next:");
-        out.println("  on every other node that has data: the same command with this " + file);
+        out.println(
+                argument.equals(FROM_BUCKET)
+                        ? "  on every other node: the same command"
+                        : "  on every other node that has data: the same command with " + argument);
         out.println("  start node " + node.founder().nodeId() + ", then the others");
         others.forEach(id -> out.println("  kq cluster add-voter " + id));
         List<String> unsure =

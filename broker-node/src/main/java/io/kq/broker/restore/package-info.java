@@ -1,8 +1,9 @@
 /**
  * A node's disks while the node does not run: a backup is taken from them, and they are made those
- * of a cluster that is restored. Entry types: {@link io.kq.broker.restore.ClusterRestore}, {@link
+ * of a cluster that is restored. Entry types: {@link io.kq.broker.restore.RestoreCommand}, {@link
  * io.kq.broker.restore.DiskBackupFile}. The main thread, with the directories locked. May call
- * {@code birth}, {@code config} and the metadata's {@code restore}.
+ * {@code birth}, {@code config}, {@code backup}, {@code tiering}, the object store and the
+ * metadata's {@code restore}.
  */
 @NullMarked
 package io.kq.broker.restore;

@@ -26,7 +26,10 @@ final class StoreOwnership {
 
     static final String OWNERS = "owners/";
 
-    private static final Duration VALID_FOR = Duration.ofSeconds(10);
+    static final ObjectContent CONTENT =
+            ObjectContent.of("kq-owner 1\n".getBytes(StandardCharsets.UTF_8));
+
+    static final Duration VALID_FOR = Duration.ofSeconds(10);
 
     private final TierServices services;
     private final UUID ownClaim;
@@ -85,10 +88,7 @@ final class StoreOwnership {
             return;
         }
         listOwn(prefix);
-        services.store()
-                .put(
-                        prefix + ownClaim,
-                        ObjectContent.of("kq-owner 1\n".getBytes(StandardCharsets.UTF_8)));
+        services.store().put(prefix + ownClaim, CONTENT);
         listOwn(prefix);
         claiming = services.commits().apply(new TierCommit.ClaimStore(ownClaim));
     }

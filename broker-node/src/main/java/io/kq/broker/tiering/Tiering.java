@@ -7,6 +7,7 @@ import io.kq.log.producer.ProducerSnapshot;
 import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.format.DamagedObjectException;
+import io.kq.log.remote.format.ObjectFooter;
 import io.kq.log.remote.format.TierKeys;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.decision.TierCommit;
@@ -112,6 +113,15 @@ public final class Tiering implements TierLinks, AutoCloseable {
     /** Why the store is not this cluster's, or an ended tier cannot be emptied. */
     public Optional<String> storeProblem() {
         return ownership.problem().or(removal::lastError);
+    }
+
+    /**
+     * Whether this node may write to the store; false while its claim is being committed. Blocking.
+     *
+     * @throws RejectedException FAILED_PRECONDITION: the store is not this cluster's
+     */
+    public boolean ownsStore() throws ObjectStoreException {
+        return ownership.check(Moment.of(host.clock()));
     }
 
     private void onUpdate(MetadataDelta delta, PartitionRegistry partitions) {
@@ -249,18 +259,30 @@ public final class Tiering implements TierLinks, AutoCloseable {
             return CompletableFuture.completedFuture(ProducerSnapshot.unknownAt(tier.endOffset()));
         }
         return CompletableFuture.completedFuture(tier)
-                .thenApplyAsync(pointer -> readProducers(partition, pointer), workers);
+                .thenApplyAsync(pointer -> lastFooter(partition, pointer).producers(), workers);
     }
 
-    private ProducerSnapshot readProducers(TopicIdPartition partition, TierPointer tier) {
+    /** The outcome of a transaction that is open at the end of a tier that is not empty. */
+    public CompletableFuture<Boolean> isCommitted(
+            TopicIdPartition partition, TierPointer tier, long producerId, long firstOffset) {
+        return CompletableFuture.completedFuture(tier)
+                .thenApplyAsync(pointer -> lastFooter(partition, pointer), workers)
+                .thenApply(
+                        footer ->
+                                footer.aborted().stream()
+                                        .noneMatch(
+                                                aborted ->
+                                                        aborted.producerId() == producerId
+                                                                && aborted.markerOffset()
+                                                                        > firstOffset));
+    }
+
+    private ObjectFooter lastFooter(TopicIdPartition partition, TierPointer tier) {
         StoredTier stored =
                 new StoredTier(services.store(), new TierKeys(partition, tier.generation()));
         try {
             return stored.footer(
-                            stored.manifest(tier)
-                                    .objectAt(tier.endOffset() - 1, stored)
-                                    .orElseThrow())
-                    .producers();
+                    stored.manifest(tier).objectAt(tier.endOffset() - 1, stored).orElseThrow());
         } catch (ObjectStoreException | DamagedObjectException e) {
             throw new RejectedException(ErrorCode.STORAGE_FAULT, String.valueOf(e.getMessage()));
         }

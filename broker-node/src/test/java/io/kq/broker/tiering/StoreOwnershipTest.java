@@ -80,6 +80,23 @@ class StoreOwnershipTest {
     }
 
     @Test
+    void aTakeoverStopsTheOwnerAndAdmitsTheRestoredCluster() throws IOException {
+        StoreOwnership owner = owner();
+        StoreTakeover takeover = new StoreTakeover(store);
+        takeover.handTo("b");
+        Moment settled = new Moment(0, StoreTakeover.SETTLES_AFTER.toNanos());
+        assertThatThrownBy(() -> owner.check(settled))
+                .hasMessageContaining("belongs to another cluster");
+        assertThat(takeover.owners().restored()).containsExactly("b");
+
+        StoreOwnership restored = node("b", store);
+        assertThat(restored.check(settled)).isFalse();
+        assertThat(restored.check(settled)).isTrue();
+        assertThat(takeover.owners().started()).containsExactly("b");
+        assertThat(store.keys()).hasSize(1);
+    }
+
+    @Test
     void aNodeWithAnotherStoreIsRefused() throws IOException {
         owner();
         assertThatThrownBy(() -> node("a", new MemoryObjectStore()).check(NOW))

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -53,25 +54,40 @@ public final class StoppedServerCommand {
 
     /** {@code kq server restore}. */
     @Command(
-            customSynopsis = "kq server restore FILE --config CONFIG [--execute]",
+            customSynopsis = "kq server restore FILE|--from-bucket --config CONFIG [--execute]",
             description = {
                 "",
                 "Prepare a stopped node for a cluster that is restored from a backup after the",
                 "loss of its voters. Records stay in place, and nothing is deleted.",
                 "",
                 "Run it on every node with the same file: the first voter bootstraps the",
-                "metadata and the others join. See docs/backup.md for the procedure.",
+                "metadata and the others join. With --from-bucket, begin with the first voter.",
+                "See docs/backup.md for the procedure.",
                 "",
                 "Examples:",
                 "  kq server restore kq.backup --config kq.properties",
-                "  kq server restore kq.backup --config kq.properties --execute"
+                "  kq server restore kq.backup --config kq.properties --execute",
+                "  kq server restore --from-bucket --config kq.properties --execute"
             })
     public static final class Restore implements Callable<Integer> {
 
         private final Shell shell;
 
-        @Parameters(paramLabel = "FILE", description = "A file written by kq cluster backup.")
-        private Path file;
+        @Parameters(
+                arity = "0..1",
+                paramLabel = "FILE",
+                description = "A file written by kq cluster backup.")
+        private @Nullable Path file;
+
+        @Option(
+                names = "--from-bucket",
+                description = "Restore from remote.storage.url alone, after the loss of all disks.")
+        private boolean fromBucket;
+
+        @Option(
+                names = "--allow-loss",
+                description = "Restore although objects in the store are missing or damaged.")
+        private boolean allowLoss;
 
         @Option(
                 names = "--config",
@@ -90,7 +106,17 @@ public final class StoppedServerCommand {
         @Override
         public Integer call() throws Exception {
             List<String> arguments = new ArrayList<>();
-            arguments.addAll(List.of("restore", file.toString(), "--config", config.toString()));
+            arguments.add("restore");
+            if (file != null) {
+                arguments.add(file.toString());
+            }
+            arguments.addAll(List.of("--config", config.toString()));
+            if (fromBucket) {
+                arguments.add("--from-bucket");
+            }
+            if (allowLoss) {
+                arguments.add("--allow-loss");
+            }
             if (execute) {
                 arguments.add("--execute");
             }

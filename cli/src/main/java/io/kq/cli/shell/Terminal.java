@@ -1,5 +1,6 @@
 package io.kq.cli.shell;
 
+import io.kq.runtime.Terminals;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kq.runtime.Clock;
@@ -101,7 +102,7 @@ public final class Terminal {
                     || target.startsWith("/dev/tty")
                     || target.equals("/dev/console");
         } catch (IOException | UnsupportedOperationException | InvalidPathException e) {
-            return SystemConsole.find().isPresent();
+            return Terminals.find().isPresent();
         }
     }
 

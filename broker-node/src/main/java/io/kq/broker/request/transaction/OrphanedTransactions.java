@@ -7,8 +7,11 @@ import io.kq.broker.request.log.OpenTransaction;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.restore.RestoredCluster;
 import io.kq.protocol.record.TransactionMarker;
+import io.kq.protocol.tier.TierPointer;
 import io.kq.runtime.EventLoop;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * Ends the transactions that were open when a cluster was lost, in the cluster restored from its
  * disks. No coordinator knows them, so they would block read_committed consumers forever. Their
  * producer ids tell them from new ones. One is committed if another partition has its commit
- * marker, and otherwise aborted. Any node may come to lead such a partition, so each keeps looking.
+ * marker, and otherwise aborted. One with uploaded records ends as the remote tier says. Any node
+ * may come to lead such a partition, so each keeps looking.
  */
 public final class OrphanedTransactions {
 
@@ -34,13 +38,19 @@ public final class OrphanedTransactions {
 
     private final LogOperations log;
     private final CommitSearch search;
+    private final UploadedOutcomes uploaded;
     private final EventLoop loop;
 
     /** Loop thread only. */
     private int failureCount;
 
+    /** Those whose outcome is being downloaded. Loop thread only. */
+    private final Set<OpenTransaction> reading = new HashSet<>();
+
     /** Needs a loop of its own, because it waits for the locks of logs. */
-    public OrphanedTransactions(LogOperations log, CommitSearch search, EventLoop loop) {
+    public OrphanedTransactions(
+            LogOperations log, CommitSearch search, UploadedOutcomes uploaded, EventLoop loop) {
+        this.uploaded = uploaded;
         this.log = log;
         this.search = search;
         this.loop = loop;
@@ -55,16 +65,52 @@ public final class OrphanedTransactions {
         MetadataImage image = log.image();
         long firstProducerId = RestoredCluster.firstProducerId(image);
         if (firstProducerId > 0) {
-            resolve(
-                    image,
-                    log.producers().openTransactions().stream()
-                            .filter(open -> open.producerId() < firstProducerId)
-                            .toList());
+            List<OpenTransaction> local = new ArrayList<>();
+            for (OpenTransaction open : log.producers().openTransactions()) {
+                if (open.producerId() < firstProducerId) {
+                    image.tiers()
+                            .pointer(open.partition())
+                            .filter(
+                                    tier ->
+                                            !tier.isEmpty()
+                                                    && open.firstOffset() < tier.endOffset())
+                            .ifPresentOrElse(
+                                    tier -> endAsUploaded(open, tier), () -> local.add(open));
+                }
+            }
+            resolve(image, local);
         } else if (image.cluster().id().isEmpty()) {
             start();
         } else {
             loop.close();
         }
+    }
+
+    private void endAsUploaded(OpenTransaction open, TierPointer tier) {
+        if (!reading.add(open)) {
+            return;
+        }
+        // The same epoch, because a bumped one would tell the search of a commit in all partitions.
+        TransactionMarker commit =
+                new TransactionMarker(
+                        open.producerId(), open.producerEpoch(), true, open.coordinatorEpoch() + 1);
+        var unused =
+                uploaded.isCommitted(open.partition(), tier, open.producerId(), open.firstOffset())
+                        .whenCompleteAsync(
+                                (committed, failure) -> {
+                                    reading.remove(open);
+                                    if (failure == null) {
+                                        end(open, Optional.of(commit).filter(marker -> committed));
+                                    } else if (failureCount++ % FAILURES_PER_WARNING == 0) {
+                                        LOG.warn(
+                                                "A transaction from before the restore stays open"
+                                                        + " until its outcome can be read from the"
+                                                        + " store partition={} cause={}",
+                                                open.partition(),
+                                                failure.getMessage());
+                                    }
+                                },
+                                loop::submit);
     }
 
     private void resolve(MetadataImage image, List<OpenTransaction> orphans) {
@@ -79,7 +125,13 @@ public final class OrphanedTransactions {
                         .whenCompleteAsync(
                                 (commits, failure) -> {
                                     if (failure == null) {
-                                        orphans.forEach(open -> end(open, commits));
+                                        orphans.forEach(
+                                                open ->
+                                                        end(
+                                                                open,
+                                                                commits.stream()
+                                                                        .filter(open::isCommittedBy)
+                                                                        .findAny()));
                                     } else if (failureCount++ % FAILURES_PER_WARNING == 0) {
                                         LOG.warn(
                                                 "Transactions from before the restore stay open"
@@ -94,13 +146,14 @@ public final class OrphanedTransactions {
     }
 
     /** After a failure the transaction is still open at the next look. */
-    private void end(OpenTransaction open, Set<TransactionMarker> commits) {
-        Optional<TransactionMarker> commit = commits.stream().filter(open::isCommittedBy).findAny();
+    private void end(OpenTransaction open, Optional<TransactionMarker> commit) {
         CompletableFuture<Void> ended =
                 commit.isPresent()
                         ? log.markers()
                                 .writeLocally(
-                                        open.partition(), commit.get(), /* epochBumped= */ true)
+                                        open.partition(),
+                                        commit.get(),
+                                        commit.get().producerEpoch() != open.producerEpoch())
                         : completedFuture(open).thenCompose(log.producers()::abort);
         var unused =
                 ended.thenRun(

@@ -1,0 +1,69 @@
+package io.kq.broker;
+
+import io.kq.broker.StopSequence.Stage;
+import io.kq.broker.backup.BackupUploader;
+import io.kq.broker.backup.ClusterExport;
+import io.kq.broker.backup.StoredBackups;
+import io.kq.broker.config.TieringKeys;
+import io.kq.metadata.MetadataSource;
+import io.kq.runtime.Clock;
+import io.kq.runtime.Threads;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** Wires up the uploads of metadata backups. */
+final class NodeBackups {
+
+    private static final Duration TICK = Duration.ofMillis(250);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
+
+    private NodeBackups() {}
+
+    /** Empty on a node without a store. */
+    static Optional<BackupUploader> start(
+            NodeServices node, NodeTiering tiered, NodeRequests requests, StopSequence stop) {
+        if (tiered.remote().isEmpty()) {
+            return Optional.empty();
+        }
+        MetadataSource metadata = node.knowledge().source();
+        Clock clock = node.environment().clock();
+        int nodeId = node.config().nodeId();
+        BackupUploader uploader =
+                new BackupUploader(
+                        () ->
+                                Optional.of(metadata.image())
+                                        .filter(image -> metadata.controller().nodeId() == nodeId),
+                        new ClusterExport(
+                                metadata::image, requests.groups(), requests.schemas(), clock),
+                        tiered.tiering()::ownsStore,
+                        new StoredBackups(tiered.remote().get().store()),
+                        node.config().settings().get(TieringKeys.BACKUP_INTERVAL),
+                        clock);
+        ScheduledExecutorService thread = Threads.scheduler("kq-backup");
+        Runnable step =
+                () -> {
+                    try {
+                        uploader.step();
+                    } catch (InterruptedException stopping) {
+                        Thread.currentThread().interrupt();
+                    } catch (RuntimeException bug) {
+                        if (!thread.isShutdown()) {
+                            node.environment().faults().onFault("backup", bug);
+                        }
+                    }
+                };
+        var unused =
+                thread.scheduleWithFixedDelay(
+                        step, TICK.toMillis(), TICK.toMillis(), TimeUnit.MILLISECONDS);
+        stop.add(
+                Stage.LEAVE,
+                "backups",
+                () -> {
+                    thread.shutdownNow();
+                    thread.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+                });
+        return Optional.of(uploader);
+    }
+}

@@ -1,0 +1,205 @@
+package io.kq.broker.backup;
+
+import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.Retries;
+import io.kq.broker.request.group.GroupLists;
+import io.kq.broker.request.group.GroupRequests;
+import io.kq.broker.request.group.ListedGroup;
+import io.kq.broker.request.group.NamedPartition;
+import io.kq.broker.request.group.PartitionOffset;
+import io.kq.broker.request.group.ShareOffset;
+import io.kq.broker.request.schema.LazyRegistry;
+import io.kq.metadata.group.ConsumerGroup;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.backup.ClusterBackup;
+import io.kq.protocol.backup.ClusterBackup.Group;
+import io.kq.protocol.backup.ClusterBackup.Offset;
+import io.kq.protocol.schema.LogPage;
+import io.kq.protocol.schema.LogPosition;
+import io.kq.protocol.schema.RegistryRecord;
+import io.kq.runtime.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+
+/** Reads the groups and schemas of the running cluster through this node's request layer. */
+public final class ClusterExport implements BackupSource {
+
+    private static final int GROUPS_AT_ONCE = 100;
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+    private final Supplier<MetadataImage> image;
+    private final GroupRequests groups;
+    private final LazyRegistry registry;
+    private final Clock clock;
+
+    private LogPosition schemasEnd = LogPosition.START;
+
+    /** The share groups of the last backup, by id. */
+    private Map<String, Map<TopicIdPartition, ClusterBackup.ShareOffset>> lastShares = Map.of();
+
+    public ClusterExport(
+            Supplier<MetadataImage> image,
+            GroupRequests groups,
+            LazyRegistry registry,
+            Clock clock) {
+        this.image = image;
+        this.groups = groups;
+        this.registry = registry;
+        this.clock = clock;
+    }
+
+    @Override
+    public ClusterBackup complete(ClusterBackup metadata) throws InterruptedException {
+        Map<String, UUID> topicIds = new HashMap<>();
+        metadata.topics().forEach(topic -> topicIds.put(topic.name(), topic.id()));
+        List<Group> all = groups(topicIds);
+        Map<String, Map<TopicIdPartition, ClusterBackup.ShareOffset>> shares = new HashMap<>();
+        all.forEach(
+                group ->
+                        group.shareOffsets().ifPresent(offsets -> shares.put(group.id(), offsets)));
+        lastShares = shares;
+        return metadata.withGroups(all)
+                .withSchemas(topicIds.containsKey(RegistryRecord.TOPIC) ? schemas() : List.of());
+    }
+
+    private List<Group> groups(Map<String, UUID> topicIds) throws InterruptedException {
+        List<Group> all = new ArrayList<>();
+        String after = "";
+        while (true) {
+            GroupLists.Query query =
+                    new GroupLists.Query(
+                            after, GROUPS_AT_ONCE, EnumSet.allOf(ConsumerGroup.State.class));
+            GroupLists.Page page = await(groups.lists().page(context(), Set.of(), query));
+            List<CompletableFuture<Group>> reads =
+                    page.groups().stream().map(group -> read(group, topicIds)).toList();
+            for (CompletableFuture<Group> read : reads) {
+                try {
+                    all.add(await(read));
+                } catch (RejectedException e) {
+                    // Deleted since it was listed.
+                    if (e.code() != ErrorCode.GROUP_NOT_FOUND) {
+                        throw e;
+                    }
+                }
+            }
+            if (!page.more()) {
+                return all;
+            }
+            after = page.lastId();
+        }
+    }
+
+    private CompletableFuture<Group> read(ListedGroup group, Map<String, UUID> topicIds) {
+        String id = group.id();
+        if (group.type().equals(ListedGroup.SHARE)) {
+            Map<TopicIdPartition, ClusterBackup.ShareOffset> last =
+                    lastShares.getOrDefault(id, Map.of());
+            return groups.share()
+                    .offsets()
+                    .describe(context(), id, Optional.empty())
+                    .thenApply(offsets -> Group.share(id, shareOffsets(offsets, topicIds, last)));
+        }
+        return groups.admin()
+                .describe(context(), id)
+                .thenApply(described -> new Group(id, offsets(described.offsets(), topicIds)));
+    }
+
+    private static Map<TopicIdPartition, Offset> offsets(
+            List<PartitionOffset> committed, Map<String, UUID> topicIds) {
+        Map<TopicIdPartition, Offset> offsets = new HashMap<>();
+        for (PartitionOffset at : committed) {
+            resolve(at.partition(), at.topicId(), topicIds)
+                    .ifPresent(
+                            partition ->
+                                    offsets.put(
+                                            partition,
+                                            new Offset(
+                                                    at.offset(),
+                                                    at.leaderEpoch(),
+                                                    at.metadata(),
+                                                    at.committedAtMillis())));
+        }
+        return offsets;
+    }
+
+    /** An offline partition must not stop all backups, so it keeps its last known offset. */
+    private static Map<TopicIdPartition, ClusterBackup.ShareOffset> shareOffsets(
+            List<ShareOffset> described,
+            Map<String, UUID> topicIds,
+            Map<TopicIdPartition, ClusterBackup.ShareOffset> last) {
+        Map<TopicIdPartition, ClusterBackup.ShareOffset> offsets = new HashMap<>();
+        for (ShareOffset at : described) {
+            ClusterBackup.ShareOffset start =
+                    new ClusterBackup.ShareOffset(
+                            Math.max(0, at.startOffset()), ClusterBackup.ShareOffset.NEW_EPOCH);
+            resolve(at.partition(), at.topicId(), topicIds)
+                    .ifPresent(
+                            partition ->
+                                    offsets.put(
+                                            partition,
+                                            at.error().isPresent()
+                                                    ? last.getOrDefault(partition, start)
+                                                    : start));
+        }
+        return offsets;
+    }
+
+    /** Empty if the topic was created, or recreated, after the backup's metadata was taken. */
+    private static Optional<TopicIdPartition> resolve(
+            NamedPartition partition, Optional<UUID> topicId, Map<String, UUID> topicIds) {
+        return Optional.ofNullable(topicIds.get(partition.topic()))
+                .filter(id -> topicId.orElse(id).equals(id))
+                .map(id -> new TopicIdPartition(id, partition.partition()));
+    }
+
+    private List<RegistryRecord> schemas() throws InterruptedException {
+        Map<String, RegistryRecord> byKey = new LinkedHashMap<>();
+        LogPosition from = LogPosition.START;
+        while (true) {
+            LogPage page = await(registry.get().readLog(context(), from));
+            if (page.restarted()) {
+                byKey.clear();
+            }
+            page.records().forEach(record -> byKey.put(record.key(), record));
+            from = page.next();
+            if (page.complete()) {
+                schemasEnd = from;
+                return List.copyOf(byKey.values());
+            }
+        }
+    }
+
+    @Override
+    public boolean hasNewSchemas() throws InterruptedException {
+        return image.get().topic(RegistryRecord.TOPIC).isPresent()
+                && !await(registry.get().readLog(context(), schemasEnd)).records().isEmpty();
+    }
+
+    private RequestContext context() {
+        return RequestContext.internal("backup", clock).withTimeout(TIMEOUT);
+    }
+
+    private static <T> T await(CompletableFuture<T> reply) throws InterruptedException {
+        try {
+            return reply.get();
+        } catch (ExecutionException e) {
+            throw Retries.rejection(Objects.requireNonNull(e.getCause()))
+                    .orElseThrow(() -> new IllegalStateException(e));
+        }
+    }
+}

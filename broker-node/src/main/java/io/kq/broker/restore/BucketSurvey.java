@@ -1,0 +1,207 @@
+package io.kq.broker.restore;
+
+import io.kq.log.remote.ObjectStore;
+import io.kq.log.remote.ObjectStoreException;
+import io.kq.log.remote.format.TierKeys;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.backup.ClusterBackup;
+import io.kq.protocol.backup.ClusterBackup.Partition;
+import io.kq.protocol.backup.ClusterBackup.Topic;
+import io.kq.protocol.config.TopicConfig;
+import io.kq.protocol.tier.TierId;
+import io.kq.protocol.tier.TierPointer;
+import io.kq.runtime.Threads;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+
+/**
+ * What a store has of a backup's tiered topics. The backup's pointers are older.
+ *
+ * @param unknownPrefixes the tiers that the backup does not know; they are left alone
+ */
+record BucketSurvey(
+        ClusterBackup backup,
+        Map<TopicIdPartition, RecoveredTier> tiers,
+        List<String> unknownPrefixes) {
+
+    private static final int THREADS = 16;
+
+    /** Reads the manifests and lists the objects. Changes nothing. Blocking. */
+    static BucketSurvey of(ClusterBackup backup, ObjectStore store, ProgressBar progress)
+            throws ObjectStoreException, InterruptedException {
+        Set<String> unknown = new TreeSet<>();
+        for (String topic : Directories.in(store, TierKeys.TOPICS)) {
+            String prefix = TierKeys.TOPICS + topic + "/";
+            Directories.in(store, prefix)
+                    .forEach(generation -> unknown.add(prefix + generation + "/"));
+        }
+        backup.tiers().tombstones().forEach(ended -> unknown.remove(TierKeys.prefixOf(ended)));
+        List<Topic> tiered = backup.topics().stream().filter(BucketSurvey::isTiered).toList();
+        List<TierSearch> searches = new ArrayList<>();
+        for (Topic topic : tiered) {
+            Optional<TierId> tier = tierOf(topic, backup, unknown);
+            if (tier.isPresent()) {
+                unknown.remove(TierKeys.prefixOf(tier.get()));
+                searches.addAll(searches(topic, tier.get(), backup, store));
+            }
+        }
+        return new BucketSurvey(backup, run(searches, progress), List.copyOf(unknown));
+    }
+
+    static boolean isTiered(Topic topic) {
+        return TopicConfig.REMOTE_STORAGE_ENABLE.flag(topic.configs());
+    }
+
+    /** A topic that was new at the time of the backup has no pointer yet. */
+    private static Optional<TierId> tierOf(
+            Topic topic, ClusterBackup backup, Set<String> prefixes) {
+        for (int i = 0; i < topic.partitions().size(); i++) {
+            TierPointer pointer =
+                    backup.tiers().pointers().get(new TopicIdPartition(topic.id(), i));
+            if (pointer != null) {
+                return Optional.of(new TierId(topic.id(), pointer.generation()));
+            }
+        }
+        String parent = TierKeys.TOPICS + topic.id() + "/";
+        List<String> generations =
+                prefixes.stream()
+                        .filter(prefix -> prefix.startsWith(parent))
+                        .map(prefix -> prefix.substring(parent.length(), prefix.length() - 1))
+                        .filter(name -> name.matches("[0-9a-f]{16}"))
+                        .toList();
+        return generations.size() == 1
+                ? Optional.of(
+                        new TierId(topic.id(), HexFormat.fromHexDigitsToLong(generations.get(0))))
+                : Optional.empty();
+    }
+
+    /** Also for the partitions that were added after the backup. */
+    private static List<TierSearch> searches(
+            Topic topic, TierId tier, ClusterBackup backup, ObjectStore store)
+            throws ObjectStoreException {
+        Set<Integer> indexes = new TreeSet<>();
+        IntStream.range(0, topic.partitions().size())
+                .filter(
+                        i ->
+                                backup.tiers()
+                                        .pointers()
+                                        .containsKey(new TopicIdPartition(topic.id(), i)))
+                .forEach(indexes::add);
+        Directories.in(store, TierKeys.prefixOf(tier)).stream()
+                .filter(name -> name.matches("0|[1-9]\\d{0,5}"))
+                .forEach(name -> indexes.add(Integer.valueOf(name)));
+        List<TierSearch> searches = new ArrayList<>();
+        for (int index : indexes) {
+            TopicIdPartition partition = new TopicIdPartition(topic.id(), index);
+            TierPointer known =
+                    backup.tiers()
+                            .pointers()
+                            .getOrDefault(partition, TierPointer.initial(tier.generation(), 0));
+            searches.add(
+                    new TierSearch(
+                            store,
+                            new TierKeys(partition, tier.generation()),
+                            topic.name(),
+                            known));
+        }
+        return searches;
+    }
+
+    private static Map<TopicIdPartition, RecoveredTier> run(
+            List<TierSearch> searches, ProgressBar progress)
+            throws ObjectStoreException, InterruptedException {
+        ExecutorService threads = Threads.refusing("kq-restore", THREADS, searches.size());
+        try {
+            List<Future<RecoveredTier>> results =
+                    searches.stream().map(search -> threads.submit(search::run)).toList();
+            Map<TopicIdPartition, RecoveredTier> tiers = new TreeMap<>();
+            for (Future<RecoveredTier> result : results) {
+                progress.show(tiers.size(), results.size());
+                RecoveredTier tier = result.get();
+                tiers.put(tier.keys().partition(), tier);
+            }
+            progress.show(tiers.size(), results.size());
+            return tiers;
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof ObjectStoreException failure) {
+                throw failure;
+            }
+            throw new IllegalStateException(e);
+        } finally {
+            progress.end();
+            threads.shutdownNow();
+        }
+    }
+
+    /** One line for each damaged partition. */
+    List<String> damage() {
+        Map<UUID, String> names = new HashMap<>();
+        backup.topics().forEach(topic -> names.put(topic.id(), topic.name()));
+        List<String> lines = new ArrayList<>();
+        tiers.forEach(
+                (id, tier) ->
+                        tier.damage()
+                                .ifPresent(
+                                        what ->
+                                                lines.add(
+                                                        names.get(id.topicId())
+                                                                + "-"
+                                                                + id.partition()
+                                                                + ": "
+                                                                + what)));
+        return lines;
+    }
+
+    /** The backup with the store's pointers, and with all partitions and leader epochs in it. */
+    ClusterBackup updated() {
+        Map<TopicIdPartition, TierPointer> pointers = new HashMap<>(backup.tiers().pointers());
+        Map<UUID, Integer> counts = new HashMap<>();
+        tiers.forEach(
+                (id, tier) -> {
+                    pointers.put(id, tier.pointer());
+                    counts.merge(id.topicId(), id.partition() + 1, Math::max);
+                });
+        return new ClusterBackup(
+                backup.clusterId(),
+                backup.takenAtMillis(),
+                backup.rules(),
+                backup.topics().stream()
+                        .map(topic -> updated(topic, counts.getOrDefault(topic.id(), 0)))
+                        .toList(),
+                backup.groups(),
+                backup.schemas(),
+                new ClusterBackup.Tiers(
+                        pointers, backup.tiers().tombstones(), backup.tiers().formerlyCompacted()));
+    }
+
+    /** Added partitions repeat the assignments of the first ones. */
+    private Topic updated(Topic topic, int storedCount) {
+        List<Partition> known = topic.partitions();
+        List<Partition> partitions = new ArrayList<>();
+        for (int i = 0; i < Math.max(known.size(), storedCount); i++) {
+            Partition at = known.get(i % known.size());
+            RecoveredTier tier = tiers.get(new TopicIdPartition(topic.id(), i));
+            int epoch = Math.max(at.leaderEpoch(), tier == null ? -1 : tier.leaderEpoch());
+            partitions.add(new Partition(at.replicas(), epoch, at.adding(), at.removing()));
+        }
+        return new Topic(
+                topic.name(),
+                topic.id(),
+                partitions,
+                topic.configs(),
+                topic.internal(),
+                topic.createdAtMillis());
+    }
+}

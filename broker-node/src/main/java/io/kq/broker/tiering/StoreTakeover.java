@@ -1,0 +1,58 @@
+package io.kq.broker.tiering;
+
+import io.kq.log.remote.ObjectStore;
+import io.kq.log.remote.ObjectStoreException;
+import io.kq.log.remote.StoredObject;
+import java.time.Duration;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Hands a store to a restored cluster that has not started yet. A placeholder among the owner
+ * objects stops the former owner, and the new cluster's own claim replaces it. Blocking.
+ */
+public record StoreTakeover(ObjectStore store) {
+
+    /** After so long, no node of the former owner begins a write or a deletion. */
+    public static final Duration SETTLES_AFTER = StoreOwnership.VALID_FOR.plusSeconds(2);
+
+    private static final String PLACEHOLDER = "restore";
+
+    /**
+     * The clusters that have owner objects.
+     *
+     * @param started those that have claimed the store themselves
+     * @param restored those that were given it, and have written nothing yet
+     */
+    public record Owners(Set<String> started, Set<String> restored) {
+
+        /** In the order of their ids. */
+        public Set<String> all() {
+            Set<String> all = new TreeSet<>(started);
+            all.addAll(restored);
+            return all;
+        }
+    }
+
+    public Owners owners() throws ObjectStoreException {
+        Set<String> started = new TreeSet<>();
+        Set<String> restored = new TreeSet<>();
+        for (StoredObject owner : store.listAll(StoreOwnership.OWNERS)) {
+            String[] parts = owner.key().split("/", -1);
+            (parts[parts.length - 1].equals(PLACEHOLDER) ? restored : started).add(parts[1]);
+        }
+        restored.removeAll(started);
+        return new Owners(started, restored);
+    }
+
+    /** Makes a cluster the only owner. It can be repeated after an interruption. */
+    public void handTo(String clusterId) throws ObjectStoreException {
+        String placeholder = StoreOwnership.OWNERS + clusterId + "/" + PLACEHOLDER;
+        store.put(placeholder, StoreOwnership.CONTENT);
+        for (StoredObject owner : store.listAll(StoreOwnership.OWNERS)) {
+            if (!owner.key().equals(placeholder)) {
+                store.delete(owner.key());
+            }
+        }
+    }
+}
