@@ -46,6 +46,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -123,8 +124,8 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         stop.await(knowledge.follow(config, channels, environment, stop));
         NodeTransactions.endOrphans(
                 services, served.requests().log(), tiered.tiering()::isCommitted, stop);
-        NodeBackups.start(services, tiered, served.requests(), stop);
-        services.watch(served, storage, partitions, health, stop);
+        Supplier<Duration> backupAge = NodeBackups.start(services, tiered, served.requests(), stop);
+        services.watch(served, storage, partitions, health, backupAge, stop);
         awaitActive(lifecycle.start(), config, metadata, stop);
         health.checkStartup();
         Node node =
@@ -191,14 +192,22 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         return cleaner;
     }
 
-    private static ImageNodeChannels channels(NodeConfig config, NodeBirth born, NodeAddresses addresses, MetadataSource metadata, Clock clock, StopSequence stop) {
-Peer self = new Peer(config.nodeId(), addresses.loopNode());
-ImageNodeChannels channels = new ImageNodeChannels(metadata, born.stale(), known(config, born), self, born.sockets(), clock);
-stop.add(Stage.REST, "channels", channels);
-return channels;
-}
+    private static ImageNodeChannels channels(
+            NodeConfig config,
+            NodeBirth born,
+            NodeAddresses addresses,
+            MetadataSource metadata,
+            Clock clock,
+            StopSequence stop) {
+        Peer self = new Peer(config.nodeId(), addresses.loopNode());
+        ImageNodeChannels channels =
+                new ImageNodeChannels(
+                        metadata, born.stale(), known(config, born), self, born.sockets(), clock);
+        stop.add(Stage.REST, "channels", channels);
+        return channels;
+    }
 
-/** Voters that the settings do not name are where they were when that was written down. */
+    /** Voters that the settings do not name are where they were when that was written down. */
     private static List<Peer> known(NodeConfig config, NodeBirth born) {
         List<Peer> known = new ArrayList<>();
         born.identity()

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Wires up the uploads of metadata backups. */
 final class NodeBackups {
@@ -21,11 +22,11 @@ final class NodeBackups {
 
     private NodeBackups() {}
 
-    /** Empty on a node without a store. */
-    static Optional<BackupUploader> start(
+    /** Does nothing on a node without a store. Returns {@link BackupUploader#age}. */
+    static Supplier<Duration> start(
             NodeServices node, NodeTiering tiered, NodeRequests requests, StopSequence stop) {
         if (tiered.remote().isEmpty()) {
-            return Optional.empty();
+            return () -> Duration.ZERO;
         }
         MetadataSource metadata = node.knowledge().source();
         Clock clock = node.environment().clock();
@@ -64,6 +65,6 @@ final class NodeBackups {
                     thread.shutdownNow();
                     thread.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
                 });
-        return Optional.of(uploader);
+        return uploader::age;
     }
 }

@@ -72,8 +72,10 @@ import io.kq.metadata.MetadataSource;
 import io.kq.metadata.balancer.Balancer;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** What a node serves: the other half of the composition root. */
 record NodeServices(
@@ -350,6 +352,7 @@ record NodeServices(
             NodeStorage storage,
             PartitionRegistry partitions,
             NodeHealth health,
+            Supplier<Duration> backupAge,
             StopSequence stop) {
         NodeHistory history = history(served, partitions, stop);
         MeterSources sources =
@@ -374,7 +377,8 @@ record NodeServices(
                         born.stores(),
                         served.health().outOfTouch(),
                         served.requests().shares()::reports,
-                        served.health().tiered());
+                        served.health().tiered(),
+                        backupAge);
         NodeMetrics metrics =
                 new NodeMetrics(
                         sources,

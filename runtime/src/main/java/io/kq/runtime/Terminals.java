@@ -6,7 +6,7 @@ import java.util.Optional;
 /** Finds the terminal of this process. */
 public final class Terminals {
 
-private Terminals() {}
+    private Terminals() {}
 
     /** Present if both standard input and standard output are a terminal. */
     public static Optional<Console> find() {
@@ -21,5 +21,4 @@ private Terminals() {}
             return true;
         }
     }
-
 }

@@ -15,6 +15,7 @@ import io.kq.metadata.Coordination;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.MetadataSource;
 import io.kq.runtime.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,7 @@ import java.util.function.Supplier;
  *     may lead this one's partitions by now
  * @param shares the share partitions that are loaded here
  * @param tiered empty on a node without remote storage
+ * @param backupAge of the last backup in the store; zero unless this node uploads them
  */
 public record MeterSources(
         int nodeId,
@@ -63,7 +65,8 @@ public record MeterSources(
         Stores stores,
         BooleanSupplier outOfTouch,
         Supplier<List<ShareReport>> shares,
-        Optional<TieredStorage> tiered) {
+        Optional<TieredStorage> tiered,
+        Supplier<Duration> backupAge) {
 
     /** Whether this node is the active controller. */
     boolean isController() {

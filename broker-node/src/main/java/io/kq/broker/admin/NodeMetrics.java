@@ -69,6 +69,9 @@ public final class NodeMetrics {
         groups = new GroupMetrics(registry, scraped, sources, omitted, labelsMax);
         shares = new ShareMetrics(scraped, sources, omitted, labelsMax);
         new TransactionMetrics(sources).register(registry);
+        if (remote.isPresent()) {
+            RemoteMetrics.registerBackupAge(registry, sources.backupAge());
+        }
         BalancerMetrics.register(registry, sources.metadata());
         quorum =
                 new QuorumMetrics(

@@ -6,12 +6,16 @@ import io.kq.log.remote.MeteredObjectStore;
 import io.kq.log.remote.MeteredObjectStore.Totals;
 import io.kq.log.remote.ObjectStore.Request;
 import io.kq.log.remote.read.RemoteLogs;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.prometheus.metrics.model.snapshots.Labels;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /** Tiered storage. A node without a store has none of these meters. */
@@ -135,5 +139,13 @@ final class RemoteMetrics {
                         .sorted(Comparator.comparingLong(Row::remoteBytes).reversed())
                         .toList();
         rows = omitted.shown("tiered_topics", largestFirst, rowsMax);
+    }
+
+    static void registerBackupAge(MeterRegistry registry, Supplier<Duration> age) {
+        Gauge.builder("kq.remote.backup.age.seconds", () -> age.get().toMillis() / 1000.0)
+                .description(
+                        "On the active controller, the time since its last metadata backup in the"
+                                + " store, or else since its election; 0 on other nodes")
+                .register(registry);
     }
 }

@@ -33,6 +33,7 @@ import io.kq.runtime.Durations;
 import io.kq.runtime.ManualClock;
 import io.kq.runtime.Usage;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -130,7 +131,8 @@ final class SampleNode implements HostedPartitions, Coordination {
                 stores,
                 () -> outOfTouch,
                 SampleNode::shares,
-                Optional.of(SampleTiers.one(clock)));
+                Optional.of(SampleTiers.one(clock)),
+                () -> Duration.ZERO);
     }
 
     private static List<ShareReport> shares() {

@@ -1,10 +1,10 @@
 package io.kq.cli.shell;
 
-import io.kq.runtime.Terminals;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kq.runtime.Clock;
 import io.kq.runtime.OperatingSystem;
+import io.kq.runtime.Terminals;
 import io.kq.runtime.io.SystemError;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
