@@ -17,6 +17,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.RecordBatchHeader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** A share partition with the log that it delivers. Any thread. */
@@ -35,8 +36,11 @@ public final class LedShare implements PartitionWatcher {
      */
     private volatile long bytesPerOffset;
 
-    /** The last read found its records still being downloaded from remote storage. */
-    private volatile boolean downloading;
+    /** Counts the log's wake-ups, one of which follows each download from remote storage. */
+    private final AtomicLong wakeCount = new AtomicLong();
+
+    /** The count before the last read, if that found its records being downloaded; else -1. */
+    private volatile long downloadWakeCount = -1;
 
     LedShare(ShareKey key, SharePartition partition, PartitionLeader leader, GroupRules group) {
         this.key = key;
@@ -66,7 +70,7 @@ public final class LedShare implements PartitionWatcher {
 
     /** Whether reading again at once could give something. */
     boolean isWorthRereading() {
-        return !downloading && nextOffset() >= 0;
+        return nextOffset() >= 0 && downloadWakeCount != wakeCount.get();
     }
 
     boolean needsDisk() {
@@ -100,11 +104,12 @@ public final class LedShare implements PartitionWatcher {
         if (offset < 0) {
             return null;
         }
+        long wakesBefore = wakeCount.get();
         BatchScan read = null;
         try {
             read = scan(offset, isolation, Math.min(bytesMax, readBytes(request)), mayBlock);
         } finally {
-            downloading = read != null && read.isPending();
+            downloadWakeCount = read != null && read.isPending() ? wakesBefore : -1;
             if (read == null) {
                 partition.endRead(request, offset, List.of());
             }
@@ -182,6 +187,7 @@ public final class LedShare implements PartitionWatcher {
 
     @Override
     public void onAdvanced() {
+        wakeCount.incrementAndGet();
         partition.wake();
     }
 

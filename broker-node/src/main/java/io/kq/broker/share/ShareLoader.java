@@ -13,6 +13,7 @@ import io.kq.broker.share.codec.StoredState;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.broker.share.state.StateCommand;
 import io.kq.log.PartitionLog.EpochEnd;
+import io.kq.log.remote.read.RemoteMissException;
 import io.kq.metadata.group.ShareStart;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -69,7 +70,7 @@ final class ShareLoader {
                 environment
                         .states()
                         .apply(StateCommand.claim(key, start.stateEpoch(), leader.leaderEpoch()))
-                        .thenComposeAsync(stored -> fit(stored, sentNanos), disk)
+                        .thenComposeAsync(stored -> fitWhenDownloaded(stored, sentNanos), disk)
                         .whenComplete(
                                 (claim, failure) -> {
                                     if (failure == null) {
@@ -95,6 +96,21 @@ final class ShareLoader {
                                     + error.getMessage()));
         } else {
             result.completeExceptionally(error);
+        }
+    }
+
+    /** A lookup by time or by leader epoch may need the log's remote part. */
+    private CompletableFuture<SharePartition.Claim> fitWhenDownloaded(
+            StoredState stored, long sentNanos) {
+        try {
+            return fit(stored, sentNanos);
+        } catch (RemoteMissException miss) {
+            if (environment.clock().nanoTime() - deadlineNanos >= 0) {
+                throw new RejectedException(
+                        ErrorCode.NOT_READY, "The log is being downloaded from remote storage.");
+            }
+            return miss.ready()
+                    .thenComposeAsync(ready -> fitWhenDownloaded(stored, sentNanos), disk);
         }
     }
 

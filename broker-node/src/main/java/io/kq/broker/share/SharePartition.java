@@ -172,7 +172,7 @@ public final class SharePartition {
 
     /**
      * Completes when it is known that no other leader had confirmed an acknowledgement at {@code
-     * sinceNanos}. A fetch that began then must wait for this before it sends older records.
+     * sinceNanos}. A fetch that acquired then must wait for this before it sends older records.
      */
     public CompletableFuture<Void> confirmOwner(long sinceNanos) {
         return writer.await(0, sinceNanos);

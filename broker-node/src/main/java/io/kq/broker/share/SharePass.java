@@ -41,10 +41,10 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
      * A read that can still be undone.
      *
      * @param from null after a failure
-     * @param existed whether some of its records were in the log when the fetch began
+     * @param aged whether another leader can have had the time to deliver some of its records
      */
     public record Taken(
-            ShareRead read, String memberId, @Nullable SharePartition from, boolean existed) {
+            ShareRead read, String memberId, @Nullable SharePartition from, boolean aged) {
 
         /** Closes the slice and undoes the acquisition. */
         public void giveBack() {
@@ -54,11 +54,9 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
             }
         }
 
-        /**
-         * Completes when no other leader can have had the records accepted before the fetch began.
-         */
-        public CompletableFuture<Void> confirmed(long beganNanos) {
-            return from != null && existed ? from.confirmOwner(beganNanos) : completedFuture(null);
+        /** Completes when no other leader can have had the records accepted at {@code nowNanos}. */
+        public CompletableFuture<Void> confirmed(long nowNanos) {
+            return from != null && aged ? from.confirmOwner(nowNanos) : completedFuture(null);
         }
     }
 
@@ -135,8 +133,7 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
     @Override
     public boolean hasNews() {
         for (Source source : sources) {
-            LedShare share = source.loaded();
-            if (source.failure() != null || (share != null && share.nextOffset() >= 0)) {
+            if (isWorthRereading(source)) {
                 return true;
             }
         }
@@ -168,7 +165,7 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
         }
         // The read found only offsets to skip, or needs another thread.
         PartitionWatcher poll = currentWatcher();
-        if (poll != null && sources.stream().anyMatch(SharePass::isWorthRereading)) {
+        if (poll != null && hasNews()) {
             poll.onAdvanced();
         }
         return Optional.empty();
@@ -221,8 +218,8 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
                     if (read != null) {
                         records += read.recordCount();
                         bytes += read.slice().sizeBytes();
-                        boolean existed = read.acquired().get(0).firstOffset() < logEnds[i];
-                        taken.add(new Taken(read, wanted.memberId(), share.partition(), existed));
+                        boolean aged = isAged(read, logEnds[i]);
+                        taken.add(new Taken(read, wanted.memberId(), share.partition(), aged));
                     }
                 } catch (RejectedException rejection) {
                     failure = rejection;
@@ -234,6 +231,13 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
             }
         }
         return taken;
+    }
+
+    /** False only for new records that ended the fetch's wait as soon as they were committed. */
+    private boolean isAged(ShareRead read, long logEndAtStart) {
+        return bytesMin > 1
+                || read.acquired().get(0).firstOffset() < logEndAtStart
+                || read.acquired().stream().anyMatch(range -> range.deliveryCount() > 1);
     }
 
     @Override

@@ -222,7 +222,13 @@ public final class HandMadeMetadata implements MetadataSource {
                                             : old.uncleanElectionEpoch(),
                                     old.lateCommitEpoch()));
                     TopicImage changed =
-                            new TopicImage(topic.id(), name, partitions, topic.configs(), false, 0);
+                            new TopicImage(
+                                    topic.id(),
+                                    name,
+                                    partitions,
+                                    topic.configs(),
+                                    topic.internal(),
+                                    0);
                     return with(i, i.brokers(), i.topics().plus(name, changed));
                 });
     }

@@ -56,15 +56,15 @@ final class DeliveryHistory {
         }
     }
 
-    void delivered(long offset, long beganMillis) {
+    void delivered(long offset, long acquiredMillis) {
         check(
-                acceptedAtMillis.getOrDefault(offset, Long.MAX_VALUE) >= beganMillis,
+                acceptedAtMillis.getOrDefault(offset, Long.MAX_VALUE) >= acquiredMillis,
                 "is delivered after its accept",
                 offset);
         Release release = releases.get(offset);
         check(
                 release == null
-                        || release.confirmedMillis() >= beganMillis
+                        || release.confirmedMillis() >= acquiredMillis
                         || release.dueMillis() <= clock.epochMillis(),
                 "is delivered during its backoff",
                 offset);

@@ -253,8 +253,6 @@ final class ShareSimulation {
 
     private void fetch(Leader leader) {
         SharePartition partition = leader.partition();
-        long beganNanos = clock.nanoTime();
-        long beganMillis = clock.epochMillis();
         partition.trim(logStart);
         long offset = partition.beginRead(logEnd);
         if (offset < 0) {
@@ -274,6 +272,7 @@ final class ShareSimulation {
         after(
                 random.nextInt(10),
                 () -> {
+                    long acquiredMillis = clock.epochMillis();
                     List<Long> offsets = new ArrayList<>();
                     for (AcquiredRange range : partition.endRead(request, offset, read)) {
                         for (long one = range.firstOffset(); one <= range.lastOffset(); one++) {
@@ -287,14 +286,15 @@ final class ShareSimulation {
                     when(
                             bug == PlantedBug.FETCH_SKIPS_OWNER_CHECK
                                     ? completedFuture(null)
-                                    : partition.confirmOwner(beganNanos),
-                            confirmed -> deliver(leader, request.memberId(), offsets, beganMillis),
+                                    : partition.confirmOwner(clock.nanoTime()),
+                            confirmed ->
+                                    deliver(leader, request.memberId(), offsets, acquiredMillis),
                             () -> {});
                 });
     }
 
-    private void deliver(Leader leader, String member, List<Long> offsets, long beganMillis) {
-        offsets.forEach(offset -> history.delivered(offset, beganMillis));
+    private void deliver(Leader leader, String member, List<Long> offsets, long acquiredMillis) {
+        offsets.forEach(offset -> history.delivered(offset, acquiredMillis));
         int fate = faulty ? random.nextInt(20) : -1;
         // The response is lost, the member is too slow, or another member acknowledges.
         if (!offsets.isEmpty() && fate != 0) {

@@ -20,7 +20,6 @@ final class ShareFetch {
     private final String groupId;
     private final Duration lockDuration;
     private final Object aclVersion;
-    private final long beganNanos;
     private final CompletableFuture<ShareFetchResult> result = new CompletableFuture<>();
 
     ShareFetch(ShareHost host, RequestContext context, String groupId, Duration lockDuration) {
@@ -29,7 +28,6 @@ final class ShareFetch {
         this.groupId = groupId;
         this.lockDuration = lockDuration;
         this.aclVersion = context.aclVersion();
-        this.beganNanos = host.clock().nanoTime();
     }
 
     /** Completing the result from outside ends the wait, and gives back what was acquired. */
@@ -51,10 +49,12 @@ final class ShareFetch {
     }
 
     private CompletableFuture<List<SharePass.Taken>> confirm(List<SharePass.Taken> taken) {
+        // Not when the fetch began: the node may have been paused and replaced during the wait.
+        long nowNanos = host.clock().nanoTime();
         List<CompletableFuture<SharePass.Taken>> checks = new ArrayList<>(taken.size());
         for (SharePass.Taken one : taken) {
             checks.add(
-                    one.confirmed(beganNanos)
+                    one.confirmed(nowNanos)
                             .handle(
                                     (done, failure) ->
                                             failure == null ? one : failed(one, failure)));

@@ -40,6 +40,7 @@ import io.kq.metadata.group.ShareStart;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.ShareStateTopic;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.acl.AclOperation;
 import io.kq.protocol.quota.QuotaKind;
@@ -154,9 +155,13 @@ class ShareRequestsTest {
     }
 
     private void produce(int count) {
+        produce(count, 1);
+    }
+
+    private void produce(int count, long timestamp) {
         RecordBatchBuilder batch = new RecordBatchBuilder(0);
         for (int i = 0; i < count; i++) {
-            batch.append(1, null, new byte[100]);
+            batch.append(timestamp, null, new byte[100]);
         }
         new StateLog(leader("jobs"), Clock.system())
                 .append(batch.build(CompressionCodec.NONE))
@@ -242,6 +247,41 @@ class ShareRequestsTest {
         assertAcquired(startFetch("a"), 0, 0, 1);
         assertAcquired(startFetch("b"), 0, 0, 2);
         assertThat(acknowledge("a", 0, 0, ACCEPT)).contains(ErrorCode.INVALID_RECORD_STATE);
+    }
+
+    @Test
+    void aFetchThatOutwaitedTheLeaseRedeliversOnlyAfterAnotherWrite() {
+        // Longer than the lease, even with jitter.
+        metadata.groupConfig(GROUP, "share.release.backoff.mode", "fixed");
+        metadata.groupConfig(GROUP, "share.release.backoff.ms", "300");
+        produce(1);
+        assertAcquired(startFetch("a"), 0, 0, 1);
+        CompletableFuture<ShareFetchResult> waiting = startFetch("b");
+        // Node 2 never fetches, so no write is committed.
+        metadata.lead(ShareStateTopic.NAME, 0, 1, List.of(1, 2), List.of(1, 2));
+        eventually("the next leader", () -> leader(ShareStateTopic.NAME).leaderEpoch() == 1);
+        CompletableFuture<?> released =
+                shares.acknowledge(
+                        root,
+                        GROUP,
+                        "a",
+                        Map.of(jobs, List.of(new Acknowledgement(0, 0, RELEASE))));
+        eventually("the acquisition", () -> backlog().totals().redelivered() == 1);
+        assertThat(waiting).isNotDone();
+
+        metadata.lead(ShareStateTopic.NAME, 0, 1, List.of(1));
+        assertAcquired(waiting, 0, 0, 2);
+        released.join();
+    }
+
+    @Test
+    void aDurationStartsAtTheFirstRecordThatIsYoungEnough() {
+        metadata.groupConfig(GROUP, "share.auto.offset.reset", "by_duration:PT1H");
+        starts.put(jobs, new ShareStart(1, ShareStart.BY_CONFIG));
+        long now = Clock.system().epochMillis();
+        produce(3, now - Duration.ofHours(2).toMillis());
+        produce(2, now - Duration.ofMinutes(10).toMillis());
+        assertAcquired(startFetch("a"), 3, 4, 1);
     }
 
     @Test
