@@ -16,6 +16,7 @@ import io.kq.benchmark.compare.load.FailoverLoad;
 import io.kq.benchmark.compare.load.GroupsLoad;
 import io.kq.benchmark.compare.load.IdleLoad;
 import io.kq.benchmark.compare.load.LatencyLoad;
+import io.kq.benchmark.compare.load.MoveLoad;
 import io.kq.benchmark.compare.load.Payloads;
 import io.kq.benchmark.compare.load.ProduceLoad;
 import io.kq.benchmark.compare.load.QueueLoad;
@@ -36,7 +37,7 @@ final class Workloads {
      * then warm up the request paths that all others use. Failovers leave cold nodes behind.
      */
     static List<Workload> all() {
-        return Stream.of(idle(), produce(), consume(), requests(), queues(), failovers())
+        return Stream.of(idle(), produce(), consume(), requests(), queues(), move(), failovers())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -126,6 +127,16 @@ final class Workloads {
                 Workload.of("queue-latency", new LatencyLoad(true))
                         .overheadSeconds(3)
                         .row("p99", "Queue delivery latency, p99", MILLISECONDS));
+    }
+
+    private static List<Workload> move() {
+        return List.of(
+                Workload.of("move", new MoveLoad())
+                        .overheadSeconds(6)
+                        .row(
+                                "p99",
+                                "End-to-end latency while another topic moves, p99",
+                                MILLISECONDS));
     }
 
     private static List<Workload> failovers() {

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
@@ -26,8 +27,8 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
- * The topics of a cluster, managed with Kafka's admin client. All have three replicas and {@code
- * min.insync.replicas=2}. Methods wait until they succeed or the thread is interrupted.
+ * The topics of a cluster, managed with Kafka's admin client. Methods wait until they succeed or
+ * the thread is interrupted.
  */
 public final class Topics {
 
@@ -54,7 +55,8 @@ public final class Topics {
     }
 
     /**
-     * Creates a topic, and returns its name once all replicas are in sync.
+     * Creates a topic with three replicas and {@code min.insync.replicas=2}, and returns its name
+     * once all are in sync.
      *
      * @param firstLeader leads partition 0; the other partitions go to the nodes in turn
      */
@@ -76,6 +78,43 @@ public final class Topics {
         awaitInSync(topic);
         recordCount(topic); // Every leader serves its partition.
         return topic;
+    }
+
+    /** Creates a topic whose one partition has its only replica on node 0, and returns its name. */
+    public String createOnFirstNode() throws InterruptedException {
+        String topic = newName();
+        NewTopic request =
+                new NewTopic(topic, Map.of(0, List.of(0)))
+                        .configs(
+                                Map.of(
+                                        "min.insync.replicas",
+                                        "1",
+                                        "leader.replication.throttled.replicas",
+                                        "*"));
+        existing.add(topic);
+        change(() -> admin.createTopics(List.of(request)).all().get(), TopicExistsException.class);
+        recordCount(topic);
+        return topic;
+    }
+
+    /**
+     * Starts to move the replica of {@link #createOnFirstNode} to node 1. The throttle stays set.
+     */
+    public void startMove(String topic, long bytesPerSecond) throws InterruptedException {
+        set(
+                new ConfigResource(ConfigResource.Type.BROKER, "0"),
+                "leader.replication.throttled.rate",
+                Long.toString(bytesPerSecond));
+        var move =
+                Map.of(
+                        new TopicPartition(topic, 0),
+                        Optional.of(new NewPartitionReassignment(List.of(1))));
+        call(() -> admin.alterPartitionReassignments(move).all().get());
+    }
+
+    public boolean isMoving(String topic) throws InterruptedException {
+        return call(() -> admin.listPartitionReassignments().reassignments().get())
+                .containsKey(new TopicPartition(topic, 0));
     }
 
     /** Waits until all nodes are registered as brokers. */
@@ -120,11 +159,15 @@ public final class Topics {
     /** The name of a new share group that starts at the first record. */
     public String newShareGroup() throws InterruptedException {
         ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, newName());
-        ConfigEntry earliest = new ConfigEntry("share.auto.offset.reset", "earliest");
-        List<AlterConfigOp> changes =
-                List.of(new AlterConfigOp(earliest, AlterConfigOp.OpType.SET));
-        call(() -> admin.incrementalAlterConfigs(Map.of(group, changes)).all().get());
+        set(group, "share.auto.offset.reset", "earliest");
         return group.name();
+    }
+
+    private void set(ConfigResource resource, String name, String value)
+            throws InterruptedException {
+        List<AlterConfigOp> changes =
+                List.of(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET));
+        call(() -> admin.incrementalAlterConfigs(Map.of(resource, changes)).all().get());
     }
 
     public boolean exists(String topic) {

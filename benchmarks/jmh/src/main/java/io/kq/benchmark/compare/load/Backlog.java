@@ -80,6 +80,19 @@ public final class Backlog {
             Round round, Payloads payloads, Batching batching, int partitions, long recordCount)
             throws InterruptedException {
         String topic = round.topics().create(partitions, 0);
+        write(round, topic, payloads, batching, partitions, recordCount);
+        return topic;
+    }
+
+    /** Spreads records evenly over the partitions of an empty topic. */
+    static void write(
+            Round round,
+            String topic,
+            Payloads payloads,
+            Batching batching,
+            int partitions,
+            long recordCount)
+            throws InterruptedException {
         Acks acks = new Acks();
         try (Client.Writer writer = round.kafkaClient().writer(topic, batching, acks)) {
             for (long i = 0; i < recordCount; i++) {
@@ -88,7 +101,6 @@ public final class Backlog {
         }
         acks.verify();
         Checks.equal("records in the log", recordCount, round.topics().recordCount(topic));
-        return topic;
     }
 
     long recordCount(Round round) {
