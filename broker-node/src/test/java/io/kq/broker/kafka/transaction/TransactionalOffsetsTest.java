@@ -187,7 +187,9 @@ class TransactionalOffsetsTest {
 
         wire.succeed(request, 5);
         wire.succeed(
-                request.setMemberId(joined.memberId()).setGenerationIdOrMemberEpoch(joined.generationId()), 5);
+                request.setMemberId(joined.memberId())
+                        .setGenerationIdOrMemberEpoch(joined.generationId()),
+                5);
         wire.fail(
                 request.duplicate().setGenerationIdOrMemberEpoch(joined.generationId() - 1),
                 5,
@@ -215,6 +217,9 @@ class TransactionalOffsetsTest {
 
         wire.succeed(request.setGenerationIdOrMemberEpoch(epoch), 5);
         wire.fail(request.setGenerationIdOrMemberEpoch(epoch - 1), 5, ILLEGAL_GENERATION);
-        wire.fail(request.setGenerationIdOrMemberEpoch(epoch).setMemberId("gone"), 5, UNKNOWN_MEMBER_ID);
+        wire.fail(
+                request.setGenerationIdOrMemberEpoch(epoch).setMemberId("gone"),
+                5,
+                UNKNOWN_MEMBER_ID);
     }
 }
