@@ -11,21 +11,29 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +45,11 @@ class TieringIT {
 
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
     private static final int RECORDS = 41;
+    private static final int TRANSACTIONS = 4;
+    private static final int TRANSACTION_RECORDS = 4;
+
+    /** With the markers. */
+    private static final int TRANSACTION_OFFSETS = TRANSACTIONS * (TRANSACTION_RECORDS + 1);
 
     @TempDir Path directory;
 
@@ -101,6 +114,112 @@ class TieringIT {
             }
             assertThat(voter.faults()).isEmpty();
         }
+    }
+
+    @Test
+    void transactionsSurviveAnOutageAndAreReadFromTheStoreUntilTheyExpire() throws Exception {
+        Path obstacle =
+                Files.createFile(
+                        Files.createDirectories(directory.resolve("store")).resolve("topics"));
+        try (InJvmNode node = start(0);
+                Admin admin = Admin.create(clientConfig(node))) {
+            Map<String, String> configs =
+                    Map.of(
+                            "remote.storage.enable",
+                            "true",
+                            "segment.bytes",
+                            "4096",
+                            "local.retention.ms",
+                            "1");
+            admin.createTopics(List.of(new NewTopic("t", 1, (short) 1).configs(configs)))
+                    .all()
+                    .get();
+            List<String> committed = produceTransactions(node);
+            assertThat(segments(0)).as("nothing can be uploaded").contains(0L);
+            assertThat(consume(node, "read_committed", committed.size())).isEqualTo(committed);
+
+            Files.delete(obstacle);
+            eventually(
+                    "only an empty segment is left",
+                    () -> segments(0).equals(List.of((long) TRANSACTION_OFFSETS)));
+            assertThat(consume(node, "read_committed", committed.size())).isEqualTo(committed);
+            assertThat(consume(node, "read_uncommitted", 2 * committed.size()))
+                    .hasSize(2 * committed.size())
+                    .doesNotHaveDuplicates();
+
+            configure(admin, Map.of("remote.log.copy.disable", "true", "local.retention.ms", "-2"));
+            assertThat(consume(node, "read_committed", committed.size())).isEqualTo(committed);
+
+            configure(admin, Map.of("retention.ms", "1"));
+            eventually(
+                    "the objects are deleted",
+                    () -> names("store/topics").stream().noneMatch(n -> n.endsWith(".batches")));
+            assertThat(earliest(admin)).isEqualTo(TRANSACTION_OFFSETS);
+            assertThat(node.faults()).isEmpty();
+        }
+    }
+
+    /** Aborts every other transaction; each spans segments. Returns the committed keys. */
+    private static List<String> produceTransactions(InJvmNode node)
+            throws InterruptedException, ExecutionException {
+        Map<String, Object> config = new HashMap<>(clientConfig(node));
+        config.put("transactional.id", "tiered");
+        List<String> committed = new ArrayList<>();
+        try (Producer<String, String> producer =
+                new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            for (int transaction = 0; transaction < TRANSACTIONS; transaction++) {
+                List<String> keys = new ArrayList<>();
+                producer.beginTransaction();
+                for (int i = 0; i < TRANSACTION_RECORDS; i++) {
+                    String key = transaction + "-" + i;
+                    producer.send(new ProducerRecord<>("t", key, "x".repeat(1500))).get();
+                    keys.add(key);
+                }
+                if (transaction % 2 == 0) {
+                    producer.abortTransaction();
+                } else {
+                    producer.commitTransaction();
+                    committed.addAll(keys);
+                }
+            }
+        }
+        return committed;
+    }
+
+    /** Returns at least so many keys, from offset 0. */
+    private static List<String> consume(InJvmNode node, String isolation, int count) {
+        Map<String, Object> config = new HashMap<>(clientConfig(node));
+        config.put("isolation.level", isolation);
+        config.put("auto.offset.reset", "none");
+        config.put("fetch.max.wait.ms", 50);
+        List<String> keys = new ArrayList<>();
+        try (KafkaConsumer<String, String> consumer =
+                new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(PARTITION));
+            consumer.seek(PARTITION, 0);
+            eventually(
+                    "the records are consumed",
+                    () -> {
+                        consumer.poll(Duration.ofMillis(100)).forEach(one -> keys.add(one.key()));
+                        return keys.size() >= count;
+                    });
+        }
+        return keys;
+    }
+
+    private static void configure(Admin admin, Map<String, String> configs)
+            throws InterruptedException, ExecutionException {
+        List<AlterConfigOp> changes = new ArrayList<>();
+        configs.forEach(
+                (key, value) ->
+                        changes.add(
+                                new AlterConfigOp(
+                                        new ConfigEntry(key, value), AlterConfigOp.OpType.SET)));
+        admin.incrementalAlterConfigs(
+                        Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "t"), changes))
+                .all()
+                .get();
     }
 
     private InJvmNode start(int id, String... more) {

@@ -90,17 +90,17 @@ final class TierUpload {
 
     /**
      * The leader has lost segments that were not uploaded. A batch without records stands for their
-     * offsets, as after compaction, so that the older objects stay readable.
+     * offsets, so that the older objects stay readable. Readers report it as damage.
      */
     private void addGap(long fromOffset, long toOffset) throws IOException {
         long end = Math.min(toOffset, fromOffset + Integer.MAX_VALUE);
         LOG.error(
-                "Records are in neither the local log nor the remote tier, consumers will skip them"
+                "Records are in neither the local log nor the remote tier, reads of them will fail"
                         + " partition={} from={} to={}",
                 stored.keys().partition(),
                 fromOffset,
                 end);
-        ByteBuffer batch = BatchFilter.placeholder(fromOffset, end - 1, Math.max(0, tierEpoch));
+        ByteBuffer batch = BatchFilter.lostRecords(fromOffset, end - 1, Math.max(0, tierEpoch));
         int size = batch.remaining();
         LogBytes bytes =
                 (target, position) -> {

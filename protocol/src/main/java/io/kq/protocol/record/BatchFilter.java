@@ -87,6 +87,23 @@ public final class BatchFilter {
     /** The same, which may {@linkplain RecordBatchHeader#replacesMarker replace a marker}. */
     public static ByteBuffer placeholder(
             long baseOffset, long lastOffset, int leaderEpoch, boolean replacesMarker) {
+        return withoutRecords(
+                baseOffset,
+                lastOffset,
+                leaderEpoch,
+                replacesMarker
+                        ? RecordBatchHeader.REMOVED_MARKER_EPOCH
+                        : RecordBatchHeader.NO_PRODUCER_EPOCH);
+    }
+
+    /** A placeholder that {@linkplain RecordBatchHeader#replacesLostRecords marks a loss}. */
+    public static ByteBuffer lostRecords(long baseOffset, long lastOffset, int leaderEpoch) {
+        return withoutRecords(
+                baseOffset, lastOffset, leaderEpoch, RecordBatchHeader.LOST_RECORDS_EPOCH);
+    }
+
+    private static ByteBuffer withoutRecords(
+            long baseOffset, long lastOffset, int leaderEpoch, short producerEpoch) {
         RecordBatchHeader header =
                 new RecordBatchHeader(
                         baseOffset,
@@ -99,9 +116,7 @@ public final class BatchFilter {
                         NO_TIMESTAMP,
                         NO_TIMESTAMP,
                         RecordBatchHeader.NO_PRODUCER_ID,
-                        replacesMarker
-                                ? RecordBatchHeader.REMOVED_MARKER_EPOCH
-                                : RecordBatchHeader.NO_PRODUCER_EPOCH,
+                        producerEpoch,
                         RecordBatchHeader.NO_SEQUENCE,
                         0);
         return emptied(header);

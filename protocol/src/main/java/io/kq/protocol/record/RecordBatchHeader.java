@@ -45,6 +45,9 @@ public record RecordBatchHeader(
     /** The producer epoch of a placeholder that {@linkplain #replacesMarker replaces a marker}. */
     static final short REMOVED_MARKER_EPOCH = 0;
 
+    /** The producer epoch of a placeholder for records that were lost before their upload. */
+    static final short LOST_RECORDS_EPOCH = -3;
+
     public static final int BASE_OFFSET_POSITION = 0;
     public static final int LENGTH_POSITION = 8;
     public static final int LEADER_EPOCH_POSITION = 12;
@@ -131,6 +134,11 @@ public record RecordBatchHeader(
     /** Whether it is a placeholder, and one of its offsets was a transaction marker. */
     public boolean replacesMarker() {
         return isPlaceholder() && producerEpoch == REMOVED_MARKER_EPOCH;
+    }
+
+    /** Whether it is a placeholder in a remote tier that no reader may pass unawares. */
+    public boolean replacesLostRecords() {
+        return isPlaceholder() && producerEpoch == LOST_RECORDS_EPOCH;
     }
 
     /**

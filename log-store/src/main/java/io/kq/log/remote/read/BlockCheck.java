@@ -53,7 +53,13 @@ final class BlockCheck {
         CRC32C crc = new CRC32C();
         int covered = RecordBatchHeader.ATTRIBUTES_POSITION;
         crc.update(bytes.slice(covered, header.sizeBytes() - covered));
-        return (int) crc.getValue() == header.crc() ? null : BatchRules.CRC_PROBLEM;
+        if ((int) crc.getValue() != header.crc()) {
+            return BatchRules.CRC_PROBLEM;
+        }
+        return header.replacesLostRecords()
+                ? "the leader lost records before their upload; the log continues at offset "
+                        + header.nextOffset()
+                : null;
     }
 
     private static int epochAt(List<EpochStart> epochs, long offset) {

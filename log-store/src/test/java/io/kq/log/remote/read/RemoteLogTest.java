@@ -23,6 +23,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.TopicPartition;
+import io.kq.protocol.record.BatchFilter;
 import io.kq.protocol.record.CompressionCodec;
 import io.kq.protocol.record.RecordBatchBuilder;
 import io.kq.protocol.record.RecordBatchHeader;
@@ -81,6 +82,10 @@ class RemoteLogTest {
         for (int i = 0; i < OBJECTS; i++) {
             upload(draft, i);
         }
+        publish(draft);
+    }
+
+    private void publish(ManifestDraft draft) {
         ManifestDraft.Result result = draft.finish(attempt, 2, 0);
         result.newPages()
                 .forEach(
@@ -104,7 +109,11 @@ class RemoteLogTest {
             written.put(builder.build(CompressionCodec.NONE));
             written.putLong(at, offset).putInt(at + RecordBatchHeader.LEADER_EPOCH_POSITION, epoch);
         }
-        ByteBuffer batches = written.slice(start, written.position() - start);
+        upload(draft, epoch, written.slice(start, written.position() - start));
+    }
+
+    private void upload(ManifestDraft draft, int epoch, ByteBuffer batches) throws IOException {
+        int base = epoch * OBJECT_RECORDS;
         ObjectFooter footer =
                 BatchIndex.of(
                                 (target, position) -> {
@@ -256,6 +265,31 @@ class RemoteLogTest {
             assertThat(next(OBJECT_RECORDS)).isGreaterThan(OBJECT_RECORDS);
             assertThat(logs.damaged(any -> true)).isEmpty();
         }
+    }
+
+    @Test
+    void recordsLostBeforeTheirUploadAreDamageAndNotSkipped() throws IOException {
+        ManifestDraft draft = new ManifestDraft(Manifest.none(keys, "t"));
+        for (int epoch = 0; epoch < OBJECTS; epoch++) {
+            long base = (long) epoch * OBJECT_RECORDS;
+            long last = base + OBJECT_RECORDS - 1;
+            upload(
+                    draft,
+                    epoch,
+                    epoch == 1
+                            ? BatchFilter.lostRecords(base, last, epoch)
+                            : BatchFilter.placeholder(base, last, epoch));
+        }
+        publish(draft);
+        List<Long> reached = new ArrayList<>();
+
+        RejectedException failure = readUntilFailure(reached);
+
+        assertThat(failure).hasMessageContaining("the log continues at offset 400");
+        assertThat(failure.code()).isEqualTo(ErrorCode.STORAGE_FAULT);
+        assertThat(reached).containsExactly(0L, 200L);
+        assertThat(logs.damaged(any -> true)).hasSize(1);
+        assertThat(next(400)).isEqualTo(600);
     }
 
     private void forgetCache() {
