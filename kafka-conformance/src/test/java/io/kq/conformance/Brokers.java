@@ -6,10 +6,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import kafka.server.KafkaBroker;
 import kafka.server.KafkaConfig;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.metadata.MetadataCache;
 
 /**
  * kq nodes in the shape of Kafka's brokers. A test can stop and start them, and ask for their id,
- * port and directory. Any other call fails the test.
+ * port and directory, and which of them run. Any other call fails the test.
  */
 final class Brokers {
 
@@ -41,8 +43,25 @@ final class Brokers {
             case "isShutdown" -> !nodes.isRunning(id);
             case "boundPort" -> nodes.port(id);
             case "config" -> config(nodes, id);
+            case "metadataCache" -> metadataCache(nodes);
             default -> throw internals("KafkaBroker." + method);
         };
+    }
+
+    /** {@code ShareConsumerTest} asks it only whether a broker is alive. */
+    private static Object metadataCache(Nodes nodes) {
+        return Proxy.newProxyInstance(
+                MetadataCache.class.getClassLoader(),
+                new Class<?>[] {MetadataCache.class},
+                (proxy, method, arguments) -> {
+                    if (!method.getName().equals("getAliveBrokerNodes")) {
+                        throw internals("MetadataCache." + method.getName());
+                    }
+                    return nodes.ids().stream()
+                            .filter(nodes::isRunning)
+                            .map(id -> new Node(id, "127.0.0.1", nodes.port(id)))
+                            .toList();
+                });
     }
 
     /** Kafka validates a config, and requires the last three entries. Nothing reads them. */

@@ -23,6 +23,7 @@ import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.test.ClusterInstance;
 import org.apache.kafka.common.test.api.ClusterConfig;
 import org.apache.kafka.common.test.api.Type;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.server.fault.FaultHandlerException;
 
 /**
@@ -30,6 +31,13 @@ import org.apache.kafka.server.fault.FaultHandlerException;
  * brokers, this one asks through the admin client.
  */
 final class KqCluster implements ClusterInstance {
+
+    /**
+     * The default of Kafka's clients, with its jitter. Tests of a restart expect their client to be
+     * able to connect at once, but a kq node refuses connections until it is ready, and a request
+     * during the client's backoff fails. The harness cannot see when that ends.
+     */
+    private static final long RECONNECT_BACKOFF_MAX_MILLIS = 1_200;
 
     private final ClusterConfig config;
     private final Nodes nodes;
@@ -71,6 +79,9 @@ final class KqCluster implements ClusterInstance {
     @Override
     public void startBroker(int brokerId) {
         nodes.start(List.of(brokerId));
+        if (nodes.ids().size() == 1) {
+            Utils.sleep(RECONNECT_BACKOFF_MAX_MILLIS);
+        }
     }
 
     @Override

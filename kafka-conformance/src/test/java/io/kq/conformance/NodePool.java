@@ -3,9 +3,12 @@ package io.kq.conformance;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.common.internals.Topic;
 
 /**
  * Passes running nodes from one test of a class to the next, without their topics and groups.
@@ -36,6 +39,12 @@ final class NodePool implements AutoCloseable {
 
     private static boolean clear(Nodes nodes) throws InterruptedException {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrapServers()))) {
+            Set<String> topics =
+                    admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
+            if (topics.contains(Topic.SHARE_GROUP_STATE_TOPIC_NAME)) {
+                // The tests of share groups count its records.
+                return false;
+            }
             List<String> groups =
                     admin.listGroups().all().get().stream().map(GroupListing::groupId).toList();
             admin.deleteConsumerGroups(groups).all().get();

@@ -75,10 +75,16 @@ final class Nodes implements AutoCloseable {
         return nodes;
     }
 
-    /** Does not wait: tests start brokers one by one, and a node needs a quorum to get ready. */
+    /**
+     * Waits only for a cluster of one node, as Kafka's harness always does. Tests start brokers one
+     * by one, and any other node needs a quorum to get ready.
+     */
     void start(List<Integer> ids) {
         for (int id : ids) {
             running.computeIfAbsent(id, absent -> inNewThread(() -> startNode(id)));
+        }
+        if (ports.length == 1) {
+            awaitStarts();
         }
     }
 
