@@ -13,41 +13,20 @@
 #   grpc             kq's Java client
 # Exits with 0, 1 if an invariant is violated or a row fails, 2 if it cannot run, or 3 if a run is inconclusive.
 set -uo pipefail
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd -P)
+# shellcheck source=workload.sh
+source "$(dirname "${BASH_SOURCE[0]}")/workload.sh"
 read -r -a clients <<< "${CLIENTS:-kafka-consumer kafka-3 grpc}"
 seed=${SEED:-$((RANDOM * 32768 + RANDOM))}
-current=$(sed -n 's|.*<kafka.version>\(.*\)</kafka.version>.*|\1|p' "$root/pom.xml")
-jars=$root/system-tests/target/kafka
-
-refuse() {
-  printf 'error: %s\n  next: %s\n' "$1" "$2" >&2
-  exit 2
-}
-
-fetch() { # fetch VERSION: of kafka-clients, into $jars
-  [[ -f $jars/kafka-clients-$1.jar ]] || mvn -B -ntp -q -N -f "$root/pom.xml" dependency:copy "-DoutputDirectory=$jars" \
-    "-Dartifact=org.apache.kafka:kafka-clients:$1" >&2 || refuse "Maven could not fetch kafka-clients $1" "see its output above"
-}
-
-scenario() { # scenario KAFKA_VERSION ARGUMENT...
-  local path=target/classes:target/test-classes:$root/runtime/target/test-classes:$jars/kafka-clients-$1.jar
-  shift
-  "${KQ_JAVA_HOME:+$KQ_JAVA_HOME/bin/}java" -Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC \
-    -cp "$path:$(sed "s|@lib@|$home/lib|g" "$home/lib/cli.classpath")" io.kq.system.faults.transaction.TransactionFaultsMain "$@"
-}
+current=$(current_kafka)
+main=io.kq.system.faults.transaction.TransactionFaultsMain
 
 for client in "${clients[@]}"; do
   [[ $client =~ ^(kafka-consumer|kafka-classic|kafka-3|grpc)$ ]] \
     || refuse "there is no client '$client'" "use kafka-consumer, kafka-classic, kafka-3 or grpc"
 done
-if [[ -z ${NO_BUILD:-} ]]; then
-  mvn -B -ntp -q -f "$root/pom.xml" -Dfast -DskipTests -pl deploy,system-tests -am package >&2 || refuse "the build failed" "see above"
-fi
-cd "$root/system-tests" || exit 2 # the harness finds the distribution from here
-home=$(find "$root/deploy/target" -maxdepth 1 -type d -name 'kq-*' | sort | tail -n 1)
-[[ -f $home/lib/cli.classpath ]] || refuse "the distribution is not built" "run without NO_BUILD"
+build
 if [[ ${1:-} == list ]]; then
-  scenario "$current" list
+  run_main "$current" "$main" list
   exit
 fi
 
@@ -58,7 +37,7 @@ for client in "${clients[@]}"; do
   if [[ $client == kafka-3 ]]; then version=3.9.2 driver=kafka-classic; fi
   [[ $client == grpc ]] || fetch "$version"
   echo "== $client seed=$seed"
-  scenario "$version" "$driver" "$seed" "$@"
+  run_main "$version" "$main" "$driver" "$seed" "$@"
   code=$?
   ((code != 2)) || refuse "invalid arguments" "system-tests/faults/transactions.sh list"
   ((code <= 3)) || exit "$code" # a signal

@@ -22,7 +22,8 @@ public sealed interface Event
                 Event.CommitTold,
                 Event.GroupTold,
                 Event.Marked,
-                TransactionEvent {
+                TransactionEvent,
+                QueueEvent {
 
     long nanos();
 

@@ -28,8 +28,8 @@ final class EventText {
         } else if (event instanceof Event.Positioned e) {
             text(kind(to, "positioned"), "r", e.reader());
             number(number(to, "p", e.partition()), "o", e.offset());
-        } else if (event instanceof TransactionEvent e) {
-            TransactionEventText.write(e, to);
+        } else if (event instanceof TransactionEvent || event instanceof QueueEvent) {
+            ComponentEventText.write(event, to);
         } else {
             writeRest(event, to);
         }
@@ -194,7 +194,7 @@ final class EventText {
                                 p,
                                 o,
                                 owners.isEmpty() ? List.of() : List.of(owners.split(" ")));
-                default -> TransactionEventText.read(e, t, line);
+                default -> ComponentEventText.read(e, t, line);
             };
         }
 

@@ -21,7 +21,7 @@ public sealed interface TransactionEvent extends Event {
         DROP
     }
 
-    /** What a client was told about a commit or an abort. */
+    /** What a client was told about a commit, an abort or an acknowledgement. */
     enum Result {
         OK,
         /** This request had no effect. */

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -66,6 +67,15 @@ public final class TransactionWorkload implements AutoCloseable {
     public void reconnectAdmin() {
         admin.close();
         admin = openAdmin(run.bootstrap());
+    }
+
+    public List<String> bootstrap() {
+        return run.bootstrap();
+    }
+
+    /** Adds an event of another workload to the history. Any thread. */
+    public void record(LongFunction<Event> event) {
+        history.write(event);
     }
 
     public Topics topics() {

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Moves the replicas and leaders of the workload's partitions. */
-record Placement(TransactionWorkload workload) {
+public record Placement(TransactionWorkload workload) {
 
     /** Each broker leads some partitions, as at the start. */
     void spreadLeaders() {
@@ -24,13 +24,17 @@ record Placement(TransactionWorkload workload) {
         assign(partition -> topics.replicasLedBy(topics.number(partition)));
     }
 
-    void leadAllFrom(int broker) {
+    public void leadAllFrom(int broker) {
         assign(partition -> workload.topics().replicasLedBy(broker));
     }
 
-    /** Returns when each partition has exactly these replicas in sync, and the first one leads. */
     void assign(Function<TopicPartition, List<Integer>> replicas) {
-        List<TopicPartition> partitions = workload.topics().all();
+        assign(workload.topics().all(), replicas);
+    }
+
+    /** Returns when each partition has exactly these replicas in sync, and the first one leads. */
+    public void assign(
+            List<TopicPartition> partitions, Function<TopicPartition, List<Integer>> replicas) {
         eventually(
                 "the partitions have their replicas and preferred leaders",
                 TIMEOUT,

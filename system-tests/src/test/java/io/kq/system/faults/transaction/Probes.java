@@ -11,10 +11,10 @@ import java.util.List;
  * Two transactions that are open during a fault: one commits afterwards, and one aborts. Unlike the
  * background clients they may not fail, because nothing fences them and they do not time out.
  */
-final class Probes implements AutoCloseable {
+public final class Probes implements AutoCloseable {
 
     /** One record of each transaction. */
-    record Pair(Sent committed, Sent aborted) {}
+    public record Pair(Sent committed, Sent aborted) {}
 
     private final RecordedProducer committing;
     private final RecordedProducer aborting;
@@ -23,7 +23,7 @@ final class Probes implements AutoCloseable {
     private final List<TopicPartition> ledger;
 
     /** Opens both transactions in every partition of the ledger. */
-    Probes(TransactionWorkload workload) {
+    public Probes(TransactionWorkload workload) {
         ledger = workload.topics().of(Topics.LEDGER);
         committing = workload.producer("committing-probe");
         aborting = workload.producer("aborting-probe");
@@ -45,7 +45,7 @@ final class Probes implements AutoCloseable {
     }
 
     /** Returns when both records are acknowledged. */
-    Pair write(TopicPartition partition) {
+    public Pair write(TopicPartition partition) {
         Pair pair = new Pair(committing.write(partition), aborting.write(partition));
         require(committing.flush() && aborting.flush(), "a write to " + partition);
         return pair;
@@ -59,7 +59,7 @@ final class Probes implements AutoCloseable {
     }
 
     /** Ends both transactions, and shows that their producers can go on. */
-    void end() {
+    public void end() {
         endAndBegin();
         commitAndAbort();
     }
@@ -69,7 +69,7 @@ final class Probes implements AutoCloseable {
         require(aborting.abort(), "the abort");
     }
 
-    static void require(boolean succeeded, String request) {
+    public static void require(boolean succeeded, String request) {
         if (!succeeded) {
             throw new AssertionError(
                     request + " of a probe failed; see ClientError in the history");

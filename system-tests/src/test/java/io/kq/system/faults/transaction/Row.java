@@ -1,9 +1,7 @@
 package io.kq.system.faults.transaction;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /** A fault or an operation that happens while transactions are open. */
 enum Row {
@@ -26,11 +24,6 @@ enum Row {
 
     Row(String description) {
         this.description = description;
-    }
-
-    /** Empty if no row has that {@link #toString}. */
-    static Optional<Row> named(String name) {
-        return Arrays.stream(values()).filter(row -> row.toString().equals(name)).findFirst();
     }
 
     String description() {

@@ -7,9 +7,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 
 /** Runs rows one after the other under one workload, and completes its history. */
-final class Scenario {
+public final class Scenario {
 
     /** What the nodes need for the rows and the clients to be quick. */
     static final Map<String, String> NODE_SETTINGS =
@@ -57,24 +58,40 @@ final class Scenario {
     }
 
     /** Throws if a row fails or the cluster does not recover from it. */
-    static void run(TransactionWorkload workload, List<Row> chosen, Rows rows)
-            throws IOException, InterruptedException {
-        Placement placement = new Placement(workload);
+    static void run(TransactionWorkload workload, List<Row> chosen, Rows rows) throws Exception {
+        begin(workload);
+        for (Row row : chosen) {
+            perform(workload, row.toString(), row.description(), () -> rows.perform(row));
+            workload.scan();
+        }
+        end(workload);
+    }
+
+    /** Returns when the workload makes progress. */
+    public static void begin(TransactionWorkload workload) {
         workload.createTopics();
-        placement.spreadLeaders();
+        new Placement(workload).spreadLeaders();
         workload.start();
         workload.awaitProgress();
-        for (Row row : chosen) {
-            System.out.println("row     " + row + ": " + row.description());
-            workload.mark(Mark.FAULT, row.toString());
-            String evidence = rows.perform(row);
-            workload.mark(Mark.BIT, evidence);
-            workload.mark(Mark.HEALED, "");
-            placement.spreadLeaders();
-            workload.awaitProgress();
-            workload.scan();
-            System.out.println("        " + evidence);
-        }
+    }
+
+    /** Carries out a row, which returns the evidence of its effect, and waits for the recovery. */
+    public static void perform(
+            TransactionWorkload workload, String name, String description, Callable<String> row)
+            throws Exception {
+        System.out.println("row     " + name + ": " + description);
+        workload.mark(Mark.FAULT, name);
+        String evidence = row.call();
+        workload.mark(Mark.BIT, evidence);
+        workload.mark(Mark.HEALED, "");
+        new Placement(workload).spreadLeaders();
+        workload.awaitProgress();
+        System.out.println("        " + evidence);
+    }
+
+    /** Stops the workload, and reads all partitions with each node as their leader. */
+    public static void end(TransactionWorkload workload) {
+        Placement placement = new Placement(workload);
         workload.awaitEveryMilestone();
         workload.finish();
         // Each replica has its own last stable offset, aborted index and compacted segments.

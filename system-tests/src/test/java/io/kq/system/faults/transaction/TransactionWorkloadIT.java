@@ -8,7 +8,6 @@ import io.kq.system.check.HistoryCheck;
 import io.kq.system.check.Verdict;
 import io.kq.system.driver.transaction.TransactionWorkload;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +27,7 @@ class TransactionWorkloadIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"kafka-consumer", "grpc"})
-    void theHistoryIsValid(String client) throws IOException, InterruptedException {
+    void theHistoryIsValid(String client) throws Exception {
         String[] settings =
                 Scenario.NODE_SETTINGS.entrySet().stream()
                         .map(setting -> setting.getKey() + "=" + setting.getValue())

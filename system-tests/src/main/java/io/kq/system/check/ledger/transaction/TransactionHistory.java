@@ -1,6 +1,7 @@
 package io.kq.system.check.ledger.transaction;
 
 import io.kq.system.history.Event;
+import io.kq.system.history.QueueEvent;
 import io.kq.system.history.TransactionEvent.Begun;
 import io.kq.system.history.TransactionEvent.Cleanup;
 import io.kq.system.history.TransactionEvent.Declared;
@@ -49,6 +50,8 @@ public final class TransactionHistory {
     public void take(Event event, int line) {
         if (event instanceof Read read) {
             read(read);
+        } else if (event instanceof QueueEvent.Delivered e) {
+            writeOf(e.partition(), e.value()).ifPresent(write -> write.seen(e.offset()));
         } else if (event instanceof Scanned e) {
             Set<Long> values = readings.remove(new Reading(e.reader(), e.partition()));
             scans.add(new Scan(e, values == null ? Set.of() : values, finished, line));
@@ -111,8 +114,13 @@ public final class TransactionHistory {
 
     /** The write that a consumer returned; empty if nobody has sent that to the partition. */
     public Optional<Write> writeOf(Read read) {
-        return Optional.ofNullable(writes.get(read.value()))
-                .filter(write -> write.partition() == read.partition());
+        return writeOf(read.partition(), read.value());
+    }
+
+    /** The same for a record that a share group has delivered. */
+    public Optional<Write> writeOf(int partition, long value) {
+        return Optional.ofNullable(writes.get(value))
+                .filter(write -> write.partition() == partition);
     }
 
     public Write write(long value) {

@@ -7,21 +7,23 @@ import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** A transaction's event as JSON members: its record's name and components. */
-final class TransactionEventText {
+/** An event of a transaction or a queue as JSON members: its record's name and components. */
+final class ComponentEventText {
 
     private static final Gson GSON = new Gson();
     private static final String TIME = "nanos";
 
     private static final Map<String, Class<?>> TYPES =
-            Arrays.stream(TransactionEvent.class.getPermittedSubclasses())
+            Stream.of(TransactionEvent.class, QueueEvent.class)
+                    .flatMap(kind -> Arrays.stream(kind.getPermittedSubclasses()))
                     .collect(Collectors.toUnmodifiableMap(Class::getSimpleName, type -> type));
 
-    private TransactionEventText() {}
+    private ComponentEventText() {}
 
     /** Appends the members that follow the time. */
-    static void write(TransactionEvent event, StringBuilder to) {
+    static void write(Event event, StringBuilder to) {
         JsonObject members = GSON.toJsonTree(event).getAsJsonObject();
         members.remove(TIME);
         String object = members.toString();

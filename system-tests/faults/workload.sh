@@ -1,0 +1,34 @@
+# shellcheck shell=bash
+# Sourced by transactions.sh and queues.sh: builds and starts their main classes.
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd -P)
+jars=$root/system-tests/target/kafka
+
+refuse() {
+  printf 'error: %s\n  next: %s\n' "$1" "$2" >&2
+  exit 2
+}
+
+current_kafka() {
+  sed -n 's|.*<kafka.version>\(.*\)</kafka.version>.*|\1|p' "$root/pom.xml"
+}
+
+build() { # also changes the directory
+  if [[ -z ${NO_BUILD:-} ]]; then
+    mvn -B -ntp -q -f "$root/pom.xml" -Dfast -DskipTests -pl deploy,system-tests -am package >&2 || refuse "the build failed" "see above"
+  fi
+  cd "$root/system-tests" || exit 2 # the harness finds the distribution from here
+  home=$(find "$root/deploy/target" -maxdepth 1 -type d -name 'kq-*' | sort | tail -n 1)
+  [[ -f $home/lib/cli.classpath ]] || refuse "the distribution is not built" "run without NO_BUILD"
+}
+
+fetch() { # fetch VERSION: of kafka-clients, into $jars
+  [[ -f $jars/kafka-clients-$1.jar ]] || mvn -B -ntp -q -N -f "$root/pom.xml" dependency:copy "-DoutputDirectory=$jars" \
+    "-Dartifact=org.apache.kafka:kafka-clients:$1" >&2 || refuse "Maven could not fetch kafka-clients $1" "see its output above"
+}
+
+run_main() { # run_main KAFKA_VERSION CLASS ARGUMENT...
+  local path=target/classes:target/test-classes:$root/runtime/target/test-classes:$jars/kafka-clients-$1.jar
+  shift
+  "${KQ_JAVA_HOME:+$KQ_JAVA_HOME/bin/}java" -Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC \
+    -cp "$path:$(sed "s|@lib@|$home/lib|g" "$home/lib/cli.classpath")" "$@"
+}
