@@ -2,6 +2,7 @@ package io.kq.client.rpc;
 
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
+import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -40,6 +41,7 @@ public final class StreamCall<Q, A> {
     private final Events<A> events;
     private final ManagedChannel channel;
     private final ClientCall<Q, A> call;
+    private final boolean unary;
     private boolean wasReady;
     private boolean over;
 
@@ -55,6 +57,7 @@ public final class StreamCall<Q, A> {
         this.events = events;
         this.channel = channels.channel(address);
         this.call = channel.newCall(method, CallOptions.DEFAULT);
+        this.unary = method.getType() == MethodDescriptor.MethodType.UNARY;
     }
 
     /** Starts a call; events follow later, never within this method. */
@@ -75,8 +78,15 @@ public final class StreamCall<Q, A> {
     }
 
     private void giveUp() {
-        end(CallFailure.silent());
+        CallFailure silent = CallFailure.silent();
+        end(mayHaveSent() ? new CallFailure(silent.rejection().indefinite(), false) : silent);
         call.cancel("the connection is not ready", null);
+    }
+
+    /** gRPC reports no readiness for a unary call, but gives it an address once it is connected. */
+    private boolean mayHaveSent() {
+        return wasReady
+                || (unary && call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) != null);
     }
 
     boolean isReady() {
@@ -143,7 +153,7 @@ public final class StreamCall<Q, A> {
             later(
                     () -> {
                         if (!over) {
-                            end(CallFailure.of(status, trailers, wasReady));
+                            end(CallFailure.of(status, trailers, mayHaveSent()));
                         }
                     });
         }
