@@ -3,9 +3,12 @@ package io.kq.conformance;
 import static io.kq.conformance.Brokers.internals;
 import static io.kq.runtime.Eventually.eventually;
 import static org.apache.kafka.clients.CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG;
+import static org.apache.kafka.clients.CommonClientConfigs.RECONNECT_BACKOFF_MAX_MS_CONFIG;
+import static org.apache.kafka.clients.CommonClientConfigs.RECONNECT_BACKOFF_MS_CONFIG;
 
 import java.net.Socket;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +19,7 @@ import kafka.server.KafkaBroker;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.GroupProtocol;
+import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
@@ -23,7 +27,6 @@ import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.test.ClusterInstance;
 import org.apache.kafka.common.test.api.ClusterConfig;
 import org.apache.kafka.common.test.api.Type;
-import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.server.fault.FaultHandlerException;
 
 /**
@@ -31,13 +34,6 @@ import org.apache.kafka.server.fault.FaultHandlerException;
  * brokers, this one asks through the admin client.
  */
 final class KqCluster implements ClusterInstance {
-
-    /**
-     * The default of Kafka's clients, with its jitter. Tests of a restart expect their client to be
-     * able to connect at once, but a kq node refuses connections until it is ready, and a request
-     * during the client's backoff fails. The harness cannot see when that ends.
-     */
-    private static final long RECONNECT_BACKOFF_MAX_MILLIS = 1_200;
 
     private final ClusterConfig config;
     private final Nodes nodes;
@@ -80,7 +76,7 @@ final class KqCluster implements ClusterInstance {
     public void startBroker(int brokerId) {
         nodes.start(List.of(brokerId));
         if (nodes.ids().size() == 1) {
-            Utils.sleep(RECONNECT_BACKOFF_MAX_MILLIS);
+            waitForReadyBrokers();
         }
     }
 
@@ -92,6 +88,18 @@ final class KqCluster implements ClusterInstance {
     @Override
     public <K, V> Consumer<K, V> consumer(Map<String, Object> configs) {
         return CoordinatorLookup.addTo(ClusterInstance.super.consumer(configs), this);
+    }
+
+    /**
+     * Without a reconnect backoff. Tests of a restart expect their client to connect at once, but a
+     * kq node refuses connections until it is ready, and a request during the backoff fails.
+     */
+    @Override
+    public <K, V> ShareConsumer<K, V> shareConsumer(Map<String, Object> configs) {
+        Map<String, Object> eager = new HashMap<>(configs);
+        eager.putIfAbsent(RECONNECT_BACKOFF_MS_CONFIG, 0);
+        eager.putIfAbsent(RECONNECT_BACKOFF_MAX_MS_CONFIG, 0);
+        return ClusterInstance.super.shareConsumer(eager);
     }
 
     /**
