@@ -18,7 +18,7 @@ import java.time.Duration;
 public final class StreamCall<Q, A> {
 
     /** A connection that is not ready for the call after this has failed. */
-    private static final Duration CONNECT_MAX = Duration.ofMillis(2_500);
+    static final Duration CONNECT_MAX = Duration.ofMillis(2_500);
 
     /** Told on the loop. */
     public interface Events<A> {
@@ -74,17 +74,16 @@ public final class StreamCall<Q, A> {
     }
 
     private boolean isConnecting() {
-        return !over && !wasReady;
+        return !over && !wasConnected();
     }
 
     private void giveUp() {
-        CallFailure silent = CallFailure.silent();
-        end(mayHaveSent() ? new CallFailure(silent.rejection().indefinite(), false) : silent);
+        end(CallFailure.silent());
         call.cancel("the connection is not ready", null);
     }
 
     /** gRPC reports no readiness for a unary call, but gives it an address once it is connected. */
-    private boolean mayHaveSent() {
+    private boolean wasConnected() {
         return wasReady
                 || (unary && call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) != null);
     }
@@ -115,7 +114,7 @@ public final class StreamCall<Q, A> {
 
     private void end(CallFailure failure) {
         over = true;
-        if (!wasReady) {
+        if (!wasConnected()) {
             channels.discard(address, channel);
         }
         events.onEnded(wasReady, failure);
@@ -153,7 +152,7 @@ public final class StreamCall<Q, A> {
             later(
                     () -> {
                         if (!over) {
-                            end(CallFailure.of(status, trailers, mayHaveSent()));
+                            end(CallFailure.of(status, trailers, wasConnected()));
                         }
                     });
         }
