@@ -28,7 +28,7 @@ import io.kq.system.harness.Ran;
 import io.kq.system.harness.Shell;
 import io.kq.v1.AcknowledgeRequest;
 import io.kq.v1.Acknowledgement;
-import io.kq.v1.JoinShareGroupRequest;
+import io.kq.v1.JoinRequest;
 import io.kq.v1.ReceiveRequest;
 import io.kq.v1.ShareGroupServiceGrpc;
 import java.io.IOException;
@@ -149,11 +149,7 @@ class QueueClientsIT {
         try {
             var stub = ShareGroupServiceGrpc.newBlockingStub(channel);
             String member =
-                    stub.join(
-                                    JoinShareGroupRequest.newBuilder()
-                                            .setGroup("bare")
-                                            .addTopics("bare")
-                                            .build())
+                    stub.join(JoinRequest.newBuilder().setGroup("bare").addTopics("bare").build())
                             .next()
                             .getMemberId();
             ReceiveRequest receive =

@@ -8,6 +8,7 @@ import io.kq.internal.v1.AllocateProducerIdsResponse;
 import io.kq.internal.v1.AlterPartitionsRequest;
 import io.kq.internal.v1.AlterPartitionsResponse;
 import io.kq.internal.v1.CommitTiersRequest;
+import io.kq.internal.v1.CommitTiersResponse;
 import io.kq.internal.v1.ControllerServiceGrpc.ControllerServiceImplBase;
 import io.kq.internal.v1.SessionRequest;
 import io.kq.internal.v1.SessionResponse;
@@ -66,11 +67,14 @@ public final class ControllerService extends ControllerServiceImplBase {
 
     @Override
     public void commitTiers(
-            CommitTiersRequest request, StreamObserver<AlterPartitionsResponse> observer) {
+            CommitTiersRequest request, StreamObserver<CommitTiersResponse> observer) {
         Answers.unary(
                 observer,
                 () -> voter().submit(Optional.empty(), TierCommitCodec.fromProto(request)),
-                IsrCodec::answersToProto);
+                answers ->
+                        CommitTiersResponse.newBuilder()
+                                .addAllResults(IsrCodec.resultsToProto(answers))
+                                .build());
     }
 
     private MetadataQuorum voter() {

@@ -48,7 +48,9 @@ public record GrpcTierPeers(ControllerCalls controller, NodeChannels channels, I
                         TierCommitCodec.toProto(commits),
                         time)
                 .thenApply(
-                        response -> IsrCodec.answersFromProto(response, commits.commits().size()));
+                        response ->
+                                IsrCodec.resultsFromProto(
+                                        response.getResultsList(), commits.commits().size()));
     }
 
     @Override

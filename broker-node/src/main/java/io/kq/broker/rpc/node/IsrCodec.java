@@ -68,12 +68,17 @@ final class IsrCodec {
     }
 
     static AlterPartitionsResponse answersToProto(List<Optional<RejectedException>> answers) {
-        AlterPartitionsResponse.Builder response = AlterPartitionsResponse.newBuilder();
+        return AlterPartitionsResponse.newBuilder().addAllResults(resultsToProto(answers)).build();
+    }
+
+    static List<PartitionProposalResult> resultsToProto(List<Optional<RejectedException>> answers) {
+        List<PartitionProposalResult> results = new ArrayList<>(answers.size());
         for (Optional<RejectedException> answer : answers) {
-            PartitionProposalResult.Builder result = response.addResultsBuilder();
+            PartitionProposalResult.Builder result = PartitionProposalResult.newBuilder();
             answer.ifPresent(refusal -> result.setError(RejectionCodec.toProto(refusal)));
+            results.add(result.build());
         }
-        return response.build();
+        return results;
     }
 
     /**
@@ -83,17 +88,19 @@ final class IsrCodec {
      */
     static List<Optional<RejectedException>> answersFromProto(
             AlterPartitionsResponse response, int proposalCount) {
-        if (response.getResultsCount() != proposalCount) {
+        return resultsFromProto(response.getResultsList(), proposalCount);
+    }
+
+    static List<Optional<RejectedException>> resultsFromProto(
+            List<PartitionProposalResult> results, int proposalCount) {
+        if (results.size() != proposalCount) {
             throw new RejectedException(
                             ErrorCode.INTERNAL,
-                            response.getResultsCount()
-                                    + " results for "
-                                    + proposalCount
-                                    + " proposals")
+                            results.size() + " results for " + proposalCount + " proposals")
                     .indefinite();
         }
         List<Optional<RejectedException>> answers = new ArrayList<>(proposalCount);
-        for (PartitionProposalResult result : response.getResultsList()) {
+        for (PartitionProposalResult result : results) {
             answers.add(
                     result.hasError()
                             ? Optional.of(RejectionCodec.fromProto(result.getError()))

@@ -7,7 +7,7 @@ import io.kq.metadata.sharegroup.ShareHeartbeat;
 import io.kq.metadata.sharegroup.ShareHeartbeatReply;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
-import io.kq.v1.JoinShareGroupResponse;
+import io.kq.v1.JoinResponse;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +28,7 @@ final class JoinCall {
     private final ShareServices node;
     private final Member member;
     private final Set<String> topics;
-    private final ServerCallStreamObserver<JoinShareGroupResponse> client;
+    private final ServerCallStreamObserver<JoinResponse> client;
 
     private CompletableFuture<?> heartbeat = CompletableFuture.completedFuture(null);
     private int epoch = ShareHeartbeat.JOIN;
@@ -40,7 +40,7 @@ final class JoinCall {
             ShareServices node,
             Member member,
             Set<String> topics,
-            ServerCallStreamObserver<JoinShareGroupResponse> client) {
+            ServerCallStreamObserver<JoinResponse> client) {
         this.node = node;
         this.member = member;
         this.topics = topics;
@@ -146,8 +146,8 @@ final class JoinCall {
             return;
         }
         if (first || client.isReady()) {
-            JoinShareGroupResponse response =
-                    JoinShareGroupResponse.newBuilder().setMemberId(member.memberId()).build();
+            JoinResponse response =
+                    JoinResponse.newBuilder().setMemberId(member.memberId()).build();
             write(() -> client.onNext(response));
         }
         node.timers().schedule(TICK, () -> tell(false));

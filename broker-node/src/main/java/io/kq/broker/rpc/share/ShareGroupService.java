@@ -19,10 +19,10 @@ import io.kq.v1.DeleteShareOffsetsRequest;
 import io.kq.v1.DeleteShareOffsetsResponse;
 import io.kq.v1.GetShareGroupRequest;
 import io.kq.v1.GetShareGroupResponse;
-import io.kq.v1.JoinShareGroupRequest;
-import io.kq.v1.JoinShareGroupResponse;
-import io.kq.v1.LeaveShareGroupRequest;
-import io.kq.v1.LeaveShareGroupResponse;
+import io.kq.v1.JoinRequest;
+import io.kq.v1.JoinResponse;
+import io.kq.v1.LeaveRequest;
+import io.kq.v1.LeaveResponse;
 import io.kq.v1.ReceiveRequest;
 import io.kq.v1.ReceiveResponse;
 import io.kq.v1.ShareGroupServiceGrpc.ShareGroupServiceImplBase;
@@ -61,8 +61,7 @@ public final class ShareGroupService extends ShareGroupServiceImplBase implement
     }
 
     @Override
-    public void join(
-            JoinShareGroupRequest request, StreamObserver<JoinShareGroupResponse> observer) {
+    public void join(JoinRequest request, StreamObserver<JoinResponse> observer) {
         String memberId =
                 request.getMemberId().isEmpty()
                         ? node.random().nextUuid().toString()
@@ -74,7 +73,7 @@ public final class ShareGroupService extends ShareGroupServiceImplBase implement
         if (stopping) {
             throw stopped();
         }
-        var client = (ServerCallStreamObserver<JoinShareGroupResponse>) observer;
+        var client = (ServerCallStreamObserver<JoinResponse>) observer;
         JoinCall call = new JoinCall(node, member, topics, client);
         joins.add(call);
         client.setOnCloseHandler(() -> joins.remove(call));
@@ -136,13 +135,12 @@ public final class ShareGroupService extends ShareGroupServiceImplBase implement
     }
 
     @Override
-    public void leave(
-            LeaveShareGroupRequest request, StreamObserver<LeaveShareGroupResponse> observer) {
+    public void leave(LeaveRequest request, StreamObserver<LeaveResponse> observer) {
         Member member = new Member(context(), request.getGroup(), request.getMemberId());
         Answers.unary(
                 observer,
                 () -> MemberExit.run(node, member),
-                wasMember -> LeaveShareGroupResponse.getDefaultInstance());
+                wasMember -> LeaveResponse.getDefaultInstance());
     }
 
     @Override

@@ -19,8 +19,8 @@ import io.kq.runtime.RandomSource;
 import io.kq.v1.AcknowledgeRequest;
 import io.kq.v1.Acknowledgement;
 import io.kq.v1.Delivery;
-import io.kq.v1.JoinShareGroupRequest;
-import io.kq.v1.LeaveShareGroupRequest;
+import io.kq.v1.JoinRequest;
+import io.kq.v1.LeaveRequest;
 import io.kq.v1.ReceiveRequest;
 import io.kq.v1.ReceiveResponse;
 import io.kq.v1.ShareGroupServiceGrpc;
@@ -76,7 +76,7 @@ public final class MemberCalls implements ShareLink {
         return routed.follow(
                 new Target(ANY_NODE, JOIN_SILENCE_MAX, () -> false),
                 ShareGroupServiceGrpc.getJoinMethod(),
-                JoinShareGroupRequest.newBuilder()
+                JoinRequest.newBuilder()
                         .setGroup(config.groupId())
                         .setMemberId(memberId)
                         .addAllTopics(config.topics())
@@ -187,10 +187,7 @@ public final class MemberCalls implements ShareLink {
     public CompletableFuture<?> leave() {
         return unary.call(
                 ShareGroupServiceGrpc.getLeaveMethod(),
-                LeaveShareGroupRequest.newBuilder()
-                        .setGroup(config.groupId())
-                        .setMemberId(memberId)
-                        .build());
+                LeaveRequest.newBuilder().setGroup(config.groupId()).setMemberId(memberId).build());
     }
 
     /** Unlike {@code thenApply}, it does not wrap a failure, and passes a cancellation back. */
