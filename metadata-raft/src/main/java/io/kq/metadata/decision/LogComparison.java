@@ -2,6 +2,7 @@ package io.kq.metadata.decision;
 
 import io.kq.metadata.decision.LogSurvey.Answer;
 import io.kq.metadata.decision.ReplicaReport.Knowledge;
+import io.kq.metadata.decision.ReplicaReport.Prefix;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
@@ -113,9 +114,9 @@ public final class LogComparison {
         return Comparator.comparing(answer -> -partition.replicas().indexOf(answer.brokerId()));
     }
 
-    /** The winner adopts the highest log start of the current history, if its broker can. */
+    /** The winner first adopts the deletions that apply to it, if its broker can. */
     private Verdict elect(Answer leader) {
-        long start = deletedTo();
+        long start = startFor(leader);
         boolean deletes =
                 start > leader.log().startOffset()
                         && leader.log().mark().isPresent()
@@ -124,13 +125,32 @@ public final class LogComparison {
     }
 
     /**
-     * Whether a log of a later leader has deleted records of this one, and neither shows the last
-     * unclean election. That election may have kept either, so the records can be neither served
-     * nor deleted.
+     * The offset before which the candidate has to delete its records (R18). If it does not show
+     * the last unclean election, that election may have kept another log. That log's deletion then
+     * applies too, where the epochs prove that it deleted the same records: R17 protects none that
+     * a leader has deleted, in whichever history.
+     */
+    private long startFor(Answer candidate) {
+        if (marksMissing() || isCurrent(candidate)) {
+            return deletedTo();
+        }
+        ReplicaReport log = candidate.log();
+        return answers.stream()
+                .map(Answer::log)
+                .filter(ReplicaReport::readable)
+                .filter(other -> log.comparePrefix(other, other.deletedTo()) == Prefix.SAME)
+                .mapToLong(ReplicaReport::deletedTo)
+                .reduce(deletedTo(), Math::max);
+    }
+
+    /**
+     * Whether a log of a later leader has deleted offsets at which this one may have other records,
+     * and neither shows the last unclean election. That election may have kept either, so the
+     * records can be neither served nor deleted.
      */
     private boolean mayRestoreDeletedRecords(Answer candidate) {
         ReplicaReport log = candidate.log();
-        long start = Math.max(log.startOffset(), deletedTo());
+        long start = Math.max(log.startOffset(), startFor(candidate));
         return !marksMissing()
                 && !isCurrent(candidate)
                 && start < log.endOffset()

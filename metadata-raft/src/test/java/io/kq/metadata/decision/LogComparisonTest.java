@@ -313,6 +313,33 @@ class LogComparisonTest {
         assertThat(verdict(diverging, longer)).isEqualTo(new Undecidable());
     }
 
+    /** The member won the unclean election, and crashed before it saved its mark. */
+    @Test
+    void withoutACurrentLogTheWinnerFirstDeletesTheVeryRecordsThatAnotherHasDeleted() {
+        afterUncleanElection();
+        Answer winner = marked(log(0, 0, 13, knows(5, 0), epoch(0, 0)), NONE);
+        Answer trimmed = log(1, 9, 12, knows(12, 0), epoch(0, 9));
+        Answer ofALaterLeader = marked(trimmed, HistoryMark.reaching(3));
+
+        assertThat(verdict(winner, ofALaterLeader)).isEqualTo(new DeleteFirst(winner, 9));
+        assertThat(verdict(winner, marked(trimmed, NONE))).isEqualTo(new DeleteFirst(winner, 9));
+        assertThat(verdict(winner, emptiedAt(1, 9, 0))).isEqualTo(new DeleteFirst(winner, 9));
+
+        Answer done = marked(log(0, 9, 13, knows(9, 0), epoch(0, 9)), NONE);
+        assertThat(verdict(done, ofALaterLeader)).isEqualTo(new Elect(done, true));
+    }
+
+    @Test
+    void withoutACurrentLogADeletionOfOtherRecordsAtTheSameOffsetsIsNotAdopted() {
+        afterUncleanElection();
+        Answer member = marked(log(0, 0, 13, knows(5, 0), epoch(0, 0)), NONE);
+
+        assertThat(verdict(member, emptiedAt(1, 9, 3))).isEqualTo(new Undecidable());
+        assertThat(verdict(member, marked(emptiedAt(1, 9, -1), HistoryMark.following(3))))
+                .as("records of unknown epochs")
+                .isEqualTo(new Undecidable());
+    }
+
     /** Replica 1 had an uncommitted record at offset 3 when the leader deleted up to 4. */
     @Test
     void epochsOfRecordsThatBothLogsHaveDeletedDoNotConflict() {

@@ -116,6 +116,20 @@ class ReplicationSimulationTest {
                 .isNull();
     }
 
+    /** The winner has not saved its mark, and the other replica has deleted some of its records. */
+    @Test
+    void aCrashRightAfterAnUncleanElectionNeedsNoSecondOne() {
+        Set<Fault> focus = Fault.parse("KILL,FULL_DISK,UNCLEAN_ELECTION,TRIM");
+
+        assertThat(
+                        Schedules.violation(
+                                549_805_565_384L,
+                                Rules.STANDARD,
+                                focus,
+                                new EnumMap<>(Sometimes.class)))
+                .isNull();
+    }
+
     @Test
     void holdsItsInvariantsThroughUncleanElectionsOnFullDisks() {
         assertThat(run("UNCLEAN_ELECTION,FULL_DISK,TRIM,KILL", 100))
