@@ -34,6 +34,7 @@ node ec-sec1.key 0 serverAuth >ec-server-only.pem
 openssl pkcs12 -export -in ec.pem -inkey ec-sec1.key -certfile ca.pem -name kq -passout pass: -out ec.p12
 openssl pkcs12 -nodes -in ec.p12 -passin pass: -out ec-bag-attributes.pem
 openssl crl2pkcs7 -nocrl -certfile ec.pem -out ec-pkcs7.pem
+openssl req -x509 -key ec-sec1.key -subj "/CN=kq test" -days $days -addext keyUsage=keyEncipherment -out ec-no-signature.pem
 
 # The rest have key and certificate in one file.
 for curve in secp384r1 secp521r1 secp256k1; do

@@ -36,6 +36,7 @@ import javax.net.ssl.SSLSession;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A listener's stores, from its settings to TLS handshakes in memory. */
@@ -87,6 +88,13 @@ class ListenerStoresTest {
             transfer(server, toClient, client);
         }
         return server.getSession();
+    }
+
+    private static SslContext trustingClients() throws SSLException {
+        return SslContextBuilder.forClient()
+                .sslProvider(SslProvider.JDK)
+                .trustManager(InsecureTrustManagerFactory.INSTANCE)
+                .build();
     }
 
     private static void transfer(SSLEngine from, ByteBuffer wire, SSLEngine to)
@@ -142,11 +150,7 @@ class ListenerStoresTest {
     void providerFollowsTheTypeOfTheReloadedKey() throws IOException {
         Path store = Files.copy(PEM.resolve("public.pem"), directory.resolve("broker.pem"));
         Listener listener = listener("ssl.keystore.location=" + store);
-        SslContext clients =
-                SslContextBuilder.forClient()
-                        .sslProvider(SslProvider.JDK)
-                        .trustManager(InsecureTrustManagerFactory.INSTANCE)
-                        .build();
+        SslContext clients = trustingClients();
         int version = 0;
         for (String pem : List.of("ed448.pem", "secp521r1.pem", "ed25519-node-0.pem", NODE)) {
             reload(listener, Files.write(store, Files.readAllBytes(PEM.resolve(pem))), ++version);
@@ -160,6 +164,26 @@ class ListenerStoresTest {
                     .as("BoringSSL for %s", pem)
                     .isEqualTo(OpenSsl.isAvailable() && pem.startsWith("secp"));
         }
+    }
+
+    /** The last certificate's key usage forbids signatures, which many clients do not check. */
+    @ParameterizedTest
+    @CsvSource({
+        "rsa.pem, rsa-pkcs1.key, true",
+        "rsa.pem, rsa-pkcs8.key, true",
+        "ec.pem, ec-sec1.key, true",
+        "ec-no-signature.pem, ec-sec1.key, false"
+    })
+    void boringSslServesOnlyTheCertificatesThatItAccepts(String pem, String key, boolean accepted)
+            throws IOException {
+        String text = Files.readString(PEM.resolve(pem)) + Files.readString(PEM.resolve(key));
+        Path store = Files.writeString(directory.resolve("broker.pem"), text);
+
+        SSLSession session =
+                handshake(listener("ssl.keystore.location=" + store), trustingClients());
+
+        assertThat(session.getCipherSuite()).startsWith("TLS_AES");
+        assertThat(session instanceof OpenSslSession).isEqualTo(accepted && OpenSsl.isAvailable());
     }
 
     @ParameterizedTest

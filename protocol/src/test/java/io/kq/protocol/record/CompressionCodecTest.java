@@ -1,5 +1,6 @@
 package io.kq.protocol.record;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -9,6 +10,7 @@ import io.kq.runtime.RandomSource;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HexFormat;
 import net.jpountz.lz4.LZ4FrameOutputStream;
 import org.apache.kafka.common.record.internal.CompressionType;
@@ -95,6 +97,26 @@ class CompressionCodecTest {
 
         assertThat(CompressionCodec.LZ4.decompress(ByteBuffer.wrap(frame.toByteArray()), 200_000))
                 .isEqualTo(ByteBuffer.wrap(plain));
+    }
+
+    /** The block buffer is reused, and a match at distance 0 names bytes not yet written. */
+    @Test
+    void aMalformedLz4BlockShowsNothingOfAnEarlierBatch() {
+        byte[] earlier = new byte[5000];
+        Arrays.fill(earlier, (byte) 'S');
+        CompressionCodec.LZ4.decompress(
+                CompressionCodec.LZ4.compress(ByteBuffer.wrap(earlier)), 1 << 20);
+        // The frame header; 14 bytes: a literal, a match of 119 bytes, 8 literals; the end mark.
+        String frame = "04224d18604082" + "0e000000" + "1f61000064806161616161616161" + "00000000";
+        ByteBuffer malformed = ByteBuffer.wrap(HexFormat.of().parseHex(frame));
+
+        try {
+            ByteBuffer plain = CompressionCodec.LZ4.decompress(malformed, 1 << 20);
+            assertThat(US_ASCII.decode(plain).toString()).hasSize(128).doesNotContain("S");
+        } catch (RejectedException rejected) {
+            // Whether the block is rejected or filled with zeros depends on the implementation.
+            assertThat(rejected).hasMessageContaining("a block is malformed");
+        }
     }
 
     @Test
