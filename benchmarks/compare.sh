@@ -3,8 +3,8 @@
 #
 #   benchmarks/compare.sh [--build-only | --no-build] [OPTION]...
 #
-#   --build-only     build kq and download Kafka, but do not measure
-#   --no-build       use what --build-only has built
+#   --build-only     build kq and its class archives and download Kafka, but do not measure
+#   --no-build       use what --build-only has built. The archives fit only the JDK that it ran with.
 #   --rows PATTERN   only the workloads whose names match the regular expression, such as '^consume|commit'
 #   --minutes N      the time that the run may take (default 45). Warm-ups get what the measured rounds leave; 0: no warm-up.
 #   --rounds N       measured rounds per workload and contender (default 3)
@@ -16,7 +16,7 @@
 # These options print their results and store nothing:
 #
 #   --quick          one round of one second, without warm-up and without keeping memory full. Later options override it.
-#   --baseline DIR   compare with the kq distribution in DIR instead of Kafka
+#   --baseline DIR   compare with the kq distribution in DIR instead of Kafka. Give both class archives, or neither.
 #   --kq-only        start no second cluster
 #   --profile DIR    write a flight recording of each kq node and workload to DIR
 #
@@ -47,9 +47,9 @@ if [[ $build ]]; then
   rm -rf "$kafka/target"
   mvn -q -B -f "$kafka/pom.xml" dependency:copy-dependencies -DincludeScope=runtime -DoutputDirectory="$kafka/target/lib"
 fi
-[[ $measure ]] || exit 0
 
 launchers=("$root"/deploy/target/kq-*/bin/kq)
+distribution=${launchers[-1]%/bin/kq}
 kafka_clients=("$kafka"/target/lib/kafka-clients-*.jar)
 [[ -x ${launchers[-1]} && -f ${kafka_clients[0]} && -d $driver/lib ]] ||
   refuse "the comparison is not built" "run benchmarks/compare.sh --build-only"
@@ -59,9 +59,13 @@ kq_java_home=''
 . "$root/deploy/src/main/dist/lib/find-java.sh"
 kq_find_java jcmd || refuse "no JDK found" "install one or set KQ_JAVA_HOME"
 
+# As the installation instructions say. Without them kq only starts more slowly, and the stored conditions tell.
+if [[ $build ]]; then "$distribution/lib/make-archives" || true; fi
+[[ $measure ]] || exit 0
+
 commit=$(git -C "$root" rev-parse --short=8 HEAD)
 git -C "$root" diff --quiet HEAD -- '*/src/main/*' || commit+=" with changes"
 
 exec "$kq_java_home/bin/java" -Xms1g -Xmx1g -XX:+UseG1GC -XX:+AlwaysPreTouch -XX:-UsePerfData --enable-native-access=ALL-UNNAMED \
   -Djava.io.tmpdir="${TMPDIR:-/tmp}" -cp "$driver/classes:${kafka_clients[0]}:$driver/lib/*" io.kq.benchmark.compare.Comparison \
-  "$root" "${launchers[-1]%/bin/kq}" "$commit" "${options[@]}"
+  "$root" "$distribution" "$commit" "${options[@]}"

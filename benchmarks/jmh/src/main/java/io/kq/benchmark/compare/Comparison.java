@@ -5,7 +5,6 @@ import io.kq.benchmark.compare.report.Results;
 import io.kq.benchmark.compare.report.Sample;
 import io.kq.benchmark.compare.report.Tables;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -104,12 +103,11 @@ public final class Comparison {
     }
 
     private String conditions(Testbed testbed) throws IOException {
-        boolean archive = Files.exists(distribution.resolve("lib/server.jsa"));
         return String.format(
                 Locale.ROOT,
                 "kq %s%s and Kafka %s on %s: %s. %d rounds of %d s, `--minutes %d`.",
                 commit,
-                archive ? " with a class archive" : "",
+                testbed.usesClassArchive() ? " with a class archive" : "",
                 AppInfoParser.getVersion(),
                 LocalDate.now(ZoneOffset.UTC),
                 testbed.machine().describe(),

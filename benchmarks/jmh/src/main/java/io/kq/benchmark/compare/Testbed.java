@@ -5,6 +5,7 @@ import io.kq.benchmark.compare.cluster.Cluster;
 import io.kq.benchmark.compare.cluster.KafkaProduct;
 import io.kq.benchmark.compare.cluster.KqProduct;
 import io.kq.benchmark.compare.cluster.Machine;
+import io.kq.benchmark.compare.cluster.Proc;
 import io.kq.benchmark.compare.cluster.Product;
 import io.kq.benchmark.compare.report.Contender;
 import java.io.IOException;
@@ -64,6 +65,16 @@ final class Testbed {
 
     List<Cluster> clusters() {
         return clusters;
+    }
+
+    /** Asks kq's running nodes, because a JVM silently ignores the archive of another Java. */
+    boolean usesClassArchive() throws IOException {
+        for (long pid : cluster(Contender.KQ).pids()) {
+            if (ProcessHandle.of(pid).isPresent() && Proc.maps(pid, "server.jsa")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     Machine machine() {

@@ -2,6 +2,7 @@ package io.kq.benchmark.compare;
 
 import io.kq.benchmark.compare.report.Contender;
 import io.kq.benchmark.compare.report.Row.Unit;
+import io.kq.benchmark.compare.report.Sample;
 import java.time.Duration;
 import java.util.List;
 
@@ -11,7 +12,6 @@ final class WarmUpPolicy {
     /** A smaller gain is taken for noise. */
     private static final double GAIN_MIN = 1.03;
 
-    private static final double JIT_PERCENT_MAX = 10;
     private static final int ROUNDS_WITHOUT_GAIN = 2;
 
     private WarmUpPolicy() {}
@@ -26,7 +26,7 @@ final class WarmUpPolicy {
     static boolean isWarm(List<Double> figures, Unit unit, double jitPercent) {
         int earlier = figures.size() - ROUNDS_WITHOUT_GAIN;
         return earlier > 0
-                && jitPercent <= JIT_PERCENT_MAX
+                && jitPercent <= Sample.WARM_JIT_PERCENT_MAX
                 && figures.subList(earlier, figures.size()).stream()
                         .noneMatch(recent -> beatsAll(recent, figures.subList(0, earlier), unit));
     }

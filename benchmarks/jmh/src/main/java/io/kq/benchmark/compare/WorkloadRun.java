@@ -27,12 +27,13 @@ import java.util.stream.Collectors;
 
 /**
  * Warms up and measures one workload. A contender whose round fails or hangs loses its samples of
- * this workload, and the others continue.
+ * this workload, and the others continue. Kafka gets one more attempt first; a failure of kq is
+ * never retried, so that no fault is hidden.
  */
 final class WorkloadRun {
 
     /** How much longer than its measured time a round may take. */
-    private static final Duration GRACE = Duration.ofSeconds(60);
+    private static final Duration GRACE = Duration.ofSeconds(90);
 
     /** For the start of the nodes, or the filling of a backlog. */
     private static final Duration PREPARATION_MAX = Duration.ofMinutes(3);
@@ -43,6 +44,7 @@ final class WorkloadRun {
     private final Log log;
     private final List<Contender> contenders;
     private final List<Sample> samples = new ArrayList<>();
+    private boolean retried;
 
     WorkloadRun(Workload workload, Testbed testbed, Options options, Log log) {
         this.workload = workload;
@@ -170,15 +172,31 @@ final class WorkloadRun {
         return figures;
     }
 
-    /** Runs a step with a time limit. If it fails, the contender drops out. */
+    /** Runs a step with a time limit. If it fails for good, the contender drops out. */
     private Map<String, Double> attempt(
+            Contender contender, Duration limit, Callable<Map<String, Double>> step)
+            throws InterruptedException {
+        Optional<Map<String, Double>> figures = runOnce(contender, limit, step);
+        if (figures.isEmpty() && !retried && !testbed.cluster(contender).isKq()) {
+            retried = true;
+            if (runOnce(contender, PREPARATION_MAX, () -> prepare(contender)).isPresent()) {
+                figures = runOnce(contender, limit, step);
+            }
+        }
+        if (figures.isEmpty()) {
+            contenders.remove(contender);
+        }
+        return figures.orElse(Map.of());
+    }
+
+    private Optional<Map<String, Double>> runOnce(
             Contender contender, Duration limit, Callable<Map<String, Double>> step)
             throws InterruptedException {
         FutureTask<Map<String, Double>> task = new FutureTask<>(step);
         Thread thread = new Thread(task, "round");
         thread.start();
         try {
-            return task.get(limit.toSeconds(), TimeUnit.SECONDS);
+            return Optional.of(task.get(limit.toSeconds(), TimeUnit.SECONDS));
         } catch (ExecutionException e) {
             say(contender, "FAILED");
             Objects.requireNonNullElse(e.getCause(), e).printStackTrace(System.err);
@@ -189,8 +207,7 @@ final class WorkloadRun {
             thread.interrupt();
             thread.join(TimeUnit.SECONDS.toMillis(5));
         }
-        contenders.remove(contender);
-        return Map.of();
+        return Optional.empty();
     }
 
     private void say(Contender contender, String text) {

@@ -33,11 +33,20 @@ final class Workloads {
     private Workloads() {}
 
     /**
-     * In the order in which they run. Idle memory needs nodes that have done nothing. Small batches
-     * then warm up the request paths that all others use. Failovers leave cold nodes behind.
+     * In the order in which they run. Idle memory needs nodes that have done nothing. Small
+     * requests warm up a path faster than large ones, so default batching comes before the other
+     * producers, and latency before the backlog. Failovers leave cold nodes behind.
      */
     static List<Workload> all() {
-        return Stream.of(idle(), produce(), consume(), requests(), queues(), move(), failovers())
+        return Stream.of(
+                        idle(),
+                        produce(),
+                        latency(),
+                        consume(),
+                        commits(),
+                        queues(),
+                        move(),
+                        failovers())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -80,6 +89,16 @@ final class Workloads {
                         .row("rate", "Produce with TLS, 256 KiB batches", RECORDS_PER_SECOND));
     }
 
+    private static List<Workload> latency() {
+        return List.of(
+                Workload.of("latency", new LatencyLoad(false))
+                        .withKqClient()
+                        .warmUpWeight(2)
+                        .overheadSeconds(1)
+                        .row("p50", "End-to-end latency, p50", MILLISECONDS)
+                        .headline("p99", "End-to-end latency, p99", MILLISECONDS));
+    }
+
     private static List<Workload> consume() {
         Backlog backlog =
                 new Backlog(Payloads.random(1 << 10), Batching.LARGE, PARTITIONS, 300_000, true);
@@ -97,13 +116,8 @@ final class Workloads {
                         .row("rate", "Consume a backlog with TLS", MEBIBYTES_PER_SECOND));
     }
 
-    private static List<Workload> requests() {
+    private static List<Workload> commits() {
         return List.of(
-                Workload.of("latency", new LatencyLoad(false))
-                        .withKqClient()
-                        .overheadSeconds(1)
-                        .row("p50", "End-to-end latency, p50", MILLISECONDS)
-                        .headline("p99", "End-to-end latency, p99", MILLISECONDS),
                 Workload.of("commit", new CommitLoad())
                         .warmUpWeight(2)
                         .overheadSeconds(1)
@@ -141,12 +155,13 @@ final class Workloads {
 
     private static List<Workload> failovers() {
         return List.of(
-                Workload.of("failover-leader", new FailoverLoad(false))
+                Workload.of("failover-leader", new FailoverLoad(false, true))
                         .warmUpWeight(0)
                         .overheadSeconds(19)
                         .headline("gap", "Write gap after kill -9 of the leader", SECONDS)
+                        .row("delivery", "Queue delivery gap after that kill", SECONDS)
                         .row("restart", "Restart of that node, until it is in sync", SECONDS),
-                Workload.of("failover-controller", new FailoverLoad(true))
+                Workload.of("failover-controller", new FailoverLoad(true, false))
                         .warmUpWeight(0)
                         .overheadSeconds(21)
                         .row("gap", "Write gap if the leader is also the controller", SECONDS));

@@ -15,6 +15,7 @@ public final class Cluster {
 
     public static final int NODES = 3;
 
+    private final boolean kq;
     private final Ports ports;
     private final Path ca;
     private final Topics topics;
@@ -30,6 +31,7 @@ public final class Cluster {
      */
     public Cluster(Product product, Path directory, Path logs, Certificates certificates)
             throws IOException, InterruptedException {
+        this.kq = product instanceof KqProduct;
         this.ports = Ports.free();
         this.ca = certificates.ca();
         List<Path> data = new ArrayList<>();
@@ -66,6 +68,11 @@ public final class Cluster {
     public void stop() {
         nodes.forEach(Process::destroyForcibly);
         nodes.forEach(node -> node.onExit().join());
+    }
+
+    /** Whether it runs kq, whose guarantees a round checks more strictly than Kafka's. */
+    public boolean isKq() {
+        return kq;
     }
 
     public String bootstrap(boolean tls) {

@@ -36,6 +36,8 @@ public record KafkaProduct(Path libraries) implements Product {
             socket.receive.buffer.bytes=-1
             replica.socket.receive.buffer.bytes=-1
             ssl.enabled.protocols=TLSv1.3
+            # By default, a throttled move sends the bytes of ten seconds at once and then pauses.
+            replication.quota.window.num=2
             # These only shorten the waits between rounds.
             log.initial.task.delay.ms=1000
             log.segment.delete.delay.ms=100

@@ -69,6 +69,12 @@ public final class Proc {
         return mebibytes(Path.of("/proc", Long.toString(pid), "status"), "VmRSS");
     }
 
+    /** Whether the process has mapped a file with this name. */
+    public static boolean maps(long pid, String fileName) throws IOException {
+        return Files.readString(Path.of("/proc", Long.toString(pid), "maps"))
+                .contains("/" + fileName);
+    }
+
     static double mebibytes(Path file, String name) throws IOException {
         return Long.parseLong(field(file, name).orElseThrow().replace(" kB", "")) / 1024.0;
     }

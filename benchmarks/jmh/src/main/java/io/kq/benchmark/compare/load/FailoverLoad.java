@@ -5,6 +5,7 @@ import io.kq.benchmark.compare.client.Batching;
 import io.kq.benchmark.compare.client.Client;
 import io.kq.benchmark.compare.cluster.Cluster;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -14,8 +15,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * kill on, and {@code restart}, from starting the process until it is back in the ISR.
  *
  * @param controller whether the leader is also the active controller
+ * @param queue whether a {@link QueueWatch} reads the partition, and adds its figures
  */
-public record FailoverLoad(boolean controller) implements Load {
+public record FailoverLoad(boolean controller, boolean queue) implements Load {
 
     private static final int PER_SECOND = 200;
     private static final int VALUE_BYTES = 100;
@@ -26,11 +28,16 @@ public record FailoverLoad(boolean controller) implements Load {
         int victim = (round.topics().activeController() + (controller ? 0 : 1)) % Cluster.NODES;
         String topic = round.topics().create(1, victim);
         Gap gap = new Gap();
-        Acks acks = new Acks(gap::acknowledged);
+        Acks acks = new Acks(gap::event);
         AtomicLong sent = new AtomicLong();
-        try (Client.Writer writer = round.client(false).writer(topic, Batching.DEFAULT, acks);
+        Map<String, Double> figures = new HashMap<>();
+        try (QueueWatch watch = queue ? new QueueWatch(round, topic) : null;
+                Client.Writer writer = round.client(false).writer(topic, Batching.DEFAULT, acks);
                 Workers sender = Workers.start(1, (workers, i) -> send(writer, sent, workers))) {
             await(acks, 2 * PER_SECOND);
+            if (watch != null) {
+                watch.startAt(sent.get());
+            }
             Checks.equal("leader", victim, round.topics().leader(topic));
             if ((round.topics().activeController() == victim) != controller) {
                 throw new IllegalStateException("The active controller changed before the kill.");
@@ -40,14 +47,19 @@ public record FailoverLoad(boolean controller) implements Load {
             // The later ones of these records are sent when the process has certainly ended.
             await(acks, sent.get() + PER_SECOND / 2);
             sender.join();
+            if (watch != null) {
+                figures.putAll(watch.endAt(sent.get()));
+            }
         }
         acks.verify();
         readBack(round, topic, sent.get());
+        figures.put("gap", gap.seconds());
 
         long startNanos = System.nanoTime();
         cluster.startNodes();
         round.topics().awaitInSync(topic);
-        return Map.of("gap", gap.seconds(), "restart", (System.nanoTime() - startNanos) / 1e9);
+        figures.put("restart", (System.nanoTime() - startNanos) / 1e9);
+        return figures;
     }
 
     private static void send(Client.Writer writer, AtomicLong sent, Workers workers) {
@@ -80,27 +92,6 @@ public record FailoverLoad(boolean controller) implements Load {
                             progress.visit(partition, offset, value);
                         });
             }
-        }
-    }
-
-    /** The longest time between two acknowledgements. Any thread. */
-    private static final class Gap {
-
-        private long lastNanos = System.nanoTime();
-        private long longestNanos;
-
-        synchronized void start() {
-            longestNanos = 0;
-        }
-
-        synchronized void acknowledged() {
-            long nowNanos = System.nanoTime();
-            longestNanos = Math.max(longestNanos, nowNanos - lastNanos);
-            lastNanos = nowNanos;
-        }
-
-        synchronized double seconds() {
-            return longestNanos / 1e9;
         }
     }
 }

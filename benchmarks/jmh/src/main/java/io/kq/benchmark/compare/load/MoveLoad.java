@@ -9,8 +9,8 @@ public record MoveLoad() implements Load {
     /** The default of kq's {@code balancer.rate}. */
     private static final long BYTES_PER_SECOND = 64 << 20;
 
-    /** Kafka's throttle lets the bytes of its first ten seconds through at once. */
-    private static final int SPARE_SECONDS = 14;
+    /** For the start of the clients, and for the first bytes, which a throttle lets through. */
+    private static final int SPARE_SECONDS = 10;
 
     private static final int VALUE_BYTES = 64 << 10;
 

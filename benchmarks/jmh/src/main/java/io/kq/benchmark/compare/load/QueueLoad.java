@@ -1,18 +1,17 @@
 package io.kq.benchmark.compare.load;
 
-import java.util.BitSet;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
-import org.apache.kafka.common.TopicIdPartition;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The members of a new share group accept the records of a backlog with one partition. A record
- * counts when the broker has confirmed its acknowledgement. The measured time starts after all have
- * joined, and ends early with the backlog.
+ * counts once, when the broker has confirmed its acknowledgement. The measured time starts after
+ * all have joined, and ends early with the backlog.
  */
 public record QueueLoad(Backlog records, int consumerCount) implements Load {
 
@@ -20,28 +19,43 @@ public record QueueLoad(Backlog records, int consumerCount) implements Load {
     public Map<String, Double> run(Round round) throws Exception {
         String topic = records.prepare(round);
         String group = round.topics().newShareGroup();
-        Accepted accepted = new Accepted();
+        Deliveries deliveries = new Deliveries();
+        AtomicReference<Exception> failure = new AtomicReference<>();
         Workers.Task member =
                 (workers, index) -> {
+                    // A client that is closing can fail acknowledgements by itself.
+                    Consumer<Exception> failures =
+                            cause -> {
+                                if (workers.isRunning()) {
+                                    failure.set(cause);
+                                }
+                            };
                     try (var consumer = round.kafkaClient().shareConsumer(topic, group)) {
-                        consumer.setAcknowledgementCommitCallback(accepted::add);
-                        consume(consumer, records.recordCount(round), workers, accepted);
+                        consumer.setAcknowledgementCommitCallback(deliveries.newMember(failures));
+                        consume(consumer, records.recordCount(round), workers, deliveries);
                     }
                 };
-        Usage used = Workers.measure(round, consumerCount, accepted.count::sum, member);
-        accepted.verify();
-        return used.perOperation();
+        Usage used = Workers.measure(round, consumerCount, deliveries::acceptedCount, member);
+        boolean strict = round.cluster().isKq();
+        if (strict && failure.get() != null) {
+            throw new IllegalStateException("An acknowledgement failed.", failure.get());
+        }
+        Map<String, Double> figures = new HashMap<>(used.perOperation());
+        figures.putAll(deliveries.verified(strict));
+        return figures;
     }
 
     private static void consume(
             KafkaShareConsumer<byte[], byte[]> consumer,
             long recordCount,
             Workers workers,
-            Accepted accepted)
+            Deliveries deliveries)
             throws InterruptedException {
         boolean joined = false;
-        while (workers.isRunning() && accepted.count.sum() < recordCount) {
-            if (!consumer.poll(Round.POLL).isEmpty() && !joined) {
+        while (workers.isRunning() && deliveries.acceptedCount() < recordCount) {
+            ConsumerRecords<byte[], byte[]> polled = consumer.poll(Round.POLL);
+            deliveries.polled(polled);
+            if (!polled.isEmpty() && !joined) {
                 // Records that stay locked would keep the other members from getting their first.
                 consumer.commitSync();
                 joined = true;
@@ -54,31 +68,5 @@ public record QueueLoad(Backlog records, int consumerCount) implements Load {
     @Override
     public Optional<Backlog> backlog() {
         return Optional.of(records);
-    }
-
-    /** The offsets whose acknowledgement the broker has confirmed. Any thread. */
-    private static final class Accepted {
-
-        private final LongAdder count = new LongAdder();
-        private final BitSet offsets = new BitSet();
-        private @Nullable Exception failure;
-
-        synchronized void add(Map<TopicIdPartition, Set<Long>> acked, @Nullable Exception error) {
-            if (error != null) {
-                failure = error;
-                return;
-            }
-            for (Set<Long> ofPartition : acked.values()) {
-                ofPartition.forEach(offset -> offsets.set(Math.toIntExact(offset)));
-                count.add(ofPartition.size());
-            }
-        }
-
-        synchronized void verify() {
-            if (failure != null) {
-                throw new IllegalStateException("An acknowledgement failed.", failure);
-            }
-            Checks.equal("number of distinct accepted records", count.sum(), offsets.cardinality());
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.kq.benchmark.compare.report;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the samples say about one row. */
 record Outcome(Row row, Results results) {
@@ -11,6 +12,13 @@ record Outcome(Row row, Results results) {
 
     Optional<Summary> jit(Contender contender) {
         return results.summary(row.workload(), Sample.JIT, contender);
+    }
+
+    /** Whether the JIT compilers of either product were still busy. */
+    boolean isCold() {
+        return Stream.of(Contender.REFERENCE, Contender.KQ)
+                .flatMap(contender -> jit(contender).stream())
+                .anyMatch(share -> share.median() > Sample.WARM_JIT_PERCENT_MAX);
     }
 
     /** The contender's median divided by the reference's; empty unless both are positive. */

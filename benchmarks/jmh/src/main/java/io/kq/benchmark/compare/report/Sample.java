@@ -8,6 +8,9 @@ public record Sample(String workload, String figure, Contender contender, double
     /** The figure for the JIT compilers' percentage of the brokers' CPU time. */
     public static final String JIT = "jit";
 
+    /** The highest {@link #JIT} share of brokers that count as warm. */
+    public static final double WARM_JIT_PERCENT_MAX = 10;
+
     /** The figure for the percentage of the machine's CPU time that the hypervisor took. */
     public static final String STEAL = "steal";
 

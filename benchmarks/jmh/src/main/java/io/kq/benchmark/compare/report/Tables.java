@@ -58,7 +58,17 @@ public final class Tables {
             }
         }
         String conditions = String.join(" ", results.runs().keySet());
-        return String.join("\n", lines) + "\n\n" + conditions + "\n";
+        return String.join("\n", lines) + "\n\n" + conditions + caveats(rows, results) + "\n";
+    }
+
+    private static String caveats(List<Row> rows, Results results) {
+        List<Outcome> outcomes = results.outcomes(rows);
+        long cold = outcomes.stream().filter(Outcome::isCold).count();
+        long missing =
+                rows.size() - outcomes.stream().filter(one -> one.ratio(KQ).isPresent()).count();
+        String ofAll = " of the " + rows.size() + " rows";
+        return (cold == 0 ? "" : " Brokers were still warming up in " + cold + ofAll + ".")
+                + (missing == 0 ? "" : " There is no ratio for " + missing + ofAll + ".");
     }
 
     private static String runs(Results results) {
