@@ -63,7 +63,7 @@ final class S3Connection implements AutoCloseable {
             if (!credentialSource.getAndSet(source).equals(source)) {
                 LOG.info("Found credentials for remote storage source={}", readable(source));
             }
-        } catch (SdkException | IllegalStateException e) {
+        } catch (RuntimeException e) {
             throw new ObjectStoreException(
                     Kind.CREDENTIALS,
                     "there are no credentials for remote storage: set remote.storage.access.key"
@@ -91,6 +91,19 @@ final class S3Connection implements AutoCloseable {
         if (known != null) {
             return known;
         }
+        try {
+            Opened created = create();
+            opened = created;
+            return created;
+        } catch (RuntimeException e) {
+            throw new ObjectStoreException(
+                    Kind.REJECTED,
+                    "the AWS SDK rejects its profile files or environment: " + e.getMessage(),
+                    e);
+        }
+    }
+
+    private Opened create() throws ObjectStoreException {
         Region region = region();
         AwsCredentialsProvider credentials = credentials();
         S3ClientBuilder builder =
@@ -111,9 +124,7 @@ final class S3Connection implements AutoCloseable {
                                                         .maxAttempts(ATTEMPTS)
                                                         .build()));
         access.endpoint().ifPresent(builder::endpointOverride);
-        Opened created = new Opened(builder.build(), credentials);
-        opened = created;
-        return created;
+        return new Opened(builder.build(), credentials);
     }
 
     private Region region() throws ObjectStoreException {

@@ -8,6 +8,7 @@ import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.ObjectStoreException.Kind;
 import io.kq.log.remote.StoreUrl;
 import io.kq.log.remote.StoredObject;
+import io.kq.runtime.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
@@ -15,6 +16,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -36,12 +38,17 @@ final class S3ObjectStore implements ObjectStore {
 
     private static final String GET = "s3:GetObject";
     private static final int BUFFER_BYTES = 128 << 10;
+    private static final int READER_COUNT = 4;
 
     private final StoreUrl.Bucket bucket;
     private final BucketAccess access;
     private final String root;
     private final S3Connection connection;
     private final S3Failures failures;
+
+    /** Each put has at most one task here. */
+    private final ExecutorService readers =
+            Threads.refusing("kq-upload-read", READER_COUNT, Integer.MAX_VALUE);
 
     S3ObjectStore(StoreUrl.Bucket bucket, BucketAccess access) {
         this.bucket = bucket;
@@ -67,7 +74,9 @@ final class S3ObjectStore implements ObjectStore {
             client.putObject(
                     request,
                     RequestBody.fromContentProvider(
-                            content::open, sizeBytes, "application/octet-stream"));
+                            () -> new UploadStream(content.open(), sizeBytes, readers),
+                            sizeBytes,
+                            "application/octet-stream"));
         } catch (RuntimeException e) {
             ObjectStoreException failure = failures.of(e, "s3:PutObject", key, 0);
             if (S3Failures.lacksReason(e) || failure.kind() == Kind.UNREACHABLE) {
@@ -258,5 +267,6 @@ final class S3ObjectStore implements ObjectStore {
     @Override
     public void close() {
         connection.close();
+        readers.shutdown();
     }
 }

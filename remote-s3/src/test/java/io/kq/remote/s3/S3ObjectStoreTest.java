@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.Headers;
+import io.kq.log.io.LogBytes;
 import io.kq.log.remote.BucketAccess.Keys;
 import io.kq.log.remote.ObjectContent;
 import io.kq.log.remote.ObjectStore;
@@ -13,14 +14,20 @@ import io.kq.log.remote.ObjectStoreContract;
 import io.kq.log.remote.ObjectStoreException.Kind;
 import io.kq.log.remote.StoredObject;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class S3ObjectStoreTest implements ObjectStoreContract {
 
@@ -149,6 +156,45 @@ class S3ObjectStoreTest implements ObjectStoreContract {
         server.faults.add(exchange -> MockS3.respond(exchange, 200, new byte[10]));
 
         assertFails(Kind.REJECTED, () -> store.get("a", 5, 2)).hasMessageContaining("range");
+    }
+
+    /** An interrupt closes the channel that a thread reads, also for the log's writer. */
+    @Test
+    void aTimeoutDoesNotInterruptTheReadOfASegment() {
+        CountDownLatch returned = new CountDownLatch(1);
+        AtomicBoolean checksummed = new AtomicBoolean();
+        AtomicBoolean interrupted = new AtomicBoolean();
+        LogBytes slowDisk =
+                (target, position) -> {
+                    try {
+                        if (checksummed.getAndSet(true)) {
+                            returned.await();
+                        }
+                    } catch (InterruptedException e) {
+                        interrupted.set(true);
+                        throw new InterruptedIOException();
+                    }
+                    target.put((byte) 1);
+                    return 1;
+                };
+        try (ObjectStore hasty =
+                Buckets.open(server.endpoint(), URL, KEYS, Duration.ofMillis(500))) {
+            assertFails(Kind.TIMEOUT, () -> hasty.put("a", ObjectContent.of(slowDisk, 0, 1)));
+            assertThat(interrupted).isFalse();
+        } finally {
+            returned.countDown();
+        }
+    }
+
+    @Test
+    void aMalformedProfileIsAFailureOfTheStore(@TempDir Path directory) throws IOException {
+        Path profile = Files.writeString(directory.resolve("config"), "[default]\nno value\n");
+        System.setProperty("aws.configFile", profile.toString());
+        try {
+            assertFails(Kind.REJECTED, () -> store.get("a")).hasMessageContaining("line 2");
+        } finally {
+            System.clearProperty("aws.configFile");
+        }
     }
 
     @Test
