@@ -396,15 +396,25 @@ public final class PartitionFollower implements Follower {
                 files.producersAt(startOffset)
                         .whenComplete(
                                 (producers, failure) -> {
+                                    if (producers == null) {
+                                        retryLater(RejectionCodec.fromThrowable(failure));
+                                        return;
+                                    }
                                     Runnable restart =
-                                            () -> {
-                                                if (producers == null) {
-                                                    throw RejectionCodec.fromThrowable(failure);
-                                                }
-                                                restarted(files.restart(startOffset, producers));
-                                            };
+                                            () -> restarted(files.restart(startOffset, producers));
                                     change(what, () -> work.accept(restart));
                                 });
+    }
+
+    /** The log and its disk are as they were, and the next subscription asks for the change. */
+    private void retryLater(RejectedException failure) {
+        LOG.warn(
+                "Failed to get the producers from the leader, retrying partition={} reason={}",
+                partition,
+                failure.getMessage());
+        timers.schedule(
+                RETRY_PAUSE_MAX,
+                () -> files.run(() -> step(new FollowerInput.LogChanged(endsOf(log)))));
     }
 
     private void truncateOr(long endOffset, Runnable ifInsideBatch) {

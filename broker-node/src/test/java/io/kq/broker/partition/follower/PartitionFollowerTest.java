@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -197,6 +198,25 @@ class PartitionFollowerTest {
     }
 
     @Test
+    void aLeaderThatDoesNotSendItsProducersIsNoDiskFailure() {
+        hasFour(4);
+        files.producers =
+                CompletableFuture.failedFuture(new RejectedException(ErrorCode.NOT_READY, "down"));
+        follower.pushed(1, 3, 90, 50, List.of());
+        files.work();
+        assertThat(follower.state().storageFailed()).isFalse();
+        assertThat(take()).as("it pauses").isEqualTo("unsubscribe 1");
+
+        timePasses();
+        files.work();
+        assertThat(take()).isEqualTo("subscribe 1 generation 2 epoch 3 end 4 last 3");
+        files.producers = CompletableFuture.completedFuture(Optional.empty());
+        follower.pushed(2, 3, 90, 50, List.of());
+        files.work();
+        assertThat(follower.log().logStartOffset()).isEqualTo(50);
+    }
+
+    @Test
     void finishesARestartInABatchThatACrashInterruptedAfterTheAppend() {
         log.beginAt(48);
         log.appendAsFollower(batch(48, 3), 0);
@@ -348,6 +368,13 @@ class PartitionFollowerTest {
     private static final class Files implements FollowerFiles {
         private final Queue<Runnable> waiting = new ArrayDeque<>();
         private @Nullable RejectedException failure;
+        private CompletableFuture<Optional<ProducerSnapshot>> producers =
+                CompletableFuture.completedFuture(Optional.empty());
+
+        @Override
+        public CompletableFuture<Optional<ProducerSnapshot>> producersAt(long startOffset) {
+            return producers;
+        }
 
         @Override
         public void run(Runnable work) {
