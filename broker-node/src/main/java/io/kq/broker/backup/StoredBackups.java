@@ -80,15 +80,21 @@ public record StoredBackups(ObjectStore store) {
         }
     }
 
-    /** The backups of former owners go too: they hold the hashes of former passwords. */
+    /**
+     * The backups of former owners go too: they hold the hashes of former passwords. An origin
+     * without numbered backups stays, because it may be that of a restore which is taking over.
+     */
     private void deleteAllBut(String clusterId, String oldestKept) throws ObjectStoreException {
         for (StoredObject object : store.listAll(PREFIX)) {
             String key = object.key();
-            boolean isOld =
-                    key.startsWith(prefixOf(clusterId))
-                            ? NUMBERED.matcher(key).matches() && key.compareTo(oldestKept) < 0
-                            : NUMBERED.matcher(key).matches() || key.endsWith("/origin.backup");
-            if (isOld) {
+            if (!NUMBERED.matcher(key).matches()) {
+                continue;
+            }
+            String writer = key.substring(PREFIX.length(), key.lastIndexOf('/'));
+            if (!writer.equals(clusterId)) {
+                store.delete(originOf(writer));
+                store.delete(key);
+            } else if (key.compareTo(oldestKept) < 0) {
                 store.delete(key);
             }
         }

@@ -118,6 +118,16 @@ class BackupUploaderTest {
         assertThat(uploader.age()).isZero();
     }
 
+    /** A cluster goes on for some seconds after a restore has begun to take its store over. */
+    @Test
+    void keepsTheOriginOfASuccessorThatHasNotStarted() throws Exception {
+        store.put(StoredBackups.originOf("next"), ObjectContent.of(new byte[1]));
+        for (int i = 0; i < StoredBackups.KEPT_COUNT + 1; i++) {
+            stepAfter(INTERVAL);
+        }
+        assertThat(store.keys()).contains(StoredBackups.originOf("next"));
+    }
+
     @Test
     void keepsTheNewestBackupsItsOriginAndUnknownObjects() throws Exception {
         List<String> kept = List.of(StoredBackups.originOf("a"), "backups/a/notes.txt");
