@@ -352,6 +352,26 @@ tests:
           - labels: ALERTS{alertname="KqRemoteObjectDamaged", alertstate="firing", job="kq", instance="b", severity="critical"}
             value: 1
 
+  - name: the backups in remote storage stop
+    interval: 1m
+    input_series:
+      - series: kq_remote_backup_age_seconds{job="kq", instance="a"}
+        values: '0+60x21 0x3'
+      - series: kq_remote_backup_age_seconds{job="kq", instance="b"}
+        values: '0x25'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 20m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 21m
+        exp_samples:
+          - labels: ALERTS{alertname="KqRemoteBackupStale", alertstate="firing", job="kq", severity="warning"}
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 23m
+        exp_samples: []
+
   - name: the offset store fills up
     interval: 1m
     input_series:

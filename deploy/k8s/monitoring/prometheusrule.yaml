@@ -138,6 +138,16 @@ spec:
             runbook: "kq doctor names the cause, and how long the disk will last."
             command: "kq doctor"
 
+        - alert: KqRemoteBackupStale
+          expr: max by (job) (kq_remote_backup_age_seconds) > 900
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "The newest metadata backup in remote storage is over 15 minutes old"
+            runbook: "Backups wait for the store, every group coordinator and the schema registry. The active controller logs the cause."
+            command: "kq doctor"
+
         - alert: KqRemoteObjectDamaged
           expr: max by (job, instance) (kq_health_findings{finding=~"remote_object_damaged"}) > 0
           for: 1m
