@@ -122,8 +122,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
 
         NodeServices.Served served = services.serve(storage, partitions, lifecycle, tiered, stop);
         stop.await(knowledge.follow(config, channels, environment, stop));
-        NodeTransactions.endOrphans(
-                services, served.requests().log(), tiered.tiering()::isCommitted, stop);
+        NodeTransactions.endOrphans(services, served.requests().log(), tiered, stop);
         Supplier<Duration> backupAge = NodeBackups.start(services, tiered, served.requests(), stop);
         services.watch(served, storage, partitions, health, backupAge, stop);
         awaitActive(lifecycle.start(), config, metadata, stop);

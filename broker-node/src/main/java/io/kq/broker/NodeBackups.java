@@ -39,7 +39,7 @@ final class NodeBackups {
                         new ClusterExport(
                                 metadata::image, requests.groups(), requests.schemas(), clock),
                         tiered.tiering()::ownsStore,
-                        new StoredBackups(tiered.remote().get().store()),
+                        new StoredBackups(tiered.tiering().ownedStore()),
                         node.config().settings().get(TieringKeys.BACKUP_INTERVAL),
                         clock);
         ScheduledExecutorService thread = Threads.scheduler("kq-backup");

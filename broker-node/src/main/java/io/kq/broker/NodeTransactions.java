@@ -19,6 +19,7 @@ import io.kq.broker.rpc.transaction.TransactionCoordinatorService;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.Threads;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 
 /** Composes a node's part in transactions. */
@@ -63,9 +64,9 @@ record NodeTransactions(
         node.born().server().serveNodesEarly(new MarkerService(log));
     }
 
-    /** In a restored cluster, ends the transactions that were open at the loss. */
+    /** Ends the transactions that a restore, or the loss of a tiered log, has left open. */
     static void endOrphans(
-            NodeServices node, LogOperations log, UploadedOutcomes uploaded, StopSequence stop) {
+            NodeServices node, LogOperations log, NodeTiering tiered, StopSequence stop) {
         GrpcRemoteMarkers remote = new GrpcRemoteMarkers(node.channels());
         EventLoop loop = EventLoop.start("kq-orphaned-transactions", node.environment().faults());
         stop.add(Stage.LEAVE, "orphaned transactions", loop);
@@ -75,6 +76,8 @@ record NodeTransactions(
                                 nodeId == node.config().nodeId()
                                         ? log.lastCommits().find(partitions, producers)
                                         : remote.findCommits(nodeId, partitions, producers));
+        Optional<UploadedOutcomes> uploaded =
+                tiered.remote().map(configured -> tiered.tiering()::outcomeOf);
         new OrphanedTransactions(log, search, uploaded, loop).start();
     }
 }

@@ -3,6 +3,12 @@ package io.kq.broker;
 import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.broker.kafka.testing.RawKafkaClient;
+import io.kq.kafka.shaded.common.message.OffsetForLeaderEpochRequestData;
+import io.kq.kafka.shaded.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
+import io.kq.kafka.shaded.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
+import io.kq.kafka.shaded.common.message.OffsetForLeaderEpochResponseData;
+import io.kq.kafka.shaded.common.message.OffsetForLeaderEpochResponseData.EpochEndOffset;
 import io.kq.log.LogStore;
 import io.kq.log.LogStoreConfig;
 import io.kq.log.layout.SegmentName;
@@ -13,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +28,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -44,6 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TieringIT {
 
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
+    private static final ConfigResource TOPIC = new ConfigResource(ConfigResource.Type.TOPIC, "t");
     private static final int RECORDS = 41;
     private static final int TRANSACTIONS = 4;
     private static final int TRANSACTION_RECORDS = 4;
@@ -97,6 +106,15 @@ class TieringIT {
                 assertThat(earliest(admin)).isZero();
                 assertThat(lastSequences(admin)).containsExactlyInAnyOrder(0, RECORDS - 2);
                 assertThat(produce(voter, 1)).as("continues the tier").isEqualTo(RECORDS);
+                eventually(
+                        "that record is only in the store too",
+                        () -> segments(2).equals(List.of(RECORDS + 1L)));
+                assertThat(endOfEpoch(second, 0))
+                        .extracting(
+                                EpochEndOffset::errorCode,
+                                EpochEndOffset::leaderEpoch,
+                                EpochEndOffset::endOffset)
+                        .containsExactly((short) 0, 0, (long) RECORDS);
 
                 admin.deleteRecords(Map.of(PARTITION, RecordsToDelete.beforeOffset(20)))
                         .all()
@@ -159,14 +177,129 @@ class TieringIT {
         }
     }
 
+    @Test
+    void transactionsWhoseMarkersAreLostEndAsTheTierRecordedThem() throws Exception {
+        Files.createDirectories(directory.resolve("store"));
+        try (InJvmNode voter = start(0);
+                Admin admin = Admin.create(clientConfig(voter))) {
+            String peers = "metadata.peers=0@" + voter.node().addresses().node();
+            try (InJvmNode broker = start(1, peers)) {
+                NewTopic topic = new NewTopic("t", Map.of(0, List.of(1)));
+                admin.createTopics(List.of(topic.configs(Map.of("remote.storage.enable", "true"))))
+                        .all()
+                        .get();
+                // Nothing is uploaded from the open transaction on, so neither are the markers.
+                try (Producer<String, String> committing = inTransaction(voter, "committed");
+                        Producer<String, String> aborting = inTransaction(voter, "aborted")) {
+                    inTransaction(voter, "open").close(Duration.ZERO);
+                    committing.commitTransaction();
+                    aborting.abortTransaction();
+                }
+                eventually(
+                        "two records are uploaded",
+                        () -> offset(admin, OffsetSpec.earliestPendingUpload()) == 2);
+                assertThat(broker.faults()).isEmpty();
+            }
+            loseLogOf(1);
+            try (InJvmNode broker = start(1, peers)) {
+                produce(voter, 1);
+                assertThat(consume(voter, "read_committed", 2)).containsExactly("committed", null);
+                assertThat(broker.faults()).isEmpty();
+            }
+        }
+    }
+
+    /** As before metadata version 7, no change of the topic's configs tells the controller. */
+    @Test
+    void aTopicThatADefaultHasCompactedCannotBeTiered() throws Exception {
+        Files.createDirectories(directory.resolve("store"));
+        try (InJvmNode node = start(0, "log.cleaner.backoff.ms=100ms");
+                Admin admin = Admin.create(clientConfig(node))) {
+            ConfigResource cluster = new ConfigResource(ConfigResource.Type.BROKER, "");
+            admin.incrementalAlterConfigs(setting(cluster, Map.of("log.cleanup.policy", "compact")))
+                    .all()
+                    .get();
+            Map<String, String> configs = Map.of("max.compaction.lag.ms", "100");
+            admin.createTopics(List.of(new NewTopic("t", 1, (short) 1).configs(configs)))
+                    .all()
+                    .get();
+            try (Producer<String, String> producer = producer(clientConfig(node))) {
+                producer.send(new ProducerRecord<>("t", "key", "old")).get();
+                producer.send(new ProducerRecord<>("t", "key", "new")).get();
+            }
+            eventually(
+                    "the old record is removed",
+                    () -> offset(admin, OffsetSpec.forTimestamp(0)) == 1);
+            admin.incrementalAlterConfigs(setting(cluster, Map.of("log.cleanup.policy", "delete")))
+                    .all()
+                    .get();
+
+            eventually(
+                    "tiering is rejected",
+                    () -> tieringRejection(admin).contains("has been compacted"));
+            assertThat(node.faults()).isEmpty();
+        }
+    }
+
+    /** Empty if tiering could be turned on. */
+    private static String tieringRejection(Admin admin) throws InterruptedException {
+        try {
+            admin.incrementalAlterConfigs(
+                            setting(TOPIC, Map.of("remote.storage.enable", "true")),
+                            new AlterConfigsOptions().validateOnly(true))
+                    .all()
+                    .get();
+            return "";
+        } catch (ExecutionException rejected) {
+            return String.valueOf(rejected.getMessage());
+        }
+    }
+
+    /** It has written one record, whose key is its transactional id. */
+    private static Producer<String, String> inTransaction(InJvmNode node, String id)
+            throws InterruptedException, ExecutionException {
+        Map<String, Object> config = new HashMap<>(clientConfig(node));
+        config.put("transactional.id", id);
+        config.put("transaction.timeout.ms", 600_000);
+        Producer<String, String> producer = producer(config);
+        producer.initTransactions();
+        producer.beginTransaction();
+        producer.send(new ProducerRecord<>("t", id, "value")).get();
+        return producer;
+    }
+
+    private static Producer<String, String> producer(Map<String, Object> config) {
+        return new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
+    }
+
+    private static EpochEndOffset endOfEpoch(InJvmNode leader, int epoch) {
+        OffsetForLeaderEpochRequestData request =
+                new OffsetForLeaderEpochRequestData().setReplicaId(-1);
+        request.topics()
+                .add(
+                        new OffsetForLeaderTopic()
+                                .setTopic("t")
+                                .setPartitions(
+                                        List.of(
+                                                new OffsetForLeaderPartition()
+                                                        .setLeaderEpoch(epoch))));
+        try (RawKafkaClient client =
+                RawKafkaClient.connect(leader.node().addresses().client().port())) {
+            return client.call(request, 4, OffsetForLeaderEpochResponseData.class)
+                    .topics()
+                    .find("t")
+                    .partitions()
+                    .get(0);
+        }
+    }
+
     /** Aborts every other transaction; each spans segments. Returns the committed keys. */
     private static List<String> produceTransactions(InJvmNode node)
             throws InterruptedException, ExecutionException {
         Map<String, Object> config = new HashMap<>(clientConfig(node));
         config.put("transactional.id", "tiered");
         List<String> committed = new ArrayList<>();
-        try (Producer<String, String> producer =
-                new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+        try (Producer<String, String> producer = producer(config)) {
             producer.initTransactions();
             for (int transaction = 0; transaction < TRANSACTIONS; transaction++) {
                 List<String> keys = new ArrayList<>();
@@ -210,16 +343,18 @@ class TieringIT {
 
     private static void configure(Admin admin, Map<String, String> configs)
             throws InterruptedException, ExecutionException {
+        admin.incrementalAlterConfigs(setting(TOPIC, configs)).all().get();
+    }
+
+    private static Map<ConfigResource, Collection<AlterConfigOp>> setting(
+            ConfigResource resource, Map<String, String> configs) {
         List<AlterConfigOp> changes = new ArrayList<>();
         configs.forEach(
                 (key, value) ->
                         changes.add(
                                 new AlterConfigOp(
                                         new ConfigEntry(key, value), AlterConfigOp.OpType.SET)));
-        admin.incrementalAlterConfigs(
-                        Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "t"), changes))
-                .all()
-                .get();
+        return Map.of(resource, changes);
     }
 
     private InJvmNode start(int id, String... more) {
@@ -244,9 +379,7 @@ class TieringIT {
     /** Returns the last offset. */
     private static long produce(InJvmNode node, int count)
             throws InterruptedException, ExecutionException {
-        try (Producer<String, String> producer =
-                new KafkaProducer<>(
-                        clientConfig(node), new StringSerializer(), new StringSerializer())) {
+        try (Producer<String, String> producer = producer(clientConfig(node))) {
             long offset = -1;
             for (int i = 0; i < count; i++) {
                 offset = producer.send(new ProducerRecord<>("t", "x".repeat(500))).get().offset();
@@ -256,10 +389,12 @@ class TieringIT {
     }
 
     private static long earliest(Admin admin) throws InterruptedException, ExecutionException {
-        return admin.listOffsets(Map.of(PARTITION, OffsetSpec.earliest()))
-                .partitionResult(PARTITION)
-                .get()
-                .offset();
+        return offset(admin, OffsetSpec.earliest());
+    }
+
+    private static long offset(Admin admin, OffsetSpec spec)
+            throws InterruptedException, ExecutionException {
+        return admin.listOffsets(Map.of(PARTITION, spec)).partitionResult(PARTITION).get().offset();
     }
 
     private static List<Integer> lastSequences(Admin admin)

@@ -22,6 +22,9 @@ public interface LogTiering {
      */
     void beginAt(ProducerSnapshot producers);
 
+    /** Whether a compaction pass has covered offsets that the log still has. Never blocks. */
+    boolean hasCompactedRecords();
+
     /** The segments, oldest first, as total retention sees them. */
     List<SegmentFacts> segments();
 

@@ -162,6 +162,11 @@ final class ReplicaTiering implements LogTiering {
     }
 
     @Override
+    public boolean hasCompactedRecords() {
+        return contents.compactedTo() > contents.logStartOffset();
+    }
+
+    @Override
     public List<SegmentFacts> segments() {
         return choice.facts(/* byArrival= */ false);
     }

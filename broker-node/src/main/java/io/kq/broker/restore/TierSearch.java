@@ -52,7 +52,7 @@ final class TierSearch {
         List<String> names = manifestsByPreference();
         store.listAll(keys.logPrefix())
                 .forEach(object -> sizes.put(nameOf(object), object.sizeBytes()));
-        int leaderEpoch = names.stream().mapToInt(TierSearch::epochOf).max().orElse(-1);
+        int leaderEpoch = names.stream().mapToInt(TierKeys::leaderEpochOf).max().orElse(-1);
         // An object is written before its manifest, and after the commit of the one before.
         long newest =
                 LongStream.concat(
@@ -104,7 +104,7 @@ final class TierSearch {
                 .sorted(
                         Comparator.<StoredObject>comparingLong(object -> sequenceOf(nameOf(object)))
                                 .thenComparing(object -> nameOf(object).equals(known.manifest()))
-                                .thenComparingInt(object -> epochOf(nameOf(object)))
+                                .thenComparingInt(object -> TierKeys.leaderEpochOf(nameOf(object)))
                                 .thenComparingLong(StoredObject::modifiedMillis)
                                 .reversed())
                 .map(TierSearch::nameOf)
@@ -244,9 +244,5 @@ final class TierSearch {
 
     private static long sequenceOf(String name) {
         return TierKeys.sequenceOf(name).orElse(0);
-    }
-
-    private static int epochOf(String manifestName) {
-        return (int) Math.min(Integer.MAX_VALUE, Long.parseLong(manifestName.split("-", -1)[1]));
     }
 }

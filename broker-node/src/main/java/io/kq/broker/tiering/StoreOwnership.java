@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,8 +35,15 @@ final class StoreOwnership {
     private final TierServices services;
     private final UUID ownClaim;
 
+    private final ReentrantLock claimLock = new ReentrantLock();
+
+    /** The last request to commit its claim. Guarded by {@link #claimLock}. */
+    private @Nullable CompletableFuture<Void> claiming;
+
+    /** Whether its owner object may be in the store. Guarded by {@link #claimLock}. */
+    private boolean written;
+
     private volatile @Nullable Moment verified;
-    private volatile @Nullable CompletableFuture<Void> claiming;
     private volatile Optional<String> problem = Optional.empty();
 
     StoreOwnership(TierServices services) {
@@ -83,14 +91,28 @@ final class StoreOwnership {
     }
 
     private void claim(String prefix) throws ObjectStoreException {
-        CompletableFuture<Void> sent = claiming;
-        if (sent != null && !sent.isCompletedExceptionally()) {
+        if (!claimLock.tryLock()) {
             return;
         }
-        listOwn(prefix);
-        services.store().put(prefix + ownClaim, CONTENT);
-        listOwn(prefix);
-        claiming = services.commits().apply(new TierCommit.ClaimStore(ownClaim));
+        try {
+            CompletableFuture<Void> sent = claiming;
+            if (sent == null || sent.isCompletedExceptionally()) {
+                listOwn(prefix);
+                written = true;
+                services.store().put(prefix + ownClaim, CONTENT);
+                listOwn(prefix);
+                claiming = services.commits().apply(new TierCommit.ClaimStore(ownClaim));
+            }
+        } catch (RejectedException foreign) {
+            // The object would stop the other cluster for good. One that was sent may be committed.
+            if (written && claiming == null) {
+                services.store().delete(prefix + ownClaim);
+                written = false;
+            }
+            throw foreign;
+        } finally {
+            claimLock.unlock();
+        }
     }
 
     /** The keys of this cluster's owner objects, if there are no others. */

@@ -5,6 +5,7 @@ import io.kq.metadata.decision.TierCommit;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.Clock;
 import io.kq.runtime.RandomSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,16 @@ record TierServices(
         Function<TierCommit, CompletableFuture<Void>> commits,
         TieringConfig config,
         RandomSource random) {
+
+    /** The same with a store that only its owner can change. */
+    TierServices ownedBy(StoreOwnership ownership, Clock clock) {
+        return new TierServices(
+                configured.map(store -> new OwnedStore(store, ownership, clock)),
+                image,
+                commits,
+                config,
+                random);
+    }
 
     ObjectStore store() {
         return configured.orElseThrow(

@@ -1,6 +1,7 @@
 package io.kq.broker.tiering;
 
 import io.kq.log.io.LogBytes;
+import io.kq.log.producer.AbortedTransaction;
 import io.kq.log.producer.ProducerSnapshot;
 import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.format.BatchIndex;
@@ -13,6 +14,7 @@ import io.kq.log.slice.LogSlice;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchFilter;
+import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.tier.TierPointer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -64,18 +66,49 @@ final class TierUpload {
             if (base > end) {
                 addGap(end, base);
             } else if (slice.sizeBytes() > 0) {
-                ProducerSnapshot producers =
-                        log.producersAt(slice.nextOffset())
-                                .orElseThrow(
-                                        () ->
-                                                new RejectedException(
-                                                        ErrorCode.OFFSET_OUT_OF_RANGE,
-                                                        "the records were deleted during their"
-                                                                + " upload"));
                 LogBytes batches = bytesOf(slice);
-                add(batches, indexOf(slice, batches).with(slice.abortedTransactions(), producers));
+                BatchIndex index = indexOf(slice, batches);
+                if (base < end && !pointer.isEmpty()) {
+                    addRestOfPlaceholder(log, slice);
+                } else {
+                    add(
+                            batches,
+                            index.with(
+                                    slice.abortedTransactions(),
+                                    producersAt(log, slice.nextOffset())));
+                }
             }
         }
+    }
+
+    private static ProducerSnapshot producersAt(LedLog log, long offset) {
+        return log.producersAt(offset)
+                .orElseThrow(
+                        () ->
+                                new RejectedException(
+                                        ErrorCode.OFFSET_OUT_OF_RANGE,
+                                        "the records were deleted during their upload"));
+    }
+
+    /**
+     * Replicas compact independently, so one's placeholder can span the end of another's upload. A
+     * topic that was compacted gets here if it was tiered before its {@link CompactionReports}.
+     */
+    private void addRestOfPlaceholder(LedLog log, LogSlice slice) throws IOException {
+        ByteBuffer start = ByteBuffer.allocate(RecordBatchHeader.SIZE_BYTES);
+        slice.read(0, start);
+        RecordBatchHeader first = RecordBatchHeader.read(start, 0);
+        long end = pointer.endOffset();
+        if (!first.isPlaceholder()) {
+            throw new DamagedObjectException("the tier ends inside a batch, at offset " + end);
+        }
+        addBatch(
+                BatchFilter.placeholder(
+                        end, first.lastOffset(), first.leaderEpoch(), first.replacesMarker()),
+                slice.abortedTransactions().stream()
+                        .filter(aborted -> aborted.firstOffset() < first.nextOffset())
+                        .toList(),
+                producersAt(log, first.nextOffset()));
     }
 
     private static BatchIndex indexOf(LogSlice slice, LogBytes batches) throws IOException {
@@ -100,7 +133,18 @@ final class TierUpload {
                 stored.keys().partition(),
                 fromOffset,
                 end);
-        ByteBuffer batch = BatchFilter.lostRecords(fromOffset, end - 1, Math.max(0, tierEpoch));
+        addBatch(
+                BatchFilter.lostRecords(fromOffset, end - 1, Math.max(0, tierEpoch)),
+                List.of(),
+                ProducerSnapshot.unknownAt(end));
+        // A replica that still has these records must not be taken for one of another history.
+        lastEpoch = -1;
+    }
+
+    /** Uploads an object of one batch, which starts at the tier's end. */
+    private void addBatch(
+            ByteBuffer batch, List<AbortedTransaction> aborted, ProducerSnapshot producers)
+            throws IOException {
         int size = batch.remaining();
         LogBytes bytes =
                 (target, position) -> {
@@ -108,12 +152,7 @@ final class TierUpload {
                     target.put(batch.slice(batch.position() + (int) position, count));
                     return count;
                 };
-        add(
-                bytes,
-                BatchIndex.of(bytes, size, fromOffset)
-                        .with(List.of(), ProducerSnapshot.unknownAt(end)));
-        // A replica that still has these records must not be taken for one of another history.
-        lastEpoch = -1;
+        add(bytes, BatchIndex.of(bytes, size, pointer.endOffset()).with(aborted, producers));
     }
 
     private void add(LogBytes batches, ObjectFooter footer) throws ObjectStoreException {

@@ -8,7 +8,9 @@ import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.format.DamagedObjectException;
 import io.kq.log.remote.format.ObjectFooter;
+import io.kq.log.remote.format.TierEntry;
 import io.kq.log.remote.format.TierKeys;
+import io.kq.log.remote.format.UploadedOutcome;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.decision.TierCommit;
 import io.kq.metadata.image.MetadataDelta;
@@ -36,15 +38,17 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Runs the tiers of the partitions that this node leads. Each has at most one step queued or
- * running, and each thread at most one request to the store. No thread starts until a topic is
- * tiered. Any thread; never blocks.
+ * running, and each thread at most one request to the store. No thread starts without a store or a
+ * tiered topic. Any thread; never blocks.
  */
 public final class Tiering implements TierLinks, AutoCloseable {
 
@@ -88,20 +92,24 @@ public final class Tiering implements TierLinks, AutoCloseable {
             int threadCount) {
         this.host = host;
         this.peers = peers;
-        this.services =
+        TierServices unchecked =
                 new TierServices(
                         store,
                         host.metadata()::image,
                         new CommitQueue(host.nodeId(), peers)::commit,
                         config,
                         host.random());
-        this.ownership = new StoreOwnership(services);
+        this.ownership = new StoreOwnership(unchecked);
+        this.services = unchecked.ownedBy(ownership, host.clock());
         this.removal = new TierRemoval(host.nodeId(), services, ownership);
         this.workers = Threads.refusing("kq-upload", threadCount, QUEUE_MAX);
     }
 
     /** Begins to work on these partitions, until the result is closed. */
     public AutoCloseable start(PartitionRegistry partitions) {
+        if (services.configured().isPresent()) {
+            repeat(new CompactionReports(services, partitions)::step, CompactionReports.INTERVAL);
+        }
         return host.metadata().subscribe(delta -> onUpdate(delta, partitions));
     }
 
@@ -124,6 +132,11 @@ public final class Tiering implements TierLinks, AutoCloseable {
         return ownership.check(Moment.of(host.clock()));
     }
 
+    /** Of a node that has a store. Its puts and deletes fail unless it {@link #ownsStore}. */
+    public ObjectStore ownedStore() {
+        return services.store();
+    }
+
     private void onUpdate(MetadataDelta delta, PartitionRegistry partitions) {
         tieredTopics.removeAll(delta.removedTopics());
         for (String name : delta.changedTopics()) {
@@ -138,14 +151,15 @@ public final class Tiering implements TierLinks, AutoCloseable {
             return;
         }
         if (ticking.compareAndSet(false, true)) {
-            var unused =
-                    scheduler.scheduleWithFixedDelay(
-                            guarded(() -> tick(partitions)),
-                            0,
-                            TICK.toMillis(),
-                            TimeUnit.MILLISECONDS);
+            repeat(() -> tick(partitions), TICK);
         }
         led.values().stream().filter(tier -> tier.writer().isCommitting()).forEach(this::stepSoon);
+    }
+
+    private void repeat(Runnable work, Duration interval) {
+        var unused =
+                scheduler.scheduleWithFixedDelay(
+                        guarded(work), 0, interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void tick(PartitionRegistry partitions) {
@@ -258,34 +272,38 @@ public final class Tiering implements TierLinks, AutoCloseable {
         if (tier.isEmpty()) {
             return CompletableFuture.completedFuture(ProducerSnapshot.unknownAt(tier.endOffset()));
         }
-        return CompletableFuture.completedFuture(tier)
-                .thenApplyAsync(pointer -> lastFooter(partition, pointer).producers(), workers);
+        return readLast(partition, tier, (object, footer) -> footer.producers());
     }
 
-    /** The outcome of a transaction that is open at the end of a tier that is not empty. */
-    public CompletableFuture<Boolean> isCommitted(
+    /** {@link UploadedOutcome#of} the last object of a tier that is not empty. */
+    public CompletableFuture<Optional<UploadedOutcome>> outcomeOf(
             TopicIdPartition partition, TierPointer tier, long producerId, long firstOffset) {
-        return CompletableFuture.completedFuture(tier)
-                .thenApplyAsync(pointer -> lastFooter(partition, pointer), workers)
-                .thenApply(
-                        footer ->
-                                footer.aborted().stream()
-                                        .noneMatch(
-                                                aborted ->
-                                                        aborted.producerId() == producerId
-                                                                && aborted.markerOffset()
-                                                                        > firstOffset));
+        return readLast(
+                partition,
+                tier,
+                (object, footer) -> UploadedOutcome.of(object, footer, producerId, firstOffset));
     }
 
-    private ObjectFooter lastFooter(TopicIdPartition partition, TierPointer tier) {
-        StoredTier stored =
-                new StoredTier(services.store(), new TierKeys(partition, tier.generation()));
-        try {
-            return stored.footer(
-                    stored.manifest(tier).objectAt(tier.endOffset() - 1, stored).orElseThrow());
-        } catch (ObjectStoreException | DamagedObjectException e) {
-            throw new RejectedException(ErrorCode.STORAGE_FAULT, String.valueOf(e.getMessage()));
-        }
+    private <T> CompletableFuture<T> readLast(
+            TopicIdPartition partition,
+            TierPointer tier,
+            BiFunction<TierEntry, ObjectFooter, T> result) {
+        Supplier<T> read =
+                () -> {
+                    TierKeys keys = new TierKeys(partition, tier.generation());
+                    StoredTier stored = new StoredTier(services.store(), keys);
+                    try {
+                        TierEntry last =
+                                stored.manifest(tier)
+                                        .objectAt(tier.endOffset() - 1, stored)
+                                        .orElseThrow();
+                        return result.apply(last, stored.footer(last));
+                    } catch (ObjectStoreException | DamagedObjectException e) {
+                        throw new RejectedException(
+                                ErrorCode.STORAGE_FAULT, String.valueOf(e.getMessage()));
+                    }
+                };
+        return CompletableFuture.supplyAsync(read, workers);
     }
 
     @Override

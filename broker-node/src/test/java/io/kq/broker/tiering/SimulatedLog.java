@@ -28,6 +28,10 @@ final class SimulatedLog implements LedLog {
     final List<Integer> epochs;
 
     long start;
+
+    /** One placeholder stands for the offsets from the start to this one. */
+    long compactedEnd;
+
     private final int epoch;
     private final BooleanSupplier leading;
 
@@ -117,6 +121,10 @@ final class SimulatedLog implements LedLog {
     public LogSlice read(long fromOffset, long toOffset, int maxBytes) {
         if (fromOffset < start || fromOffset > logEndOffset()) {
             throw new RejectedException(ErrorCode.OFFSET_OUT_OF_RANGE, "no offset " + fromOffset);
+        }
+        if (fromOffset < compactedEnd) {
+            return new Slice(
+                    start, compactedEnd, BatchFilter.placeholder(start, compactedEnd - 1, epoch));
         }
         long end =
                 Math.min(

@@ -14,6 +14,7 @@ import io.kq.metadata.image.ImageTransition;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.ClusterCreated;
+import io.kq.runtime.ManualClock;
 import io.kq.runtime.RandomSource;
 import java.io.IOException;
 import java.time.Duration;
@@ -80,6 +81,21 @@ class StoreOwnershipTest {
     }
 
     @Test
+    void theLoserOfARaceWithdrawsItsClaim() throws IOException {
+        store.faults(
+                (request, key) -> {
+                    if (request == ObjectStore.Request.PUT) {
+                        store.overwrite("owners/a/claim", new byte[1]);
+                    }
+                    return MemoryObjectStore.Fault.NONE;
+                });
+
+        assertThatThrownBy(() -> node("b", store).check(NOW))
+                .hasMessageContaining("belongs to another cluster");
+        assertThat(store.keys()).containsExactly("owners/a/claim");
+    }
+
+    @Test
     void aTakeoverStopsTheOwnerAndAdmitsTheRestoredCluster() throws IOException {
         StoreOwnership owner = owner();
         StoreTakeover takeover = new StoreTakeover(store);
@@ -94,6 +110,23 @@ class StoreOwnershipTest {
         assertThat(restored.check(settled)).isTrue();
         assertThat(takeover.owners().started()).containsExactly("b");
         assertThat(store.keys()).hasSize(1);
+    }
+
+    @Test
+    void aTakeoverAlsoStopsAStepThatHasBegun() throws IOException {
+        ManualClock clock = new ManualClock();
+        StoreOwnership owner = node("a", store);
+        owner.check(Moment.of(clock));
+        ObjectStore owned = new OwnedStore(store, owner, clock);
+        owned.put("topics/a", StoreOwnership.CONTENT);
+
+        new StoreTakeover(store).handTo("b");
+        clock.advance(StoreTakeover.SETTLES_AFTER);
+
+        assertThatThrownBy(() -> owned.delete("topics/a")).hasMessageContaining("another cluster");
+        assertThatThrownBy(() -> owned.put("topics/b", StoreOwnership.CONTENT))
+                .hasMessageContaining("another cluster");
+        assertThat(store.keys()).containsExactly("owners/b/restore", "topics/a");
     }
 
     @Test

@@ -359,6 +359,15 @@ final class TierWorld {
         assertThat(image.tiers().tombstones()).isEmpty();
     }
 
+    /** Sets a topic config and appends records, without faults. Returns the tier's end. */
+    long appendWith(String key, String value, int count) {
+        faulty = false;
+        apply(new TopicConfigChanged(PARTITION.topicId(), key, Optional.of(value)));
+        leader().log.epochs.addAll(Collections.nCopies(count, leader().log.leaderEpoch()));
+        settle();
+        return image.tiers().pointer(PARTITION).orElseThrow().endOffset();
+    }
+
     private Set<String> objects() {
         return store.keys().tailSet(TierKeys.TOPICS);
     }

@@ -49,6 +49,14 @@ class TieringSimulationTest {
         assertThat(count == 1 || restarts > 0).as("a leader restarts at the tier's end").isTrue();
     }
 
+    @Test
+    void uploadsNothingWhileCopyingIsDisabled() {
+        TierWorld world = new TierWorld(0, Bug.NONE);
+        assertThat(world.appendWith("remote.log.copy.disable", "false", 3)).isEqualTo(3);
+        assertThat(world.appendWith("remote.log.copy.disable", "true", 10)).isEqualTo(3);
+        assertThat(world.appendWith("remote.log.copy.disable", "false", 0)).isEqualTo(13);
+    }
+
     @ParameterizedTest
     @EnumSource(value = Bug.class, mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void findsAPlantedBug(Bug bug) {

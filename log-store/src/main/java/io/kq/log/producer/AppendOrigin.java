@@ -38,6 +38,13 @@ public sealed interface AppendOrigin {
      */
     record Coordinator(boolean epochBumped) implements AppendOrigin {}
 
+    /**
+     * The remote tier, with a lost marker of a transaction that has uploaded records.
+     *
+     * @param endOffset batches from here on may belong to the producer's next transaction
+     */
+    record Tier(long endOffset) implements AppendOrigin {}
+
     /** See {@link #OPERATOR}. */
     record Operator() implements AppendOrigin {}
 }

@@ -91,14 +91,17 @@ public final class ProducerTable {
     }
 
     /**
-     * Judges the coordinator's or an operator's marker.
+     * Judges a marker.
      *
      * @return the marker to append; empty if the log already has its effect
      * @throws RejectedException FENCED_PRODUCER_EPOCH, TRANSACTION_COORDINATOR_FENCED, only for an
-     *     operator
+     *     operator; INVALID_TXN_STATE, only for the tier
      */
     public Optional<TransactionMarker> judge(TransactionMarker marker, AppendOrigin origin) {
         TransactionRules rules = rulesFor(marker.producerId());
+        if (origin instanceof AppendOrigin.Tier tier) {
+            return Optional.of(rules.fromTier(marker, tier.endOffset()));
+        }
         return origin instanceof AppendOrigin.Coordinator coordinator
                 ? rules.fromCoordinator(
                         marker,

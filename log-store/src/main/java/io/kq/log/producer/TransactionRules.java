@@ -134,6 +134,26 @@ record TransactionRules(@Nullable ProducerState known, boolean open) {
                 : Optional.empty();
     }
 
+    /**
+     * A marker that replaces a lost one. On the explicit path the producer's next transaction
+     * continues the open one, and its records must not get the earlier outcome.
+     *
+     * @throws RejectedException INVALID_TXN_STATE: the producer has written since the loss
+     */
+    TransactionMarker fromTier(TransactionMarker marker, long endOffset) {
+        if (!open
+                || known == null
+                || known.epoch() != marker.producerEpoch()
+                || known.lastOffset() >= endOffset) {
+            throw new RejectedException(
+                    ErrorCode.INVALID_TXN_STATE,
+                    "the uploaded transaction of producer "
+                            + marker.producerId()
+                            + " has ended, or has been continued");
+        }
+        return marker;
+    }
+
     private int lastNumber() {
         return known == null ? ProducerState.NO_COORDINATOR_EPOCH : known.coordinatorEpoch();
     }

@@ -95,6 +95,20 @@ class TransactionRulesTest {
     }
 
     @Test
+    void theTierEndsATransactionOnlyIfItsProducerHasNotWrittenSince() {
+        write(PRODUCER, 1, 0, 0);
+        write(PRODUCER + 1, 1, 0, 0);
+        AppendOrigin tier = new AppendOrigin.Tier(end);
+        write(PRODUCER + 1, 2, 0, 1);
+
+        assertThat(mark(PRODUCER, 0, 0, tier)).isTrue();
+        assertRejected(ErrorCode.INVALID_TXN_STATE, () -> mark(PRODUCER + 1, 0, 0, tier));
+        write(PRODUCER, 2, 0, 1);
+        assertRejected(ErrorCode.INVALID_TXN_STATE, () -> mark(PRODUCER, 1, 0, tier));
+        assertThat(table.openTransactions()).hasSize(2);
+    }
+
+    @Test
     void aLateCopyOfAMarkerDoesNotEndTheNextTransaction() {
         write(PRODUCER, 1, 0, 0);
         assertThat(abort(1, 0)).isTrue();

@@ -20,6 +20,8 @@ public sealed interface TierCommit {
         R onClaimStore(ClaimStore commit);
 
         R onEmptied(Emptied commit);
+
+        R onCompacted(Compacted commit);
     }
 
     /**
@@ -48,6 +50,14 @@ public sealed interface TierCommit {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.onClaimStore(this);
+        }
+    }
+
+    /** The broker has compacted records of a topic that is no longer compacted. */
+    record Compacted(UUID topicId) implements TierCommit {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onCompacted(this);
         }
     }
 

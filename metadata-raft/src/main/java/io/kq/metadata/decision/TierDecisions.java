@@ -105,6 +105,13 @@ public final class TierDecisions {
                     : Optional.empty();
         }
 
+        @Override
+        public Optional<TierFact> onCompacted(TierCommit.Compacted commit) {
+            return image.topic(commit.topicId())
+                    .filter(topic -> !tiers.formerlyCompacted().contains(topic.id()))
+                    .map(topic -> new TierFact.CompactionEnded(topic.id()));
+        }
+
         private void requireLeader(TopicIdPartition id, int leaderEpoch) {
             PartitionImage partition =
                     image.partition(id)

@@ -13,6 +13,7 @@ import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.Resource;
 import io.kq.log.PartitionLog.AppendOutcome;
 import io.kq.log.producer.AppendOrigin;
+import io.kq.log.remote.format.UploadedOutcome;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
@@ -59,6 +60,30 @@ public final class Markers {
     public CompletableFuture<Void> writeLocally(
             TopicIdPartition partition, TransactionMarker marker, boolean epochBumped) {
         return locally(partition, marker, new AppendOrigin.Coordinator(epochBumped));
+    }
+
+    /**
+     * Replaces a lost marker in a partition that this node leads. Fails with INVALID_TXN_STATE if
+     * the producer has written there in a later leader epoch than the upload's. May block on the
+     * disk.
+     */
+    public CompletableFuture<Void> endAsUploaded(OpenTransaction open, UploadedOutcome outcome) {
+        long endOffset =
+                resources
+                        .registry()
+                        .leaderOf(open.partition())
+                        .log()
+                        .endOffsetForEpoch(outcome.leaderEpoch())
+                        .endOffset();
+        // The same epoch, because a bumped one would tell a CommitSearch of a commit in all
+        // partitions. The number is at most the lost marker's, so later markers still count.
+        TransactionMarker marker =
+                new TransactionMarker(
+                        open.producerId(),
+                        open.producerEpoch(),
+                        outcome.committed(),
+                        open.coordinatorEpoch() + 1);
+        return locally(open.partition(), marker, new AppendOrigin.Tier(endOffset));
     }
 
     /** Aborts a transaction in a partition that this node leads, for the node itself. */

@@ -2,10 +2,13 @@ package io.kq.broker.request.transaction;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.kq.broker.request.Retries;
 import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.log.OpenTransaction;
+import io.kq.log.remote.format.UploadedOutcome;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.restore.RestoredCluster;
+import io.kq.protocol.ErrorCode;
 import io.kq.protocol.record.TransactionMarker;
 import io.kq.protocol.tier.TierPointer;
 import io.kq.runtime.EventLoop;
@@ -21,11 +24,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends the transactions that were open when a cluster was lost, in the cluster restored from its
- * disks. No coordinator knows them, so they would block read_committed consumers forever. Their
- * producer ids tell them from new ones. One is committed if another partition has its commit
- * marker, and otherwise aborted. One with uploaded records ends as the remote tier says. Any node
- * may come to lead such a partition, so each keeps looking.
+ * Ends the transactions that no coordinator will end, and that would block read_committed consumers
+ * forever. Any node may come to lead such a partition, so each keeps looking.
+ *
+ * <p>One with uploaded records has lost its marker, in an unclean election or with a disk. It ends
+ * as the remote tier says.
+ *
+ * <p>The others were open when a cluster was lost, and are in the cluster restored from its disks.
+ * Their producer ids tell them from new ones. One is committed if another partition has its commit
+ * marker, and otherwise aborted.
  */
 public final class OrphanedTransactions {
 
@@ -38,25 +45,35 @@ public final class OrphanedTransactions {
 
     private final LogOperations log;
     private final CommitSearch search;
-    private final UploadedOutcomes uploaded;
+    private final Optional<UploadedOutcomes> uploaded;
     private final EventLoop loop;
 
     /** Loop thread only. */
     private int failureCount;
 
-    /** Those whose outcome is being downloaded. Loop thread only. */
-    private final Set<OpenTransaction> reading = new HashSet<>();
+    /** Those whose outcome is being downloaded or written. Loop thread only. */
+    private final Set<OpenTransaction> ending = new HashSet<>();
 
-    /** Needs a loop of its own, because it waits for the locks of logs. */
+    /** Those that the tier cannot end. Loop thread only. */
+    private final Set<OpenTransaction> undecided = new HashSet<>();
+
+    /**
+     * Needs a loop of its own, because it waits for the locks of logs.
+     *
+     * @param uploaded empty on a node without a store
+     */
     public OrphanedTransactions(
-            LogOperations log, CommitSearch search, UploadedOutcomes uploaded, EventLoop loop) {
+            LogOperations log,
+            CommitSearch search,
+            Optional<UploadedOutcomes> uploaded,
+            EventLoop loop) {
         this.uploaded = uploaded;
         this.log = log;
         this.search = search;
         this.loop = loop;
     }
 
-    /** Looks until the loop is closed. Closes it if the cluster is not a restored one. */
+    /** Looks until the loop is closed. Closes it if there is neither a store nor a restore. */
     public void start() {
         loop.schedule(INTERVAL, this::look);
     }
@@ -64,53 +81,75 @@ public final class OrphanedTransactions {
     private void look() {
         MetadataImage image = log.image();
         long firstProducerId = RestoredCluster.firstProducerId(image);
-        if (firstProducerId > 0) {
-            List<OpenTransaction> local = new ArrayList<>();
-            for (OpenTransaction open : log.producers().openTransactions()) {
-                if (open.producerId() < firstProducerId) {
-                    image.tiers()
-                            .pointer(open.partition())
-                            .filter(
-                                    tier ->
-                                            !tier.isEmpty()
-                                                    && open.firstOffset() < tier.endOffset())
-                            .ifPresentOrElse(
-                                    tier -> endAsUploaded(open, tier), () -> local.add(open));
-                }
-            }
-            resolve(image, local);
-        } else if (image.cluster().id().isEmpty()) {
-            start();
-        } else {
+        if (firstProducerId == 0 && uploaded.isEmpty() && !image.cluster().id().isEmpty()) {
             loop.close();
-        }
-    }
-
-    private void endAsUploaded(OpenTransaction open, TierPointer tier) {
-        if (!reading.add(open)) {
             return;
         }
-        // The same epoch, because a bumped one would tell the search of a commit in all partitions.
-        TransactionMarker commit =
-                new TransactionMarker(
-                        open.producerId(), open.producerEpoch(), true, open.coordinatorEpoch() + 1);
+        List<OpenTransaction> all = log.producers().openTransactions();
+        undecided.retainAll(all);
+        List<OpenTransaction> orphans = new ArrayList<>();
+        for (OpenTransaction open : all) {
+            Optional<TierPointer> tier =
+                    image.tiers()
+                            .pointer(open.partition())
+                            .filter(at -> !at.isEmpty() && open.firstOffset() < at.endOffset());
+            if (tier.isPresent() && !undecided.contains(open)) {
+                uploaded.ifPresent(outcomes -> endAsUploaded(open, tier.get(), outcomes));
+            } else if (open.producerId() < firstProducerId) {
+                orphans.add(open);
+            }
+        }
+        resolve(image, orphans);
+    }
+
+    private void endAsUploaded(OpenTransaction open, TierPointer tier, UploadedOutcomes outcomes) {
+        if (!ending.add(open)) {
+            return;
+        }
         var unused =
-                uploaded.isCommitted(open.partition(), tier, open.producerId(), open.firstOffset())
+                outcomes.find(open.partition(), tier, open.producerId(), open.firstOffset())
+                        .thenComposeAsync(outcome -> writeMarker(open, outcome), loop::submit)
                         .whenCompleteAsync(
-                                (committed, failure) -> {
-                                    reading.remove(open);
-                                    if (failure == null) {
-                                        end(open, Optional.of(commit).filter(marker -> committed));
-                                    } else if (failureCount++ % FAILURES_PER_WARNING == 0) {
-                                        LOG.warn(
-                                                "A transaction from before the restore stays open"
-                                                        + " until its outcome can be read from the"
-                                                        + " store partition={} cause={}",
-                                                open.partition(),
-                                                failure.getMessage());
+                                (done, failure) -> {
+                                    ending.remove(open);
+                                    if (failure != null) {
+                                        onNotEnded(open, failure);
                                     }
                                 },
                                 loop::submit);
+    }
+
+    private CompletableFuture<Void> writeMarker(
+            OpenTransaction open, Optional<UploadedOutcome> outcome) {
+        if (outcome.isEmpty()) {
+            undecided.add(open);
+            return CompletableFuture.allOf();
+        }
+        return log.markers()
+                .endAsUploaded(open, outcome.get())
+                .thenRun(
+                        () ->
+                                LOG.warn(
+                                        "{} an uploaded transaction whose marker was lost"
+                                                + " partition={} producerId={} firstOffset={}",
+                                        outcome.get().committed() ? "Committed" : "Aborted",
+                                        open.partition(),
+                                        open.producerId(),
+                                        open.firstOffset()));
+    }
+
+    private void onNotEnded(OpenTransaction open, Throwable failure) {
+        if (Retries.rejection(failure)
+                .filter(rejection -> rejection.code() == ErrorCode.INVALID_TXN_STATE)
+                .isPresent()) {
+            undecided.add(open);
+        } else if (failureCount++ % FAILURES_PER_WARNING == 0) {
+            LOG.warn(
+                    "Failed to end an uploaded transaction whose marker was lost, retrying"
+                            + " partition={} cause={}",
+                    open.partition(),
+                    failure.getMessage());
+        }
     }
 
     private void resolve(MetadataImage image, List<OpenTransaction> orphans) {

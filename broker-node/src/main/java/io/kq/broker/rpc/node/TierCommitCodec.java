@@ -2,6 +2,7 @@ package io.kq.broker.rpc.node;
 
 import io.kq.broker.rpc.UuidBytes;
 import io.kq.internal.v1.CommitTiersRequest;
+import io.kq.internal.v1.CompactionEndedRecord;
 import io.kq.internal.v1.TierChange;
 import io.kq.internal.v1.TierPointerRecord;
 import io.kq.internal.v1.TierStoreClaimedRecord;
@@ -64,6 +65,9 @@ final class TierCommitCodec implements TierCommit.Visitor<TierChange.Builder> {
                             new TierId(
                                     UuidBytes.parse(change.getEmptied().getTopicId(), "topic_id"),
                                     change.getEmptied().getGeneration()));
+            case COMPACTED ->
+                    new TierCommit.Compacted(
+                            UuidBytes.parse(change.getCompacted().getTopicId(), "topic_id"));
             case CHANGE_NOT_SET -> throw new IllegalArgumentException("a commit has no change");
         };
     }
@@ -95,6 +99,14 @@ final class TierCommitCodec implements TierCommit.Visitor<TierChange.Builder> {
                 .setClaimStore(
                         TierStoreClaimedRecord.newBuilder()
                                 .setClaimId(UuidBytes.of(commit.claimId())));
+    }
+
+    @Override
+    public TierChange.Builder onCompacted(TierCommit.Compacted commit) {
+        return TierChange.newBuilder()
+                .setCompacted(
+                        CompactionEndedRecord.newBuilder()
+                                .setTopicId(UuidBytes.of(commit.topicId())));
     }
 
     @Override

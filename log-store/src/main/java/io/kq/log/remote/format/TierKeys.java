@@ -18,7 +18,7 @@ public record TierKeys(TopicIdPartition partition, long generation) {
     /** All tiers are under this prefix. */
     public static final String TOPICS = "topics/";
 
-    private static final String WRITER = "(0\\d{19})-\\d{1,10}-[0-9a-f]{16}";
+    private static final String WRITER = "(0\\d{19})-(\\d{1,10})-[0-9a-f]{16}";
     private static final Pattern ENTRY =
             Pattern.compile("(0\\d{19})-" + WRITER + "\\.(?:batches|page)");
     private static final Pattern MANIFEST = Pattern.compile(WRITER + "\\.manifest");
@@ -74,6 +74,12 @@ public record TierKeys(TopicIdPartition partition, long generation) {
     public static OptionalLong sequenceOf(String name) {
         OptionalLong ofEntry = number(ENTRY, name, 2);
         return ofEntry.isPresent() ? ofEntry : number(MANIFEST, name, 1);
+    }
+
+    /** The leader epoch in which an object, page or manifest was written; -1 for another name. */
+    public static int leaderEpochOf(String name) {
+        long epoch = number(ENTRY, name, 3).orElse(number(MANIFEST, name, 2).orElse(-1));
+        return (int) Math.min(Integer.MAX_VALUE, epoch);
     }
 
     /** The base offset in the name of an object or page; empty for any other name. */
