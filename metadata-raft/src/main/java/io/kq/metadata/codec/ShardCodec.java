@@ -87,14 +87,24 @@ public final class ShardCodec {
 
     /** What this version does not know would be lost silently, however deep it is. */
     private static void requireKnown(io.kq.internal.v1.ShardRecord record) {
-        if (record.hasOffsetsCommitted()) {
-            // By far the most frequent: without reflection.
-            FromProto.known(record);
-            FromProto.known(record.getOffsetsCommitted())
-                    .getOffsetsList()
-                    .forEach(FromProto::known);
-        } else {
-            requireAllKnown(record);
+        FromProto.known(record);
+        // The records of every commit and transaction are checked without reflection.
+        switch (record.getRecordCase()) {
+            case OFFSETS_COMMITTED ->
+                    FromProto.known(record.getOffsetsCommitted())
+                            .getOffsetsList()
+                            .forEach(FromProto::known);
+            case TRANSACTION_CHANGED -> {
+                var changed = FromProto.known(record.getTransactionChanged());
+                FromProto.known(FromProto.known(changed.getStatus()).getLatest());
+            }
+            case PARTICIPANTS_ADDED -> {
+                var added = FromProto.known(record.getParticipantsAdded());
+                FromProto.known(added.getParticipants())
+                        .getPartitionsList()
+                        .forEach(FromProto::known);
+            }
+            default -> requireAllKnown(record);
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import io.kq.internal.v1.MemberChangedRecord;
 import io.kq.metadata.group.ClassicGroup.State;
@@ -49,6 +50,7 @@ import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.acl.AclClient;
 import io.kq.protocol.acl.Principal;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -276,6 +278,42 @@ class ShardCodecTest {
             byte[] again = ShardCodec.encode(new ShardBatch(1, 1, 1, decode(once).records()));
             assertThat(again).isEqualTo(once);
         }
+    }
+
+    @Test
+    void anUnknownFieldIsFoundInEveryNestedMessage() throws Exception {
+        byte[] good = ShardCodec.encode(new ShardBatch(1, 1, 1, ALL));
+        List<Message> variants = withOneUnknownField(io.kq.internal.v1.ShardBatch.parseFrom(good));
+
+        assertThat(variants).hasSizeGreaterThan(2 * ALL.size());
+        for (Message variant : variants) {
+            assertThatThrownBy(() -> decode(variant.toByteArray()))
+                    .isInstanceOf(UnknownRecordException.class);
+        }
+    }
+
+    /** A copy for the message itself, and one for each message in it. */
+    private static List<Message> withOneUnknownField(Message message) {
+        var unknown = UnknownFieldSet.Field.newBuilder().addVarint(1).build();
+        UnknownFieldSet more = UnknownFieldSet.newBuilder().addField(999, unknown).build();
+        List<Message> variants = new ArrayList<>();
+        variants.add(message.toBuilder().setUnknownFields(more).build());
+        message.getAllFields()
+                .forEach(
+                        (field, value) -> {
+                            List<?> items = value instanceof List<?> list ? list : List.of(value);
+                            for (Object item : field.isMapField() ? List.of() : items) {
+                                if (item instanceof Message inner) {
+                                    for (Message changed : withOneUnknownField(inner)) {
+                                        Object next =
+                                                field.isRepeated() ? List.of(changed) : changed;
+                                        variants.add(
+                                                message.toBuilder().setField(field, next).build());
+                                    }
+                                }
+                            }
+                        });
+        return variants;
     }
 
     @Test
