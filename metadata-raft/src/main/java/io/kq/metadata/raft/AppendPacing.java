@@ -17,6 +17,9 @@ final class AppendPacing {
     /** A follower that lacks more committed entries is catching up, at full speed. */
     static final int LAG_ENTRIES_MAX = 256;
 
+    /** How often a follower that is sent entries is also told which are committed. */
+    static final Duration COMMIT_INTERVAL = Duration.ofMillis(50);
+
     private AppendPacing() {}
 
     /**

@@ -39,6 +39,7 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
     private static final Logger LOG = LoggerFactory.getLogger(RaftPortGuard.class);
 
     private static final String VOTERS_SERVICE = "ratis.grpc.RaftServerProtocolService";
+    private static final String APPEND_METHOD = "appendEntries";
 
     private final RaftPeerId self;
     private final Optional<RaftPortTls> tls;
@@ -74,7 +75,9 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
         if (VOTERS_SERVICE.equals(call.getMethodDescriptor().getServiceName()) && isNode(session)) {
-            return new NameCheck<>(next.startCall(call, headers), call, session);
+            boolean isAppend = APPEND_METHOD.equals(call.getMethodDescriptor().getBareMethodName());
+            ServerCall<Q, R> handled = isAppend ? new AppendCredit<>(call) : call;
+            return new NameCheck<>(next.startCall(handled, headers), call, session);
         }
         call.close(
                 Status.PERMISSION_DENIED.withDescription("only voters may use this port"),

@@ -30,6 +30,9 @@ final class RaftSettings {
 
     static final int SNAPSHOTS_RETAINED = 2;
 
+    /** To one follower of one group. */
+    static final int APPENDS_IN_FLIGHT_MAX = 8;
+
     private RaftSettings() {}
 
     static RaftProperties of(RaftConfig config, RaftLogBudget budget) {
@@ -128,7 +131,7 @@ final class RaftSettings {
         // Without a host the wildcard address is bound.
         GrpcConfigKeys.Server.setHost(properties, config.bindHost());
         GrpcConfigKeys.Server.setPort(properties, config.bindPort());
-        GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, 8);
+        GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, APPENDS_IN_FLIGHT_MAX);
         // No event loops of its own: their quiet period would make each stop take two seconds. The
         // shared ones of its gRPC make a thread only for a connection.
         GrpcConfigKeys.Server.setBossGroupSize(properties, 0);

@@ -48,6 +48,7 @@ public final class RatisQuorum implements AutoCloseable {
     static {
         // Where nobody else asks for its meters, Ratis makes a JMX bean of each while it starts.
         MetricRegistries.global().addReporterRegistration(meters -> {}, meters -> {});
+        RatisTimers.turnOffUnused();
     }
 
     private final RaftServer server;
@@ -55,6 +56,7 @@ public final class RatisQuorum implements AutoCloseable {
     private final RaftPeers peers;
     private final ElectionTimeouts timeouts;
     private final LeaderWatch leaders;
+    private final AppendReplies replies = new AppendReplies();
     private final RatisMachines machines;
     private final String clusterId;
     private final ClientId clientId;
@@ -233,6 +235,7 @@ public final class RatisQuorum implements AutoCloseable {
                         clusterId,
                         clientId);
         leaders.attach(quorum.peers);
+        quorum.replies.attach(server);
         try {
             // Before the first dial: in a copied cluster the logs have the original's addresses.
             quorum.peers.locate(member.addresses());
@@ -407,6 +410,8 @@ public final class RatisQuorum implements AutoCloseable {
             server.close();
         } catch (IOException e) {
             LOG.warn("Could not close the metadata log cleanly cause={}", e.toString());
+        } finally {
+            replies.close();
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.kq.metadata.raft;
 
+import io.kq.runtime.Clock;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
@@ -37,6 +38,9 @@ final class RewindingAppender extends GrpcLogAppender {
 
     /** Whether the last request has entries. The appender's thread. */
     private boolean sendsEntries;
+
+    /** When entries next carry the commit index. The appender's thread. */
+    private long commitDueNanos = Clock.system().nanoTime();
 
     private RewindingAppender(RaftServer.Division server, LeaderState leader, FollowerInfo to) {
         super(server, leader, to);
@@ -78,7 +82,24 @@ final class RewindingAppender extends GrpcLogAppender {
         }
         AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
         sendsEntries = request != null && request.getEntriesCount() > 0;
-        return request;
+        return request != null && sendsEntries && paced ? withPacedCommit(request) : request;
+    }
+
+    /**
+     * A follower that is told of each commit wakes a thread to apply one entry. Nobody waits for
+     * that, and a commit index that is too low is always safe. Heartbeats carry the current one.
+     */
+    private AppendEntriesRequestProto withPacedCommit(AppendEntriesRequestProto request) {
+        long nowNanos = Clock.system().nanoTime();
+        if (nowNanos - commitDueNanos >= 0) {
+            commitDueNanos = nowNanos + AppendPacing.COMMIT_INTERVAL.toNanos();
+            return request;
+        }
+        return request.toBuilder()
+                .setLeaderCommit(
+                        Math.min(request.getLeaderCommit(), getFollower().getCommitIndex()))
+                .clearCommitInfos()
+                .build();
     }
 
     /** Heartbeats stay apart: while a follower's disk stalls, each response causes the next one. */

@@ -123,21 +123,19 @@ class RatisShardIT {
 
     private static void commit(RatisShard shard, String group, long offset) throws Exception {
         eventually("a leader", () -> shard.group().readyTerm().isPresent());
+        long term = shard.group().readyTerm().orElseThrow();
         AppliedEntry entry =
-                shard.append(
-                                new ShardBatch(
-                                        shard.group().readyTerm().orElseThrow(),
-                                        shard.image().lastBatchSequence() + 1,
-                                        1,
-                                        List.of(
-                                                new OffsetsCommitted(
-                                                        group,
-                                                        Map.of(
-                                                                PARTITION,
-                                                                new CommittedOffset(
-                                                                        offset, 1, "", 1))))))
-                        .get(20, TimeUnit.SECONDS);
+                shard.append(batch(shard, term, group, offset)).get(20, TimeUnit.SECONDS);
         assertThat(entry.ignored()).isFalse();
+    }
+
+    private static ShardBatch batch(RatisShard shard, long term, String group, long offset) {
+        var offsets = Map.of(PARTITION, new CommittedOffset(offset, 1, "", 1));
+        return new ShardBatch(
+                term,
+                shard.image().lastBatchSequence() + 1,
+                1,
+                List.of(new OffsetsCommitted(group, offsets)));
     }
 
     private static long offset(RatisShard shard, String group) {
@@ -178,13 +176,48 @@ class RatisShardIT {
         assertThat(faults).isEmpty();
     }
 
+    private static List<Voter> voters(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(id -> new Voter(id, new UUID(1, id), "127.0.0.1", FreePorts.next()))
+                .toList();
+    }
+
+    /** More entries than one credit of the stream, and closer together than the commit pacing. */
+    @Test
+    void followerAppliesTheLastEntryOfABurst() throws Exception {
+        int count = 5 * AppendCredit.BATCH;
+        List<Voter> voters = voters(2);
+        try (RatisQuorum first = start(0, configOf(voters.get(0), voters));
+                RatisQuorum second = start(1, configOf(voters.get(1), voters))) {
+            List<RatisShard> shards =
+                    List.of(first.openShard(0, voters), second.openShard(0, voters));
+
+            eventually(
+                    "a burst without a change of the leader",
+                    () -> shards.stream().anyMatch(shard -> commitsAll(shard, count)));
+
+            eventually(
+                    "both have applied it",
+                    () -> shards.stream().allMatch(shard -> offset(shard, "a") == count));
+        }
+        assertThat(faults).isEmpty();
+    }
+
+    private static boolean commitsAll(RatisShard shard, int count) {
+        long term = shard.group().readyTerm().orElse(-1);
+        boolean leads = term >= 0;
+        for (int offset = 1; leads && offset <= count; offset++) {
+            leads =
+                    shard.append(batch(shard, term, "a", offset))
+                            .handle((entry, failure) -> entry != null && !entry.ignored())
+                            .join();
+        }
+        return leads;
+    }
+
     @Test
     void foundersThatRestartBeforeTheFirstEntryElectALeaderAndKeepTheirVotes() throws Exception {
-        List<Voter> founders =
-                IntStream.range(0, 3)
-                        .mapToObj(
-                                id -> new Voter(id, new UUID(1, id), "127.0.0.1", FreePorts.next()))
-                        .toList();
+        List<Voter> founders = voters(3);
         List<RaftConfig> configs =
                 founders.stream().map(voter -> configOf(voter, founders)).toList();
         // One at a time, so that no leader is elected and the logs stay empty.
