@@ -223,7 +223,11 @@ record NodeServices(
                                 ShareApis.handlers(requests.shares()),
                                 SecurityApis.of(
                                         requests.security(), requests.admin().propagation()),
-                                AdminApis.handlers(config.nodeId(), metadata, requests.admin()),
+                                AdminApis.handlers(
+                                        config.nodeId(),
+                                        metadata,
+                                        requests.admin(),
+                                        lifecycle::failoverSettled),
                                 GroupApis.handlers(
                                         requests.groups(),
                                         requests.transactions().writes()::findCoordinator),

@@ -34,7 +34,8 @@ public interface KafkaRequest<Q extends ApiMessage> {
     /**
      * Runs {@code action} on the connection's event loop if the client disconnects or the node
      * stops before the handler's stage completes. A handler that waits, such as a long poll, uses
-     * it to complete early. Call it from {@link ApiHandler#handle}.
+     * it to complete early. For Metadata it also runs when the client's next request arrives. Call
+     * it from {@link ApiHandler#handle}.
      */
     void onCancel(Runnable action);
 

@@ -12,6 +12,8 @@ import io.kq.runtime.EventLoop;
 import io.kq.runtime.FaultHandler;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +45,7 @@ public final class BrokerLifecycle {
     private final EventLoop loop;
     private final Clock clock;
     private final FaultHandler faults;
+    private final ControllerLoss loss;
     private final CompletableFuture<Void> active = new CompletableFuture<>();
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
 
@@ -50,6 +53,9 @@ public final class BrokerLifecycle {
     private Controller controller = Controller.NONE;
 
     private @Nullable Session session;
+
+    /** The node that the newest session was opened with. */
+    private int sessionNodeId;
 
     /** Number of the newest session: what an older one still says does not count. */
     private int sessionNumber;
@@ -135,6 +141,7 @@ public final class BrokerLifecycle {
         this.loop = loop;
         this.clock = clock;
         this.faults = faults;
+        this.loss = new ControllerLoss(nodeId -> metadata.image().isUp(nodeId), loop, clock);
     }
 
     /**
@@ -177,6 +184,7 @@ public final class BrokerLifecycle {
         loop.submit(
                 () -> {
                     endSession();
+                    loss.end();
                     become(BrokerState.STOPPED);
                     stopped.complete(null);
                 });
@@ -196,6 +204,16 @@ public final class BrokerLifecycle {
     /** Any thread. */
     public BrokerState state() {
         return state;
+    }
+
+    /**
+     * Completes when a controller whose connection has just broken is fenced or responds again, and
+     * at the latest after two seconds. Any thread.
+     *
+     * @param dependsOn whether the caller has a reason to wait for the node with this id
+     */
+    public CompletionStage<Void> failoverSettled(IntPredicate dependsOn) {
+        return loss.settled(dependsOn);
     }
 
     private void onController(Controller told) {
@@ -224,6 +242,7 @@ public final class BrokerLifecycle {
         }
         endSession();
         int number = ++sessionNumber;
+        sessionNodeId = controller.nodeId();
         heardNanos = clock.nanoTime();
         session =
                 connector.connect(
@@ -247,6 +266,7 @@ public final class BrokerLifecycle {
             return;
         }
         heardNanos = clock.nanoTime();
+        loss.onHeard(sessionNodeId);
         if (!answer.fenced()) {
             // Until then it has not applied what happened meanwhile: others may lead.
             answeredNanos = heardNanos;
@@ -301,6 +321,9 @@ public final class BrokerLifecycle {
                 why.code() == ErrorCode.BROKER_IN_USE || why.code() == ErrorCode.UPGRADE_NEEDED;
         if (roleRefused && active.completeExceptionally(why)) {
             return;
+        }
+        if (why.code() == ErrorCode.UNREACHABLE && registeredNumber == number) {
+            loss.onLost(sessionNodeId);
         }
         if (!draining) {
             become(BrokerState.NO_SESSION);

@@ -2,6 +2,7 @@ package io.kq.broker.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.broker.doubles.HandMadeMetadata;
 import io.kq.broker.membership.SessionConnector.Answer;
 import io.kq.broker.membership.SessionConnector.Listener;
 import io.kq.broker.membership.SessionConnector.Session;
@@ -103,10 +104,11 @@ class BrokerLifecycleTest {
     /** Says who controls. */
     private static final class SimulatedSource implements MetadataSource {
         private @Nullable ControllerSubscriber subscriber;
+        private MetadataImage image = MetadataImage.EMPTY;
 
         @Override
         public MetadataImage image() {
-            return MetadataImage.EMPTY;
+            return image;
         }
 
         @Override
@@ -173,6 +175,35 @@ class BrokerLifecycleTest {
         assertThat(states).containsExactly(BrokerState.FENCED, BrokerState.ACTIVE);
         assertThat(lifecycle.brokerEpoch()).isEqualTo(7);
         assertThat(lifecycle.start()).isCompleted();
+    }
+
+    private boolean awaitsFailoverOf(int nodeId) {
+        return !lifecycle.failoverSettled(lost -> lost == nodeId).toCompletableFuture().isDone();
+    }
+
+    private void endSession(ErrorCode why) {
+        newest().listener.onEnd(new RejectedException(why, "ended"));
+        loop.runDue();
+    }
+
+    @Test
+    void onlyABrokenSessionBeginsAFailoverAndFailedRedialsDoNotProlongIt() {
+        HandMadeMetadata cluster = new HandMadeMetadata();
+        cluster.broker(0, 9092, 1);
+        metadata.image = cluster.image();
+        becomeActive();
+        endSession(ErrorCode.NOT_CONTROLLER);
+        assertThat(awaitsFailoverOf(0)).isFalse();
+        pass(Duration.ofMillis(100));
+        answer(1, 7, false, false);
+
+        endSession(ErrorCode.UNREACHABLE);
+        pass(Duration.ofSeconds(1));
+        endSession(ErrorCode.UNREACHABLE);
+        assertThat(awaitsFailoverOf(0)).isTrue();
+        pass(Duration.ofSeconds(1));
+
+        assertThat(awaitsFailoverOf(0)).isFalse();
     }
 
     @Test

@@ -12,11 +12,14 @@ public final class AdminApis {
 
     /** The handlers of node {@code nodeId}. */
     public static List<ApiHandler<?>> handlers(
-            int nodeId, MetadataSource metadata, AdminOperations admin) {
+            int nodeId,
+            MetadataSource metadata,
+            AdminOperations admin,
+            ControllerFailover failover) {
         BrokerConfigView brokerConfigs = new BrokerConfigView(metadata);
         ConfigAlterations alterations = new ConfigAlterations(admin, brokerConfigs);
         return List.of(
-                new MetadataHandler(nodeId, metadata, admin.catalog(), admin.scans()),
+                new MetadataHandler(nodeId, metadata, admin.catalog(), admin.scans(), failover),
                 new DescribeClusterHandler(nodeId, metadata, admin.cluster()),
                 new DescribeTopicPartitionsHandler(metadata, admin.catalog()),
                 new CreateTopicsHandler(admin),

@@ -27,12 +27,15 @@ import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /**
  * Metadata: brokers, topics and leaders from this node's image, creating missing topics on request.
@@ -52,12 +55,19 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData> {
     private final MetadataSource metadata;
     private final TopicCatalog catalog;
     private final Scans scans;
+    private final ControllerFailover failover;
 
-    MetadataHandler(int nodeId, MetadataSource metadata, TopicCatalog catalog, Scans scans) {
+    MetadataHandler(
+            int nodeId,
+            MetadataSource metadata,
+            TopicCatalog catalog,
+            Scans scans,
+            ControllerFailover failover) {
         this.nodeId = nodeId;
         this.metadata = metadata;
         this.catalog = catalog;
         this.scans = scans;
+        this.failover = failover;
     }
 
     @Override
@@ -84,8 +94,45 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData> {
         }
         return catalog.createMissing(
                         request.context(), names, request.body().allowAutoTopicCreation())
-                .thenApply(
-                        creationErrors -> Reply.of(new Response(request, creationErrors).build()));
+                .thenCombine(
+                        leadersSettled(request, names),
+                        (creationErrors, settled) ->
+                                Reply.of(new Response(request, creationErrors).build()));
+    }
+
+    /**
+     * A client that is told of a dead leader again doubles its backoff, and so learns of the next
+     * one long after the election. Completes on the connection's event loop if it has to wait.
+     */
+    private CompletionStage<Void> leadersSettled(
+            KafkaRequest<MetadataRequestData> request, List<String> names) {
+        CompletableFuture<Void> settled =
+                failover.settled(node -> leadsAny(node, request, names)).toCompletableFuture();
+        if (settled.isDone()) {
+            return settled;
+        }
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        request.onCancel(() -> released.complete(null));
+        var unused =
+                settled.thenRunAsync(
+                        () -> released.complete(null), request.connection().eventLoop());
+        return released;
+    }
+
+    private boolean leadsAny(
+            int node, KafkaRequest<MetadataRequestData> request, List<String> names) {
+        MetadataImage image = metadata.image();
+        Stream<TopicImage> byId =
+                named(request).stream()
+                        .filter(MetadataHandler::isById)
+                        .flatMap(
+                                topic -> image.topic(AdminRequests.uuid(topic.topicId())).stream());
+        Stream<TopicImage> byName = names.stream().flatMap(name -> image.topic(name).stream());
+        Map<String, TopicImage> topics = new HashMap<>();
+        Stream.concat(byId, byName).forEach(topic -> topics.put(topic.name(), topic));
+        return TopicCatalog.visible(request.context(), topics.values())
+                .flatMap(topic -> topic.partitions().stream())
+                .anyMatch(partition -> partition.leader() == node);
     }
 
     /** Kafka's own error response repeats any number of topics, in a table that grows. */

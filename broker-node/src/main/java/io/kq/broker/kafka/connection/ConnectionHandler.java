@@ -214,6 +214,9 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
                         pause(0);
                     }
                 }
+                if (intake.hasBacklog()) {
+                    dispatcher.onNextRequestWaiting();
+                }
                 closeIfDone();
             } catch (CloseException e) {
                 stop(e.reason(), e.detail());

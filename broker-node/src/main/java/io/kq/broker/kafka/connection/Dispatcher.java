@@ -307,6 +307,13 @@ final class Dispatcher {
         return outcome;
     }
 
+    /** The client has sent more than the running requests. */
+    void onNextRequestWaiting() {
+        if (!running.isEmpty() && running.getFirst().yieldsToNextRequest()) {
+            running.getFirst().cancel();
+        }
+    }
+
     /** Asks the running requests to complete early. */
     void cancelAll() {
         List.copyOf(running).forEach(Exchange::cancel);

@@ -96,6 +96,11 @@ final class Exchange<Q extends ApiMessage> implements KafkaRequest<Q> {
         return key == ApiKeys.FETCH || key == ApiKeys.JOIN_GROUP || key == ApiKeys.SYNC_GROUP;
     }
 
+    /** Whether it waits only for a better response, which must not delay the client's others. */
+    boolean yieldsToNextRequest() {
+        return route.api().key() == ApiKeys.METADATA;
+    }
+
     /** Null until the handler has completed. */
     @Nullable Outcome outcome() {
         return outcome;

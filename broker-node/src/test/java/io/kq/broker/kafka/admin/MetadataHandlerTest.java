@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.kq.broker.doubles.HandMadeMetadata;
+import io.kq.broker.kafka.Reply;
+import io.kq.broker.kafka.testing.HandlerDriver;
 import io.kq.broker.request.Resource;
 import io.kq.broker.request.TestPolicy;
 import io.kq.broker.request.admin.ScriptedNode;
@@ -25,6 +27,7 @@ import io.kq.protocol.acl.AclOperation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -68,6 +71,50 @@ class MetadataHandlerTest {
                 metadata(Requests.metadata(), 0).topics().find("t").partitions().get(0);
         assertThat(old.errorCode()).isEqualTo(Errors.REPLICA_NOT_AVAILABLE.code());
         assertThat(old.replicaNodes()).containsExactly(0);
+    }
+
+    private CompletableFuture<Void> loseController(int nodeId) {
+        CompletableFuture<Void> settled = new CompletableFuture<>();
+        apis.failover =
+                dependsOn ->
+                        dependsOn.test(nodeId) ? settled : CompletableFuture.completedFuture(null);
+        return settled;
+    }
+
+    private static int leader(MetadataResponseData response, String topic) {
+        return response.topics().find(topic).partitions().get(0).leaderId();
+    }
+
+    @Test
+    void responseWaitsForTheSuccessorOfALostControllerThatLeadsARequestedPartition() {
+        metadata.topic("t", Map.of(), 1);
+        metadata.topic("other", Map.of(), 0);
+        CompletableFuture<Void> settled = loseController(1);
+        MetadataRequestData request = Requests.metadata("t");
+
+        CompletableFuture<Reply> held = apis.driver(TestPolicy.ROOT, request).start(request, 13);
+        // These run after it, on the same event loop.
+        assertThat(leader(metadata(Requests.metadata("other"), 13), "other")).isEqualTo(0);
+        assertThat(apis.call("nobody", request, MetadataResponseData.class).topics().find("t"))
+                .returns(Errors.TOPIC_AUTHORIZATION_FAILED.code(), topic -> topic.errorCode());
+        assertThat(held).isNotDone();
+        metadata.lead("t", 0, 0, List.of(1, 0));
+        settled.complete(null);
+
+        assertThat(leader(HandlerDriver.response(held.join(), 13, MetadataResponseData.class), "t"))
+                .isEqualTo(0);
+    }
+
+    @Test
+    void cancelledRequestDoesNotWaitForTheFailover() {
+        metadata.topic("t", Map.of(), 1);
+        var unused = loseController(1);
+        MetadataRequestData request = Requests.metadata("t");
+        HandlerDriver driver = apis.driver(TestPolicy.ROOT, request);
+
+        driver.disconnect("cancels its requests");
+
+        assertThat(leader(driver.call(request, 13, MetadataResponseData.class), "t")).isEqualTo(1);
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.kq.broker.request.admin.ScriptedNode;
 import io.kq.kafka.shaded.common.protocol.ApiMessage;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** The admin handlers of a {@link ScriptedNode}, behind ACLs. */
 final class ScriptedApis {
@@ -14,7 +15,10 @@ final class ScriptedApis {
     final ScriptedNode node = new ScriptedNode();
     final TestPolicy policy = new TestPolicy(node.clock());
 
-    private final List<ApiHandler<?>> handlers = AdminApis.handlers(0, node, node.admin);
+    ControllerFailover failover = dependsOn -> CompletableFuture.completedFuture(null);
+
+    private final List<ApiHandler<?>> handlers =
+            AdminApis.handlers(0, node, node.admin, dependsOn -> failover.settled(dependsOn));
 
     List<ApiHandler<?>> handlers() {
         return handlers;

@@ -12,6 +12,7 @@ import io.kq.kafka.shaded.common.message.ApiVersionsResponseData;
 import io.kq.kafka.shaded.common.message.HeartbeatRequestData;
 import io.kq.kafka.shaded.common.message.InitProducerIdRequestData;
 import io.kq.kafka.shaded.common.message.InitProducerIdResponseData;
+import io.kq.kafka.shaded.common.message.MetadataRequestData;
 import io.kq.kafka.shaded.common.message.ProduceRequestData;
 import io.kq.kafka.shaded.common.message.ProduceResponseData;
 import io.kq.kafka.shaded.common.message.SaslAuthenticateRequestData;
@@ -75,6 +76,19 @@ class ConnectionTest {
 
         assertThat(client.correlationIds()).containsExactly(0, 1, 2);
         assertThat(client.isRead()).isTrue();
+    }
+
+    @Test
+    void aWaitingMetadataRequestYieldsToTheNextRequest() {
+        server.onCall = call -> call.request().onCancel(call::respond);
+        client.send(new MetadataRequestData(), 12);
+        assertThat(client.frames()).isEmpty();
+
+        client.send(new HeartbeatRequestData(), 4);
+        client.sendProduce(100);
+
+        assertThat(client.correlationIds()).containsExactly(0);
+        assertThat(server.calls).hasSize(2);
     }
 
     @Test
