@@ -6,7 +6,6 @@ import io.kq.broker.kafka.KafkaRequest;
 import io.kq.broker.kafka.Reply;
 import io.kq.broker.kafka.ServedApi;
 import io.kq.broker.kafka.log.LeaderHints;
-import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.share.ShareRequests;
 import io.kq.broker.request.share.ShareSession;
 import io.kq.kafka.shaded.common.message.ShareAcknowledgeRequestData;
@@ -18,7 +17,6 @@ import io.kq.kafka.shaded.common.protocol.ApiKeys;
 import io.kq.kafka.shaded.common.protocol.Errors;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -46,31 +44,25 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
     @Override
     public CompletionStage<Reply> handle(KafkaRequest<ShareAcknowledgeRequestData> request) {
         ShareAcknowledgeRequestData body = request.body();
-        String groupId = ShareFields.id(body.groupId());
-        String memberId = ShareFields.id(body.memberId());
-        shares.authorize(request.context(), groupId, memberId);
-        List<TopicIdPartition> named = new ArrayList<>();
-        RequestAcknowledgements acknowledgements = new RequestAcknowledgements(body.isRenewAck());
+        MemberRequest member =
+                new MemberRequest(
+                        shares, request, body.groupId(), body.memberId(), body.isRenewAck());
         for (var topic : body.topics()) {
             for (var partition : topic.partitions()) {
-                TopicIdPartition id =
-                        ShareFields.partition(topic.topicId(), partition.partitionIndex());
-                named.add(id);
+                TopicIdPartition id = member.name(topic.topicId(), partition.partitionIndex());
                 for (var batch : partition.acknowledgementBatches()) {
-                    acknowledgements.add(
+                    member.add(
                             id, batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes());
                 }
             }
         }
-        LogOperations.requireFewPartitions(named.size());
-        ConnectionSessions.Step step =
-                ConnectionSessions.of(request).advance(groupId, memberId, body.shareSessionEpoch());
+        List<TopicIdPartition> named = member.named();
+        ConnectionSessions.Step step = member.advance(body.shareSessionEpoch());
         ShareSession session = step.session();
         if (session == null) {
             return request.errorReply(step.error(), step.error().message()).now();
         }
-        CompletableFuture<Map<TopicIdPartition, RejectedException>> stored =
-                acknowledgements.apply(shares, request.context(), groupId, memberId);
+        CompletableFuture<Map<TopicIdPartition, RejectedException>> stored = member.acknowledge();
         if (body.shareSessionEpoch() == ConnectionSessions.CLOSE) {
             session.close();
         }

@@ -13,7 +13,6 @@ import io.kq.broker.request.share.ShareRequests;
 import io.kq.broker.request.share.ShareSession;
 import io.kq.kafka.shaded.common.message.ShareFetchRequestData;
 import io.kq.kafka.shaded.common.protocol.ApiKeys;
-import io.kq.kafka.shaded.common.protocol.Errors;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
@@ -54,17 +53,18 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData> {
     @Override
     public CompletionStage<Reply> handle(KafkaRequest<ShareFetchRequestData> request) {
         ShareFetchRequestData body = request.body();
-        String groupId = ShareFields.id(body.groupId());
-        String memberId = ShareFields.id(body.memberId());
-        shares.authorize(request.context(), groupId, memberId);
+        MemberRequest member =
+                new MemberRequest(
+                        shares, request, body.groupId(), body.memberId(), body.isRenewAck());
         ShareFetchLimits limits = limits(body);
-        RequestAcknowledgements acknowledgements = new RequestAcknowledgements(body.isRenewAck());
-        List<TopicIdPartition> named = named(body, acknowledgements);
+        List<TopicIdPartition> named = named(body, member);
         List<TopicIdPartition> forgotten = forgotten(body);
         ShareSession session = null;
         List<TopicIdPartition> partitions;
         try {
-            ConnectionSessions.Step step = session(request, groupId, memberId, acknowledgements);
+            int epoch = body.shareSessionEpoch();
+            ConnectionSessions.Step step =
+                    epoch == ConnectionSessions.OPEN ? member.open() : member.advance(epoch);
             session = step.session();
             if (session == null) {
                 return request.errorReply(step.error(), step.error().message()).now();
@@ -82,32 +82,13 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData> {
             }
             return delayed(request, rejected(request, rejection), limits.waitMax());
         }
-        CompletableFuture<Map<TopicIdPartition, RejectedException>> stored =
-                acknowledgements.apply(shares, request.context(), groupId, memberId);
+        CompletableFuture<Map<TopicIdPartition, RejectedException>> stored = member.acknowledge();
         CompletableFuture<ShareFetchResult> fetch =
                 session.fetch(request.context(), partitions, limits);
         if (body.shareSessionEpoch() == ConnectionSessions.CLOSE) {
             session.close();
         }
         return reply(request, named, fetch, stored);
-    }
-
-    private ConnectionSessions.Step session(
-            KafkaRequest<ShareFetchRequestData> request,
-            String groupId,
-            String memberId,
-            RequestAcknowledgements acknowledgements) {
-        ConnectionSessions sessions = ConnectionSessions.of(request);
-        int epoch = request.body().shareSessionEpoch();
-        if (epoch != ConnectionSessions.OPEN) {
-            return sessions.advance(groupId, memberId, epoch);
-        }
-        if (!acknowledgements.isEmpty()) {
-            throw invalid("A request that opens a share session cannot acknowledge records.");
-        }
-        ShareSession session = shares.open(request.context(), groupId, memberId);
-        sessions.add(groupId, memberId, session);
-        return new ConnectionSessions.Step(session, Errors.NONE);
     }
 
     private CompletableFuture<Reply> reply(
@@ -162,22 +143,17 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData> {
         return reply;
     }
 
-    private static List<TopicIdPartition> named(
-            ShareFetchRequestData body, RequestAcknowledgements acknowledgements) {
-        List<TopicIdPartition> named = new ArrayList<>();
+    private static List<TopicIdPartition> named(ShareFetchRequestData body, MemberRequest member) {
         for (var topic : body.topics()) {
             for (var partition : topic.partitions()) {
-                TopicIdPartition id =
-                        ShareFields.partition(topic.topicId(), partition.partitionIndex());
-                named.add(id);
+                TopicIdPartition id = member.name(topic.topicId(), partition.partitionIndex());
                 for (var batch : partition.acknowledgementBatches()) {
-                    acknowledgements.add(
+                    member.add(
                             id, batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes());
                 }
             }
         }
-        LogOperations.requireFewPartitions(named.size());
-        return named;
+        return member.named();
     }
 
     private static List<TopicIdPartition> forgotten(ShareFetchRequestData body) {

@@ -2,11 +2,15 @@ package io.kq.broker.kafka.share;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.kq.broker.kafka.KafkaRequest;
 import io.kq.broker.partition.core.share.AcknowledgeType;
 import io.kq.broker.partition.core.share.Acknowledgement;
 import io.kq.broker.partition.core.share.ShareQueue;
-import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.share.ShareRequests;
+import io.kq.broker.request.share.ShareSession;
+import io.kq.kafka.shaded.common.Uuid;
+import io.kq.kafka.shaded.common.protocol.Errors;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
@@ -15,20 +19,73 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
-/** Collects the acknowledgements of one request. A malformed batch fails only its partition. */
-final class RequestAcknowledgements {
+/**
+ * What ShareFetch and ShareAcknowledge have in common: a member, its partitions and their
+ * acknowledgements. A malformed batch fails only its partition. Event loop only.
+ */
+final class MemberRequest {
 
     /** By Kafka's ids. */
     private static final List<AcknowledgeType> TYPES = List.of(AcknowledgeType.values());
 
+    private final ShareRequests shares;
+    private final KafkaRequest<?> request;
+    private final String groupId;
+    private final String memberId;
     private final boolean renews;
+    private final List<TopicIdPartition> named = new ArrayList<>();
     private final Map<TopicIdPartition, List<Acknowledgement>> byPartition = new TreeMap<>();
     private final Map<TopicIdPartition, RejectedException> malformed = new TreeMap<>();
 
-    /** {@code renews}: whether the request announces renewals (KIP-1222). */
-    RequestAcknowledgements(boolean renews) {
+    /**
+     * Authorizes the member.
+     *
+     * @param renews whether the request announces renewals (KIP-1222)
+     */
+    MemberRequest(
+            ShareRequests shares,
+            KafkaRequest<?> request,
+            @Nullable String groupId,
+            @Nullable String memberId,
+            boolean renews) {
+        this.shares = shares;
+        this.request = request;
+        this.groupId = ShareFields.id(groupId);
+        this.memberId = ShareFields.id(memberId);
         this.renews = renews;
+        shares.authorize(request.context(), this.groupId, this.memberId);
+    }
+
+    /** Adds a partition to {@link #named}. */
+    TopicIdPartition name(Uuid topicId, int index) {
+        TopicIdPartition id = ShareFields.partition(topicId, index);
+        named.add(id);
+        return id;
+    }
+
+    /** In the request's order. Throws INVALID_ARGUMENT if they are too many. */
+    List<TopicIdPartition> named() {
+        LogOperations.requireFewPartitions(named.size());
+        return named;
+    }
+
+    /** The member's session on this connection, if this is its next epoch. */
+    ConnectionSessions.Step advance(int epoch) {
+        return ConnectionSessions.of(request).advance(groupId, memberId, epoch);
+    }
+
+    /** A new session on this connection. */
+    ConnectionSessions.Step open() {
+        if (!byPartition.isEmpty()) {
+            throw new RejectedException(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "A request that opens a share session cannot acknowledge records.");
+        }
+        ShareSession session = shares.open(request.context(), groupId, memberId);
+        ConnectionSessions.of(request).add(groupId, memberId, session);
+        return new ConnectionSessions.Step(session, Errors.NONE);
     }
 
     /** {@code types} has one element for the whole batch, or one for each offset. */
@@ -76,18 +133,15 @@ final class RequestAcknowledgements {
                 partition, new RejectedException(ErrorCode.INVALID_ARGUMENT, message));
     }
 
-    boolean isEmpty() {
-        return byPartition.isEmpty();
-    }
-
-    /** Applies them before it returns, and completes with the errors when they are stored. */
-    CompletableFuture<Map<TopicIdPartition, RejectedException>> apply(
-            ShareRequests shares, RequestContext context, String groupId, String memberId) {
-        if (isEmpty()) {
+    /**
+     * Applies the batches before it returns, and completes with the errors once they are stored.
+     */
+    CompletableFuture<Map<TopicIdPartition, RejectedException>> acknowledge() {
+        if (byPartition.isEmpty()) {
             return completedFuture(Map.of());
         }
         byPartition.keySet().removeAll(malformed.keySet());
-        return shares.acknowledge(context, groupId, memberId, byPartition)
+        return shares.acknowledge(request.context(), groupId, memberId, byPartition)
                 .thenApply(
                         errors -> {
                             malformed.putAll(errors);
