@@ -84,13 +84,13 @@ class BackupIT {
             ok("seq 100 | kq produce --topic orders");
             ok("kq consume --topic orders --group billing --from-beginning --until-end");
             ok("kq consume --topic orders --group early --from-beginning --until-end");
+            ok("kq groups reset-offsets workers --share --topic orders --to-offset 90 --execute");
+            assertThat(work("orders", 10)).hasSize(10);
             ok("kq cluster backup running");
             NodeProcess node = cluster.node(0);
             node.close();
             delete(node.dataDirectory());
-            ok("kq server restore running --execute --config " + node.configFile());
-            node.start();
-            node.awaitReady();
+            restore(node, "running");
             eventually(
                     "written",
                     () -> shell.run("seq 1001 1060 | kq produce --topic orders").exitCode() == 0);
@@ -104,7 +104,52 @@ class BackupIT {
             assertThat((first.out() + rest.out()).lines())
                     .containsExactlyElementsOf(
                             IntStream.rangeClosed(1001, 1250).mapToObj(Integer::toString).toList());
+            assertThat(shell.run("kq groups describe workers -o json").out())
+                    .contains("\"startOffset\":0,\"backlog\":250");
+            assertThat(work("orders", 2)).containsExactly("1001", "1002");
         }
+    }
+
+    @Test
+    void queueResumesAtItsPositionInTheBackup() throws IOException {
+        try (Cluster cluster = Cluster.start(directory.resolve("cluster"), 1)) {
+            shell = Shell.in(directory).against(cluster).embeddingCommands();
+            ok("kq topics --create --topic jobs --partitions 1");
+            ok(
+                    "kq configs --alter --entity-type groups --entity-name workers"
+                            + " --add-config share.auto.offset.reset=earliest");
+            ok("seq 6 | kq produce --topic jobs");
+            assertThat(work("jobs", 2)).containsExactly("1", "2");
+            NodeProcess node = cluster.node(0);
+            node.close();
+            ok("kq server backup stopped --config " + node.configFile());
+
+            // A backup from the disk has no positions, so the brokers' own state applies.
+            restore(node, "stopped");
+            assertThat(work("jobs", 1)).containsExactly("3");
+
+            ok("kq cluster backup running");
+            assertThat(work("jobs", 2)).containsExactly("4", "5");
+            node.close();
+            delete(node.dataDirectory().resolve("raft"));
+            restore(node, "running");
+            assertThat(work("jobs", 3)).containsExactly("4", "5", "6");
+        }
+    }
+
+    private void restore(NodeProcess node, String backup) {
+        ok("kq server restore " + backup + " --execute --config " + node.configFile());
+        node.start();
+        node.awaitReady();
+    }
+
+    /** Accepts so many records in the share group "workers". */
+    private List<String> work(String topic, int count) {
+        Ran ran =
+                shell.run(
+                        "kq consume " + topic + " --group workers --share --max-messages " + count);
+        assertThat(ran.exitCode()).as(ran.toString()).isZero();
+        return ran.out().lines().toList();
     }
 
     /**

@@ -106,12 +106,16 @@ final class ShareLoader {
             return fit(stored, sentNanos);
         } catch (RemoteMissException miss) {
             if (environment.clock().nanoTime() - deadlineNanos >= 0) {
-                throw new RejectedException(
-                        ErrorCode.NOT_READY, "The log is being downloaded from remote storage.");
+                throw downloading();
             }
             return miss.ready()
                     .thenComposeAsync(ready -> fitWhenDownloaded(stored, sentNanos), disk);
         }
+    }
+
+    static RejectedException downloading() {
+        return new RejectedException(
+                ErrorCode.NOT_READY, "The log is being downloaded from remote storage.");
     }
 
     /** A snapshot that differs from the stored one is stored before any record is delivered. */
@@ -146,8 +150,18 @@ final class ShareLoader {
     private long initialOffset() {
         LeaderLog log = leader.reads();
         long end = log.latestOffset();
-        long wanted = start.offset() == ShareStart.BY_CONFIG ? byConfig(log, end) : start.offset();
+        long wanted =
+                start.offset() == ShareStart.BY_CONFIG
+                        ? byConfig(log, end)
+                        : givenOffset(log, start);
         return Math.max(log.logStartOffset(), Math.min(wanted, end));
+    }
+
+    /** The start's offset, or less if a restore lost records before it. May block. */
+    static long givenOffset(LeaderLog log, ShareStart start) {
+        return log.divergence(start.offset(), start.leaderEpoch())
+                .map(EpochEnd::endOffset)
+                .orElse(start.offset());
     }
 
     private long byConfig(LeaderLog log, long end) {

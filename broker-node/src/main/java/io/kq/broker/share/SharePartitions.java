@@ -13,6 +13,7 @@ import io.kq.broker.share.codec.SnapshotCodec;
 import io.kq.broker.share.codec.StoredState;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.broker.share.state.StateCommand;
+import io.kq.log.remote.read.RemoteMissException;
 import io.kq.metadata.group.ShareStart;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -159,10 +160,11 @@ public final class SharePartitions {
 
     /** The share partition, if it is loaded and has not ended. */
     public Optional<SharePartition> find(ShareKey key) {
-        return Optional.ofNullable(slot(key))
-                .filter(slot -> !slot.isOver())
-                .map(Slot::loaded)
-                .map(LedShare::partition);
+        return loaded(key).map(LedShare::partition);
+    }
+
+    private Optional<LedShare> loaded(ShareKey key) {
+        return Optional.ofNullable(slot(key)).filter(slot -> !slot.isOver()).map(Slot::loaded);
     }
 
     /** Releases all that a member holds on this node. */
@@ -190,7 +192,9 @@ public final class SharePartitions {
         return host.environment()
                 .states()
                 .apply(StateCommand.read(key))
-                .thenApply(stored -> describeStored(key, leader, start, stored, end));
+                .thenApplyAsync(
+                        stored -> describeStored(key, leader, start, stored, end),
+                        start.leaderEpoch() == ShareStart.ANY_EPOCH ? Runnable::run : host.disk());
     }
 
     private ShareBacklog describeStored(
@@ -205,7 +209,8 @@ public final class SharePartitions {
                         started
                                 ? SnapshotCodec.snapshot(stored.snapshot())
                                 : ShareSnapshot.startingAt(
-                                        Math.max(logStart, start.offset()), leader.leaderEpoch()),
+                                        Math.max(logStart, givenOffset(leader, start)),
+                                        leader.leaderEpoch()),
                         host.environment().random());
         queue.advance(
                 host.groups().apply(key.groupId()).rules(),
@@ -215,6 +220,14 @@ public final class SharePartitions {
             var unused = open(key, leader, start, -1);
         }
         return ShareBacklog.of(queue.status(), end, leader.leaderEpoch());
+    }
+
+    private static long givenOffset(PartitionLeader leader, ShareStart start) {
+        try {
+            return ShareLoader.givenOffset(leader.reads(), start);
+        } catch (RemoteMissException miss) {
+            throw ShareLoader.downloading();
+        }
     }
 
     /** Those that are loaded now. */

@@ -91,9 +91,11 @@ final class BackupRun {
             }
             UUID topicId = ids.get(partition.id().topic());
             if (topicId != null) {
+                // Without a start yet, `latest` would skip what arrives until the restore.
                 offsets.put(
                         new TopicIdPartition(topicId, partition.id().partition()),
-                        new ShareOffset(partition.startOffset(), ShareOffset.NEW_EPOCH));
+                        new ShareOffset(
+                                Math.max(0, partition.startOffset()), ShareOffset.NEW_EPOCH));
             }
         }
         groups.add(Group.share(id, offsets));

@@ -182,15 +182,19 @@ public final class ShareGroupCodec {
             Map<TopicIdPartition, ShareStart> starts) {
         Map<UUID, ShareTopicStartsRecord.Builder> topics = new TreeMap<>();
         for (Map.Entry<TopicIdPartition, ShareStart> one : starts.entrySet()) {
-            topics.computeIfAbsent(
-                            one.getKey().topicId(),
-                            id ->
-                                    ShareTopicStartsRecord.newBuilder()
-                                            .setTopicId(TopicIds.toBytes(id)))
-                    .addPartitionsBuilder()
-                    .setPartition(one.getKey().partition())
-                    .setStateEpoch(one.getValue().stateEpoch())
-                    .setOffset(one.getValue().offset());
+            ShareStartRecord.Builder start =
+                    topics.computeIfAbsent(
+                                    one.getKey().topicId(),
+                                    id ->
+                                            ShareTopicStartsRecord.newBuilder()
+                                                    .setTopicId(TopicIds.toBytes(id)))
+                            .addPartitionsBuilder()
+                            .setPartition(one.getKey().partition())
+                            .setStateEpoch(one.getValue().stateEpoch())
+                            .setOffset(one.getValue().offset());
+            if (one.getValue().leaderEpoch() != ShareStart.ANY_EPOCH) {
+                start.setLeaderEpoch(one.getValue().leaderEpoch());
+            }
         }
         return topics.values().stream().map(ShareTopicStartsRecord.Builder::build).toList();
     }
@@ -203,7 +207,12 @@ public final class ShareGroupCodec {
             for (ShareStartRecord one : topic.getPartitionsList()) {
                 starts.put(
                         new TopicIdPartition(id, one.getPartition()),
-                        new ShareStart(one.getStateEpoch(), one.getOffset()));
+                        new ShareStart(
+                                one.getStateEpoch(),
+                                one.getOffset(),
+                                one.hasLeaderEpoch()
+                                        ? one.getLeaderEpoch()
+                                        : ShareStart.ANY_EPOCH));
             }
         }
         return starts;

@@ -61,12 +61,18 @@ final class ShareGroupBackup {
                                 at.stateEpoch() == ShareOffset.NEW_EPOCH
                                         ? newEpoch
                                         : at.stateEpoch(),
-                                at.offset()));
+                                at.offset(),
+                                lastLostEpoch(topic.partitions().get(i).leaderEpoch())));
             }
         }
         return ShareGroup.empty(id)
                 .inEpoch(1, "restored from a backup")
                 .withTopics(followed, Set.of())
                 .withStarts(starts, Set.of());
+    }
+
+    /** The restored partition's leader epochs begin after this one. */
+    private static int lastLostEpoch(int epochInBackup) {
+        return epochInBackup + RestoredCluster.EPOCHS_LEFT_OUT - 1;
     }
 }

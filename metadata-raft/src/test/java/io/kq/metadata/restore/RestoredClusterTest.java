@@ -131,8 +131,10 @@ class RestoredClusterTest {
         assertThat(backup.contents()).endsWith("0 consumer groups, 1 share group");
         assertThat(shardOf("jobs", shards).shareGroupOrEmpty("jobs").starts())
                 .containsOnly(
-                        Map.entry(first, new ShareStart(epoch, 120)),
-                        Map.entry(new TopicIdPartition(TRUCKS, 1), new ShareStart(epoch, 0)));
+                        Map.entry(first, new ShareStart(epoch, 120, 1_000_006)),
+                        Map.entry(
+                                new TopicIdPartition(TRUCKS, 1),
+                                new ShareStart(epoch, 0, 1_000_002)));
         assertThat(shards.values())
                 .hasSize(4)
                 .allMatch(shard -> shard.lastBatchSequence() == epoch);

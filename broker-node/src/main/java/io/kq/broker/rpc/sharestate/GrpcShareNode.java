@@ -55,7 +55,8 @@ public record GrpcShareNode(NodeChannels channels, int nodeId) implements ShareN
                             .setTopicId(UuidBytes.of(id.topicId()))
                             .setPartition(id.partition())
                             .setStateEpoch(start.stateEpoch())
-                            .setInitialOffset(start.offset());
+                            .setInitialOffset(start.offset())
+                            .setLeaderEpoch(start.leaderEpoch());
                 });
         return ask(ShareStateServiceGrpc.getDescribeSharePartitionsMethod(), request.build())
                 .thenApply(

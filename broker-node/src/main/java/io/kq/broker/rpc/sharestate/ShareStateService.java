@@ -56,7 +56,8 @@ public final class ShareStateService extends ShareStateServiceImplBase {
             starts.put(
                     new TopicIdPartition(
                             UuidBytes.parse(one.getTopicId(), "topic_id"), one.getPartition()),
-                    new ShareStart(one.getStateEpoch(), one.getInitialOffset()));
+                    new ShareStart(
+                            one.getStateEpoch(), one.getInitialOffset(), one.getLeaderEpoch()));
         }
         Answers.unary(
                 observer,
