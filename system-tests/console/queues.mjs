@@ -40,5 +40,17 @@ await claim("dead letters are sent back once, whether by the console or by its c
   return same([await typed(line), (await progress()).backlog, errors], [0, 3, []]);
 });
 
+await claim("a share group is reset and deleted", async () => {
+  await page.getByRole("button", { name: "Reset offsets…" }).click();
+  await page.getByRole("button", { name: "Preview", exact: true }).click();
+  await page.getByRole("button", { name: "Reset", exact: true }).click();
+  await until("the group starts again", async () => (await progress()).startOffset === 0);
+  const { backlog } = await progress();
+  await page.getByRole("button", { name: "Delete…" }).click();
+  await page.getByRole("button", { name: "Delete", exact: true }).click();
+  await page.waitForURL(/#\/groups$/);
+  return same([backlog, errors], [5, []]);
+});
+
 await browser.close();
 process.exit(failures() ? 1 : 0);

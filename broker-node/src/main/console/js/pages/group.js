@@ -1,15 +1,14 @@
 // One consumer group: how far it is behind over time and now, who is in it, and setting it back.
-import { path, post } from "../api.js";
+import { path } from "../api.js";
 import { chart } from "../chart.js";
 import { command, line } from "../command.js";
-import { ask } from "../dialog.js";
 import { h } from "../dom.js";
 import { count, short } from "../format.js";
 import { History } from "../history.js";
 import { table } from "../table.js";
-import { action, facts, header, link, refusal, toast } from "../ui.js";
+import { action, facts, header, link, refusal } from "../ui.js";
 import { stateBadge, typeOf } from "./groups.js";
-import { reset } from "./reset.js";
+import { remove, reset, whenEmpty } from "./reset.js";
 
 const LINES_MAX = 40;
 
@@ -45,29 +44,6 @@ export default function group(app, name) {
       id: nameOf(one), topic: one.topic, partition: one.partition, member: owners.get(nameOf(one)),
       current: numberOf(one.committedOffset), end: numberOf(one.endOffset), lag: numberOf(one.lag),
     }));
-  }
-
-  /** Runs a change that needs a group without members. */
-  function whenEmpty(about, change) {
-    if (!about.members.length) return change();
-    return ask({ title: "Stop the group's consumers first", body: [h("p", {}, "The group has active members, which would commit their offsets again.")] });
-  }
-
-  function remove() {
-    return ask({
-      title: `Delete the group ${name}?`,
-      body: [
-        h("p", {}, "This permanently deletes its committed offsets. Its consumers will start where auto.offset.reset says."),
-        command(line(["groups", "--delete", "--group", name], app.address())),
-      ],
-      button: "Delete",
-      danger: true,
-      act: async () => {
-        await post(`${own}/delete`);
-        toast(`Deleted the group ${name}.`);
-        location.hash = "#/groups";
-      },
-    });
   }
 
   function lagOverTime(rows) {
@@ -123,8 +99,8 @@ export default function group(app, name) {
           parent: "Groups",
           command: line(["groups", "--describe", "--group", name], app.address()),
           actions: about && told && [
-            action(app, "Delete…", () => whenEmpty(about, remove), "risky"),
-            action(app, "Reset offsets…", () => whenEmpty(about, () => reset(app, name, topics))),
+            action(app, "Delete…", () => whenEmpty(about.members, () => remove(app, { name, topics, share: false })), "risky"),
+            action(app, "Reset offsets…", () => whenEmpty(about.members, () => reset(app, { name, topics, share: false }))),
           ],
         }),
         refusal(app, own) ?? refusal(app, calls()[1]),

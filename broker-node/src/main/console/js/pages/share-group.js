@@ -7,6 +7,7 @@ import { content, count, moment, plural } from "../format.js";
 import { table } from "../table.js";
 import { action, facts, header, link, muted, problem, refusal, toast, warning } from "../ui.js";
 import { stateBadge } from "./groups.js";
+import { remove, reset, whenEmpty } from "./reset.js";
 
 /** @import {App, Page, View} from "../types.js" */
 
@@ -125,10 +126,10 @@ async function redrive(own, page, skipFailed) {
   let sent = 0;
   let skipped = 0;
   for (let more = true; more;) {
-    const step = await post(`${own}/redrive`, { ends: page.ends, skipFailed });
+    const step = await post(`${own}/redrive`, { endOffsets: page.ends, skipFailed });
     sent += step.sentCount;
-    skipped += step.skippedCount;
-    if (step.failure) throw new Error(`Sent back ${plural(sent, "dead letter")}. ${step.failure}`);
+    skipped += step.skipped.length;
+    if (step.error) throw new Error(`Sent back ${plural(sent, "dead letter")}. ${step.error.message}`);
     more = step.more;
   }
   toast(`Sent back ${plural(sent, "dead letter")}${skipped ? `, and skipped ${count(skipped)}` : ""}.`);
@@ -177,11 +178,16 @@ export default function shareGroup(app, name) {
       /** @type {Partition[]} */
       const partitions = about?.partitions ?? [];
       const archiving = total(partitions, "archiving");
+      const group = { name, topics: [...new Set(partitions.map((one) => one.topic))], share: true };
       return [
         header(name, {
           parent: "Groups",
           command: line(["groups", "--describe", "--group", name], app.address()),
-          actions: about?.deadLetterTopic ? action(reader, "Dead letters…", () => inspect(app, name)) : null,
+          actions: about && [
+            action(app, "Delete…", () => whenEmpty(about.members, () => remove(app, group)), "risky"),
+            action(app, "Reset offsets…", () => whenEmpty(about.members, () => reset(app, group))),
+            about.deadLetterTopic ? action(reader, "Dead letters…", () => inspect(app, name)) : null,
+          ],
         }),
         refusal(app, call),
         problem(partitions.find((one) => one.error)?.error?.message),

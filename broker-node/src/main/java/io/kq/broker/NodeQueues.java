@@ -2,8 +2,10 @@ package io.kq.broker;
 
 import io.kq.broker.request.group.GroupRequests;
 import io.kq.broker.request.log.LogOperations;
+import io.kq.broker.request.redrive.DeadLetterRequests;
 import io.kq.broker.request.share.PlainShareFetch;
 import io.kq.broker.request.share.ShareRequests;
+import io.kq.broker.rpc.share.DelegatedLog;
 import io.kq.broker.rpc.share.ShareGroupService;
 import io.kq.broker.rpc.share.ShareLeaderService;
 import io.kq.broker.rpc.share.ShareServices;
@@ -22,6 +24,13 @@ final class NodeQueues {
             StopSequence stop) {
         PlainShareFetch fetches = new PlainShareFetch(shares, logs.reads());
         node.born().server().serveNodesEarly(new ShareLeaderService(fetches));
+        DeadLetterRequests deadLetters =
+                new DeadLetterRequests(
+                        shares::deadLetterTopic,
+                        groups.share().membership(),
+                        caller -> new DelegatedLog(node.born().server().inner(), caller),
+                        node.environment().clock());
+        stop.add(StopSequence.Stage.LEAVE, "redrives", deadLetters);
         ShareGroupService service =
                 new ShareGroupService(
                         new ShareServices(
@@ -32,7 +41,8 @@ final class NodeQueues {
                                 node.config().serving().forwards(),
                                 logs.timers(),
                                 node.environment().clock(),
-                                RandomSource.secure()));
+                                RandomSource.secure()),
+                        deadLetters);
         stop.add(StopSequence.Stage.LEAVE, "share group members", service);
         return service;
     }

@@ -124,7 +124,7 @@ final class AdminClient implements KqAdmin {
         quotas = new QuotaCalls(unary, RandomSource.secure());
         users = new UserCalls(unary, RandomSource.secure());
         schemas = new SchemaCalls(unary);
-        shareGroups = new ShareGroupCalls(unary, loop);
+        shareGroups = new ShareGroupCalls(unary);
     }
 
     @Override

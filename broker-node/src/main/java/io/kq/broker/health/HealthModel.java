@@ -28,7 +28,7 @@ public final class HealthModel {
         findings.addAll(partitions.findings());
         findings.addAll(MoveFindings.of(facts));
         findings.addAll(RemoteFindings.of(facts));
-        findings.addAll(DeadLetterFailure.findings(facts.reports().values()));
+        findings.addAll(QueueProblem.findings(facts.reports().values()));
         findings.addAll(StoreFindings.of(facts.reports().values()));
 
         UserFindings.of(facts.nodeId(), facts.passwordListeners(), facts.image())

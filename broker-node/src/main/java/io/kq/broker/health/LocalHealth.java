@@ -75,7 +75,7 @@ public record LocalHealth(
                                         .map(MetadataQuorum::unreachableNodes)
                                         .orElse(Map.of()))),
                 stores.read(),
-                DeadLetterFailure.of(shares.get()),
+                QueueProblem.of(shares.get()),
                 tiered.map(storage -> RemoteReport.of(storage, metadata.image(), directories.get()))
                         .orElse(RemoteReport.NONE));
     }

@@ -22,16 +22,16 @@ public record NodeReport(
         List<Directory> directories,
         Optional<Details> details,
         Map<Store, Usage> stores,
-        List<DeadLetterFailure> deadLetterFailures,
+        List<QueueProblem> queueProblems,
         RemoteReport remote) {
 
     public NodeReport {
         directories = List.copyOf(directories);
         stores = Map.copyOf(stores);
-        deadLetterFailures = List.copyOf(deadLetterFailures);
+        queueProblems = List.copyOf(queueProblems);
     }
 
-    /** A report without failing dead letters. */
+    /** A report without problems of share groups. */
     public NodeReport(
             int nodeId,
             List<Directory> directories,
@@ -46,8 +46,8 @@ public record NodeReport(
             List<Directory> directories,
             Optional<Details> details,
             Map<Store, Usage> stores,
-            List<DeadLetterFailure> deadLetterFailures) {
-        this(nodeId, directories, details, stores, deadLetterFailures, RemoteReport.NONE);
+            List<QueueProblem> queueProblems) {
+        this(nodeId, directories, details, stores, queueProblems, RemoteReport.NONE);
     }
 
     /** A report without stores. */

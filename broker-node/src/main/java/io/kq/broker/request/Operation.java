@@ -71,11 +71,17 @@ public enum Operation {
     /** The permission with which a Kafka client can make any member leave. */
     REMOVE_MEMBERS(Audit.EACH, named(READ, GROUP)),
     COMMIT_OFFSETS(Audit.SUMMED, named(READ, GROUP), named(READ, TOPIC)),
+    /** As in Kafka, a member may subscribe to a topic that it may not read. */
+    SHARE_HEARTBEAT(Audit.NONE, named(READ, GROUP), named(DESCRIBE, TOPIC)),
     /** Acquiring records. Acknowledging them is {@link #GROUP_MEMBERSHIP}. */
     SHARE_FETCH(Audit.NONE, named(READ, GROUP), named(READ, TOPIC)),
     LEAVE_SHARE_GROUP(Audit.NONE, named(READ, GROUP)),
     /** Unlike commits, these are an operator's changes. */
     RESET_SHARE_OFFSETS(Audit.EACH, named(READ, GROUP), named(READ, TOPIC)),
+    /** Its reads are authorized separately, as the caller's own. */
+    LIST_DEAD_LETTERS(Audit.NONE, named(DESCRIBE, GROUP)),
+    /** So are its reads, writes and commits. */
+    REDRIVE_DEAD_LETTERS(Audit.EACH, named(READ, GROUP)),
     FETCH_OFFSETS(Audit.NONE, named(DESCRIBE, GROUP), named(DESCRIBE, TOPIC)),
     /** Describe on the cluster lists all groups. */
     LIST_GROUPS(Audit.NONE, filter(GROUP)),

@@ -102,6 +102,15 @@ public final class RequestContext {
         return internal(purpose, clock);
     }
 
+    /**
+     * The context of a further request that the node makes in this caller's name. It has no
+     * deadline, because it may have to finish what the caller no longer waits for.
+     */
+    public RequestContext delegated(ListenerRole ownRole) {
+        return new RequestContext(
+                origin, policy, authorizer, ownRole, clock, OptionalLong.empty(), false);
+    }
+
     /** The same request with a deadline, unless it has an earlier one. */
     public RequestContext withTimeout(Duration timeout) {
         Duration bounded = timeout.compareTo(TIMEOUT_MAX) < 0 ? timeout : TIMEOUT_MAX;

@@ -7,46 +7,32 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
-import java.io.ByteArrayInputStream;
-import java.io.InputStream;
 import javax.net.ssl.SSLSession;
 
 /**
  * Makes an in-process call appear to have arrived on its HTTP client's TLS session, so that the
- * services authenticate that client's certificate like any other. The header holds the session
- * object and no bytes, so a remote caller cannot send it. Any thread.
+ * services authenticate that client's certificate like any other. Any thread.
  */
 public final class InProcessTls implements ServerInterceptor {
 
-    private static final Metadata.Key<InputStream> SESSION =
-            Metadata.Key.of(
-                    "kq-tls-session-bin",
-                    new Metadata.BinaryStreamMarshaller<InputStream>() {
-                        @Override
-                        public InputStream toStream(InputStream value) {
-                            return value;
-                        }
-
-                        @Override
-                        public InputStream parseStream(InputStream stream) {
-                            return stream;
-                        }
-                    });
+    private static final InProcessHeader<SSLSession> SESSION =
+            new InProcessHeader<>("kq-tls-session-bin", SSLSession.class);
 
     /** Adds a session to the headers of an in-process call. */
     public static void attach(Metadata headers, SSLSession session) {
-        headers.put(SESSION, new Carrier(session));
+        SESSION.put(headers, session);
     }
 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        if (!(headers.get(SESSION) instanceof Carrier carrier)) {
+        SSLSession session = SESSION.get(headers).orElse(null);
+        if (session == null) {
             return next.startCall(call, headers);
         }
         Attributes attributes =
                 call.getAttributes().toBuilder()
-                        .set(Grpc.TRANSPORT_ATTR_SSL_SESSION, carrier.session)
+                        .set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session)
                         .build();
         return next.startCall(
                 new SimpleForwardingServerCall<>(call) {
@@ -56,15 +42,5 @@ public final class InProcessTls implements ServerInterceptor {
                     }
                 },
                 headers);
-    }
-
-    /** gRPC's in-process transport hands a stream over without reading it. */
-    private static final class Carrier extends ByteArrayInputStream {
-        private final SSLSession session;
-
-        Carrier(SSLSession session) {
-            super(new byte[0]);
-            this.session = session;
-        }
     }
 }

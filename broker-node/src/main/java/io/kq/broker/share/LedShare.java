@@ -10,6 +10,7 @@ import io.kq.broker.partition.Watermarks;
 import io.kq.broker.partition.core.share.AcquireRequest;
 import io.kq.broker.partition.core.share.AcquiredRange;
 import io.kq.broker.partition.core.share.LogBatch;
+import io.kq.broker.partition.core.share.ShareStatus;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.log.slice.LogSlice;
 import io.kq.protocol.ErrorCode;
@@ -17,6 +18,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.RecordBatchHeader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -182,7 +184,33 @@ public final class LedShare implements PartitionWatcher {
                 leader.partition(),
                 backlog(),
                 partition.counted(),
-                partition.deadLetterProblem());
+                partition.deadLetterProblem(),
+                stall());
+    }
+
+    /** Why records that the log has are not delivered, if that is because of a limit. */
+    Optional<String> stall() {
+        return partition
+                .stalled()
+                .filter(status -> status.endOffset() < leader.reads().recordsEnd())
+                .map(this::explainStall);
+    }
+
+    private String explainStall(ShareStatus status) {
+        int limit = group.rules().unfinishedMax();
+        return leader.partition()
+                + " has "
+                + status.unfinished()
+                + " unfinished records ("
+                + status.acquired()
+                + " held, "
+                + status.waiting()
+                + " in backoff, "
+                + status.archiving()
+                + " waiting for their dead letters), and "
+                + (status.unfinished() >= limit
+                        ? "share.partition.max.record.locks is " + limit + "."
+                        : "its leader's heap has no room for more.");
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.kq.broker.partition.core.share.AcquireRequest;
 import io.kq.broker.partition.core.share.AcquiredRange;
 import io.kq.broker.partition.core.share.LogBatch;
 import io.kq.broker.partition.core.share.Range;
+import io.kq.broker.partition.core.share.Receipt;
 import io.kq.broker.partition.core.share.ShareQueue;
 import io.kq.broker.partition.core.share.ShareRules;
 import io.kq.broker.partition.core.share.ShareSnapshot;
@@ -57,6 +58,7 @@ public final class SharePartition {
     private final Clock clock;
     private final Supplier<ShareRules> rules;
     private final int leaderEpoch;
+    private final int ownerId;
     private final StateWriter writer;
     private final DeadLetterLoop deadLetters;
     private final Alarm alarm;
@@ -92,6 +94,7 @@ public final class SharePartition {
         this.clock = environment.clock();
         this.rules = rules;
         this.leaderEpoch = claim.owner().leaderEpoch();
+        this.ownerId = Receipt.ownerId(claim.owner());
         this.queue = new ShareQueue(claim.snapshot(), environment.random());
         this.totalsAtStart = claim.snapshot().totals();
         this.startNanos = clock.nanoTime();
@@ -181,6 +184,11 @@ public final class SharePartition {
     /** Applies all of the acknowledgements or none, and completes when they are stored. */
     public CompletableFuture<Void> acknowledge(
             String memberId, List<Acknowledgement> acknowledgements) {
+        for (Acknowledgement one : acknowledgements) {
+            if (!Receipt.admitsOwner(one.receipt(), ownerId)) {
+                return failedFuture(ShareQueue.notHeld(one.firstOffset()));
+            }
+        }
         long arrivedNanos = clock.nanoTime();
         long revision;
         try {
@@ -318,6 +326,18 @@ public final class SharePartition {
 
     public synchronized ShareStatus status() {
         return queue.status();
+    }
+
+    /** Its part of each delivery's {@link Receipt}. */
+    public int ownerId() {
+        return ownerId;
+    }
+
+    /** Its figures, if a limit has kept it from delivering for a while. */
+    synchronized Optional<ShareStatus> stalled() {
+        return queue.isStalled(rules.get(), room(), nowMillis())
+                ? Optional.of(queue.status())
+                : Optional.empty();
     }
 
     /** What was counted under this claim. */

@@ -230,6 +230,11 @@ public final class SharePartitions {
         }
     }
 
+    /** Why the share partition delivers no new records, if it is loaded and at its limit. */
+    public Optional<String> stall(ShareKey key) {
+        return loaded(key).flatMap(LedShare::stall);
+    }
+
     /** Those that are loaded now. */
     public List<ShareReport> reports() {
         return slots.values().stream()

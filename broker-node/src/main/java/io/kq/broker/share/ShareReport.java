@@ -9,10 +9,12 @@ import java.util.Optional;
  *
  * @param counted since it was loaded
  * @param deadLetterProblem why its dead letters keep failing, if they do
+ * @param stall why a limit keeps it from delivering new records, if one does
  */
 public record ShareReport(
         String groupId,
         TopicPartition partition,
         ShareBacklog backlog,
         ShareTotals counted,
-        Optional<String> deadLetterProblem) {}
+        Optional<String> deadLetterProblem,
+        Optional<String> stall) {}

@@ -144,6 +144,7 @@ final class SampleNode implements HostedPartitions, Coordination {
                         new TopicPartition("jobs", 0),
                         backlog,
                         totals,
+                        Optional.empty(),
                         Optional.empty()));
     }
 

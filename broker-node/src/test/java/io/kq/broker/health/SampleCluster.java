@@ -143,7 +143,7 @@ final class SampleCluster {
                                 report.directories(),
                                 report.details(),
                                 report.stores(),
-                                report.deadLetterFailures(),
+                                report.queueProblems(),
                                 remote));
         return this;
     }

@@ -78,7 +78,9 @@ public final class ConsumerProperties {
                 typed == null
                         ? properties.get(GROUP).orElse(ShareOptions.DEFAULT_GROUP)
                         : new ConsumerProperties(properties).checkedGroup(typed);
-        return properties.share(group, Set.of(topic));
+        ShareConfig config = properties.share(group, Set.of(topic));
+        // A slow reader of standard output must not use up the deliveries of records that wait.
+        return config.withAutoRenew(config.pollInterval());
     }
 
     private String checkedGroup(String typed) {

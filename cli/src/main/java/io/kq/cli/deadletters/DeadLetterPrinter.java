@@ -6,10 +6,8 @@ import io.kq.cli.shell.JsonText;
 import io.kq.cli.shell.OutputFormat;
 import io.kq.cli.shell.Session;
 import io.kq.cli.shell.TextTable;
+import io.kq.client.admin.DeadLetter;
 import io.kq.protocol.record.BatchRecord;
-import io.kq.protocol.share.DeadLetter;
-import io.kq.protocol.share.DeadLetterQueue;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -21,24 +19,27 @@ final class DeadLetterPrinter {
 
     private DeadLetterPrinter() {}
 
-    static void print(Session session, DeadLetterQueue queue, boolean all, long countMax) {
-        Map<Integer, Long> ends = queue.ends();
+    static void print(Session session, String group, boolean all, long countMax) {
+        DeadLetter.Page first = page(session, group, all, countMax, "");
         AtomicLong count = new AtomicLong();
         Consumer<Consumer<DeadLetter>> letters =
-                each ->
-                        queue.read(
-                                ends,
-                                all,
-                                letter -> {
-                                    each.accept(letter);
-                                    return count.incrementAndGet() < countMax;
-                                });
+                each -> {
+                    DeadLetter.Page page = first;
+                    while (true) {
+                        page.letters().forEach(each);
+                        long left = countMax - count.addAndGet(page.letters().size());
+                        if (left == 0 || page.nextToken().isEmpty()) {
+                            return;
+                        }
+                        page = page(session, group, all, left, page.nextToken());
+                    }
+                };
         if (session.format() == OutputFormat.JSONL) {
             letters.accept(
                     letter -> session.terminal().println(write(new JsonText(), letter).toString()));
         } else if (session.format() == OutputFormat.JSON) {
             JsonText json = new JsonText().beginObject();
-            json.name("deadLetterTopic").value(queue.topic()).name("deadLetters").beginArray();
+            json.name("deadLetterTopic").value(first.topic()).name("deadLetters").beginArray();
             letters.accept(letter -> session.terminal().print(write(json, letter).take()));
             session.terminal().println(json.endArray().endObject().toString());
         } else {
@@ -52,6 +53,13 @@ final class DeadLetterPrinter {
                 table.print(session.terminal());
             }
         }
+    }
+
+    private static DeadLetter.Page page(
+            Session session, String group, boolean all, long countMax, String token) {
+        int count = (int) Math.min(Integer.MAX_VALUE, countMax);
+        return session.await(
+                session.admin().shareGroups().listDeadLetters(group, all, count, token));
     }
 
     private static String[] row(DeadLetter letter) {

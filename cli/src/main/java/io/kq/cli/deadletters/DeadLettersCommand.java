@@ -8,11 +8,10 @@ import io.kq.cli.shell.JsonText;
 import io.kq.cli.shell.OutputFormat;
 import io.kq.cli.shell.Session;
 import io.kq.cli.shell.Shell;
+import io.kq.client.admin.RedriveStep;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
-import io.kq.protocol.share.DeadLetterQueue;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -42,6 +41,8 @@ public final class DeadLettersCommand implements Callable<Integer> {
 
     /** Between two looks for Ctrl-C. */
     private static final int STEP_COUNT = 500;
+
+    private static final String TOPIC_CONFIG = "errors.deadletterqueue.topic.name";
 
     private final Shell shell;
 
@@ -88,14 +89,13 @@ public final class DeadLettersCommand implements Callable<Integer> {
                 Session.open(
                         shell, global, OutputFormat.TABLE, OutputFormat.JSON, OutputFormat.JSONL)) {
             try {
-                DeadLetterQueue queue = open(session, group);
                 if (options.list) {
-                    DeadLetterPrinter.print(session, queue, options.all, options.countMax);
+                    DeadLetterPrinter.print(session, group, options.all, options.countMax);
                 } else {
-                    redrive(session, queue, group);
+                    redrive(session, group);
                 }
             } catch (RejectedException e) {
-                throw Explanation.of(e);
+                throw explained(e);
             }
         }
         return ExitCode.OK;
@@ -122,54 +122,62 @@ public final class DeadLettersCommand implements Callable<Integer> {
         return group;
     }
 
-    private static DeadLetterQueue open(Session session, String group) {
+    private static CommandFailure explained(RejectedException e) {
+        if (RedriveStep.isSkippable(e)) {
+            return CommandFailure.from(e).next("add --skip-failed to pass over such dead letters");
+        }
+        if (e.code() == ErrorCode.GROUP_NOT_FOUND) {
+            return CommandFailure.from(e).next("kq groups --list --share");
+        }
+        if (e.code() == ErrorCode.FAILED_PRECONDITION && e.getMessage().contains(TOPIC_CONFIG)) {
+            return CommandFailure.from(e)
+                    .next(
+                            "kq configs --alter --entity-type groups --entity-name G --add-config "
+                                    + TOPIC_CONFIG
+                                    + "=dlq.NAME");
+        }
+        return Explanation.of(e);
+    }
+
+    private void redrive(Session session, String group) {
+        var interrupts = session.terminal().interrupts();
+        // Ending in the middle of a step would not count what it has sent.
+        interrupts.onInterrupt(interrupts::awaitCommandEnd);
+        RedriveStep step = step(session, group, Map.of(), options.countMax);
+        long sent = 0;
+        long skipped = 0;
         try {
-            return session.admin().shareGroups().deadLetters(group);
-        } catch (RejectedException e) {
-            if (e.code() == ErrorCode.GROUP_NOT_FOUND) {
-                throw CommandFailure.from(e).next("kq groups --list --share");
-            } else if (e.code() == ErrorCode.FAILED_PRECONDITION) {
-                throw CommandFailure.from(e)
-                        .next(
-                                "kq configs --alter --entity-type groups --entity-name G"
-                                    + " --add-config errors.deadletterqueue.topic.name=dlq.NAME");
+            while (true) {
+                step.skipped().forEach(why -> session.warn(why.getMessage()));
+                sent += step.sentCount();
+                skipped += step.skipped().size();
+                RejectedException failure = step.failure().orElse(null);
+                // The client retries the next call for as long as it fails without any effect.
+                if (failure != null && !(failure.definite() && failure.code().isRetriable())) {
+                    throw failure;
+                }
+                long left = options.countMax - sent - skipped;
+                if (!step.more() || left == 0 || interrupts.requested()) {
+                    return;
+                }
+                step = step(session, group, step.ends(), left);
             }
-            throw e;
+        } finally {
+            printOutcome(session, step.topic(), group, sent, skipped);
         }
     }
 
-    private void redrive(Session session, DeadLetterQueue queue, String group) {
-        var interrupts = session.terminal().interrupts();
-        // Ending in the middle of a step would forget what it has sent.
-        interrupts.onInterrupt(interrupts::awaitCommandEnd);
-        Map<Integer, Long> ends = queue.ends();
-        long sent = 0;
-        long skipped = 0;
-        Optional<RejectedException> failure = Optional.empty();
-        boolean more = true;
-        while (more && failure.isEmpty() && !interrupts.requested()) {
-            long count = Math.min(STEP_COUNT, options.countMax - sent - skipped);
-            DeadLetterQueue.Redrive step = queue.redrive(ends, count, options.skipFailed);
-            step.skipped().forEach(why -> session.warn(why.getMessage()));
-            sent += step.sentCount();
-            skipped += step.skippedCount();
-            failure = step.failure();
-            more = step.sentCount() + step.skippedCount() == STEP_COUNT;
-        }
-        printOutcome(session, queue, group, sent, skipped);
-        if (failure.isPresent()) {
-            throw DeadLetterQueue.isSkippable(failure.get())
-                    ? CommandFailure.from(failure.get())
-                            .next("add --skip-failed to pass over such dead letters")
-                    : Explanation.of(failure.get());
-        }
+    private RedriveStep step(Session session, String group, Map<Integer, Long> ends, long left) {
+        int count = (int) Math.min(STEP_COUNT, left);
+        return session.await(
+                session.admin().shareGroups().redrive(group, ends, count, options.skipFailed));
     }
 
     private static void printOutcome(
-            Session session, DeadLetterQueue queue, String group, long sent, long skipped) {
+            Session session, String topic, String group, long sent, long skipped) {
         if (session.format().isJson()) {
             JsonText json = new JsonText().beginObject();
-            json.name("group").value(group).name("deadLetterTopic").value(queue.topic());
+            json.name("group").value(group).name("deadLetterTopic").value(topic);
             json.name("sent").value(sent).name("skipped").value(skipped);
             session.terminal().println(json.endObject().toString());
             return;

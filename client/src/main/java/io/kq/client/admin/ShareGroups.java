@@ -1,7 +1,6 @@
 package io.kq.client.admin;
 
 import io.kq.protocol.TopicPartition;
-import io.kq.protocol.share.DeadLetterQueue;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -28,9 +27,27 @@ public interface ShareGroups {
     CompletableFuture<Void> deleteOffsets(String group, Set<String> topics);
 
     /**
-     * Looks up the group's dead-letter topic. This call and those of its result block.
+     * One page of the group's dead letters. Fails with FAILED_PRECONDITION if it has no dead-letter
+     * topic.
      *
-     * @throws io.kq.protocol.RejectedException FAILED_PRECONDITION if the group has none
+     * @param includeRedriven whether to include those that were sent back or skipped
+     * @param countMax a page has at most 1,000
+     * @param pageToken empty for the first page
      */
-    DeadLetterQueue deadLetters(String group);
+    CompletableFuture<DeadLetter.Page> listDeadLetters(
+            String group, boolean includeRedriven, int countMax, String pageToken);
+
+    /**
+     * Produces the originals of some dead letters to their source partitions, where every consumer
+     * sees them as new records. Call it again while the result has more. A crash, or two calls at
+     * once, can send a record twice. A call that has changed nothing fails with its error.
+     *
+     * @param ends empty at first, and then those of the result, so that a record that fails again
+     *     is not sent again
+     * @param countMax how many to send back or skip; one call covers at most 1,000
+     * @param skipFailed whether to pass over a dead letter that can never be sent, such as one
+     *     without a copy whose source record is gone. Otherwise the redrive stops there
+     */
+    CompletableFuture<RedriveStep> redrive(
+            String group, Map<Integer, Long> ends, int countMax, boolean skipFailed);
 }

@@ -36,8 +36,10 @@ public final class Acknowledger {
         this.timeout = timeout;
     }
 
-    CompletableFuture<Void> submit(TopicPartition partition, long offset, AcknowledgeType type) {
-        Pending pending = new Pending(offset, type, clock.nanoTime() + timeout.toNanos());
+    CompletableFuture<Void> submit(RecordLock lock, AcknowledgeType type) {
+        TopicPartition partition = lock.partition();
+        ShareLink.Outcome outcome = new ShareLink.Outcome(type, lock.acquired().receipt());
+        Pending pending = new Pending(lock.offset(), outcome, clock.nanoTime() + timeout.toNanos());
         Lane lane = lanes.get(partition);
         if (lane == null) {
             lane = new Lane(partition);
@@ -48,23 +50,30 @@ public final class Acknowledger {
         return pending.result;
     }
 
+    private static RejectedException rejection(Throwable failure) {
+        return failure instanceof RejectedException rejection
+                ? rejection
+                : new RejectedException(ErrorCode.INTERNAL, "The call failed: " + failure)
+                        .indefinite();
+    }
+
     private static final class Pending {
         private final long offset;
-        private final AcknowledgeType type;
+        private final ShareLink.Outcome outcome;
         private final long deadlineNanos;
         private final CompletableFuture<Void> result = new CompletableFuture<>();
 
         /** An attempt ended without an outcome, so a later rejection may be its own effect. */
         private boolean maybeApplied;
 
-        Pending(long offset, AcknowledgeType type, long deadlineNanos) {
+        Pending(long offset, ShareLink.Outcome outcome, long deadlineNanos) {
             this.offset = offset;
-            this.type = type;
+            this.outcome = outcome;
             this.deadlineNanos = deadlineNanos;
         }
 
         boolean isRenewal() {
-            return type == AcknowledgeType.RENEW;
+            return outcome.type() == AcknowledgeType.RENEW;
         }
 
         void fail(RejectedException failure) {
@@ -92,16 +101,16 @@ public final class Acknowledger {
                 lanes.remove(partition);
                 return;
             }
-            SortedMap<Long, AcknowledgeType> byOffset = new TreeMap<>();
-            request.forEach(pending -> byOffset.put(pending.offset, pending.type));
+            SortedMap<Long, ShareLink.Outcome> byOffset = new TreeMap<>();
+            request.forEach(pending -> byOffset.put(pending.offset, pending.outcome));
             var unused =
                     link.acknowledge(partition, byOffset)
                             .whenComplete(
                                     (done, failure) -> {
-                                        if (failure instanceof RejectedException rejection) {
-                                            onFailed(request, rejection);
-                                        } else {
+                                        if (failure == null) {
                                             onStored(request);
+                                        } else {
+                                            onFailed(request, rejection(failure));
                                         }
                                     });
         }

@@ -61,7 +61,7 @@ public final class HeldRecords {
         membership.markActive();
         RecordLock latest = locks.get(Key.of(lock));
         if (latest != null && !latest.equals(lock)) {
-            // The broker knows only the member and the offset, and would apply it to the new one.
+            // The broker would reject it too, and the new delivery must stay in the map.
             return CompletableFuture.failedFuture(
                     new RejectedException(
                             ErrorCode.INVALID_RECORD_STATE,
@@ -74,10 +74,10 @@ public final class HeldRecords {
         if (type != AcknowledgeType.RENEW) {
             locks.remove(Key.of(lock));
             renewing.remove(lock);
-            return acknowledger.submit(lock.partition(), lock.offset(), type);
+            return acknowledger.submit(lock, type);
         }
         long sentNanos = clock.nanoTime();
-        CompletableFuture<Void> stored = acknowledger.submit(lock.partition(), lock.offset(), type);
+        CompletableFuture<Void> stored = acknowledger.submit(lock, type);
         var unused = stored.thenRun(() -> lock.renewed(sentNanos));
         return stored;
     }

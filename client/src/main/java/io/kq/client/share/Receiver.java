@@ -33,6 +33,7 @@ public final class Receiver {
 
     private @Nullable Poll poll;
     private @Nullable CompletableFuture<?> call;
+    private @Nullable CompletableFuture<Void> awaitedJoin;
     private @Nullable RejectedException unreported;
     private volatile @Nullable RejectedException trouble;
     private boolean pausing;
@@ -62,12 +63,12 @@ public final class Receiver {
     public void poll(int recordsMax, Duration timeout, CompletableFuture<List<RecordLock>> result) {
         Poll next = new Poll(recordsMax, clock.nanoTime() + timeout.toNanos(), result);
         poll = next;
-        CompletableFuture<Void> joined = membership.require();
-        if (joined.isDone()) {
-            advance();
-        } else {
-            var unused = joined.whenComplete((done, failure) -> advance());
+        if (membership.hasLeft()) {
+            // The node has released them.
+            unpolled.clear();
         }
+        membership.markActive();
+        advance();
         if (!result.isDone()) {
             EventLoop.Cancellable timer = loop.schedule(timeout, () -> result.complete(List.of()));
             var unused = result.whenComplete((records, failure) -> timer.cancel());
@@ -102,8 +103,18 @@ public final class Receiver {
             if (current.result().completeExceptionally(unreported)) {
                 unreported = null;
             }
-        } else if (joined.isDone() && call == null && !pausing) {
+        } else if (!joined.isDone()) {
+            awaitJoin(joined);
+        } else if (call == null && !pausing) {
             receive(current);
+        }
+    }
+
+    /** Once for each join, however many polls end while the cluster is away. */
+    private void awaitJoin(CompletableFuture<Void> joined) {
+        if (joined != awaitedJoin) {
+            awaitedJoin = joined;
+            var unused = joined.whenComplete((done, failure) -> advance());
         }
     }
 

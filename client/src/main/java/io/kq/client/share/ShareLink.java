@@ -25,7 +25,10 @@ public interface ShareLink {
 
     /** Applies all or none. */
     CompletableFuture<Void> acknowledge(
-            TopicPartition partition, SortedMap<Long, AcknowledgeType> byOffset);
+            TopicPartition partition, SortedMap<Long, Outcome> byOffset);
+
+    /** What the member says about one delivery. */
+    record Outcome(AcknowledgeType type, long receipt) {}
 
     /**
      * The response to a receive.
@@ -35,10 +38,15 @@ public interface ShareLink {
     record Received(
             List<Acquired> records, Duration lockDuration, Optional<RejectedException> problem) {}
 
-    /** A record that was locked to the member. */
+    /**
+     * A record that was locked to the member.
+     *
+     * @param receipt tells the broker which delivery of the record an acknowledgement is for
+     */
     record Acquired(
             TopicPartition partition,
             BatchRecord record,
             boolean logAppendTime,
-            int deliveryCount) {}
+            int deliveryCount,
+            long receipt) {}
 }

@@ -63,6 +63,11 @@ public final class ShareMembership {
         }
     }
 
+    /** Whether it is neither a member nor trying to become one. */
+    boolean hasLeft() {
+        return attempt == null;
+    }
+
     void markActive() {
         activeNanos = clock.nanoTime();
     }
@@ -118,7 +123,10 @@ public final class ShareMembership {
 
     private void checkIdle() {
         Duration left = config.pollInterval().minusNanos(clock.nanoTime() - activeNanos);
-        if (left.isNegative() || left.isZero()) {
+        if (!joined.isDone()) {
+            // A long poll may be waiting for the join, and nothing else would wake it.
+            checkIdleIn(config.pollInterval());
+        } else if (left.isNegative() || left.isZero()) {
             LOG.warn(
                     "Left the share group until the next poll: the application was inactive for"
                             + " max.poll.interval.ms group={} intervalMs={}",

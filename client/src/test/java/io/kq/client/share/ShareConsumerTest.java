@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
@@ -30,6 +31,8 @@ class ShareConsumerTest {
 
     private static final TopicPartition JOBS = new TopicPartition("jobs", 0);
     private static final Duration LOCK = Duration.ofSeconds(30);
+
+    private static final long RECEIPT = 77;
 
     private record Sent(Map<Long, AcknowledgeType> byOffset, CompletableFuture<Void> response) {}
 
@@ -57,8 +60,14 @@ class ShareConsumerTest {
 
         @Override
         public CompletableFuture<Void> acknowledge(
-                TopicPartition partition, SortedMap<Long, AcknowledgeType> byOffset) {
-            acknowledgements.add(new Sent(byOffset, new CompletableFuture<>()));
+                TopicPartition partition, SortedMap<Long, Outcome> byOffset) {
+            Map<Long, AcknowledgeType> types = new TreeMap<>();
+            byOffset.forEach(
+                    (offset, outcome) -> {
+                        assertThat(outcome.receipt()).isEqualTo(RECEIPT);
+                        types.put(offset, outcome.type());
+                    });
+            acknowledgements.add(new Sent(types, new CompletableFuture<>()));
             return acknowledgements.getLast().response();
         }
     }
@@ -93,7 +102,7 @@ class ShareConsumerTest {
         List<ShareLink.Acquired> records = new ArrayList<>();
         for (long offset : offsets) {
             BatchRecord record = new BatchRecord(offset, 0, new byte[0], new byte[0], List.of());
-            records.add(new ShareLink.Acquired(JOBS, record, false, 1));
+            records.add(new ShareLink.Acquired(JOBS, record, false, 1, RECEIPT));
         }
         link.receives
                 .remove()
@@ -246,6 +255,35 @@ class ShareConsumerTest {
         assertThat(receiver.trouble()).isPresent();
         pass(Duration.ofMillis(100));
         assertThat(link.joins).hasSize(2);
+    }
+
+    @Test
+    void longPollOutlastsAnOutageThatIsLongerThanThePollInterval() {
+        CompletableFuture<List<RecordLock>> polled = new CompletableFuture<>();
+        receiver.poll(1, Duration.ofHours(1), polled);
+        pass(Duration.ofMinutes(6));
+        assertThat(link.cancelledJoins).isZero();
+        link.joins.getLast().onJoined().run();
+        deliver(0);
+        assertThat(polled.getNow(List.of())).hasSize(1);
+    }
+
+    @Test
+    void recordsThatMissedTheirPollAreDroppedWithTheMembership() {
+        CompletableFuture<List<RecordLock>> woken = poll(1);
+        link.joins.getLast().onJoined().run();
+        woken.complete(List.of());
+        deliver(0);
+        membership.stop();
+        assertThat(poll(1)).isNotDone();
+    }
+
+    @Test
+    void unexpectedFailureIsNoConfirmation() {
+        CompletableFuture<Void> result = held.acknowledge(hold(0).get(0), ACCEPT);
+        loop.runDue();
+        link.acknowledgements.remove().response().cancel(false);
+        assertThat(failureOf(result).definite()).isFalse();
     }
 
     @Test

@@ -213,6 +213,10 @@ class QueueClientsIT {
                                         accept.toBuilder().setType(ACKNOWLEDGE_TYPE_UNSPECIFIED))
                                 .build(),
                         ErrorCode.INVALID_ARGUMENT,
+                        request.clone()
+                                .addAcknowledgements(accept.toBuilder().setReceipt(1))
+                                .build(),
+                        ErrorCode.INVALID_RECORD_STATE,
                         request.clone().setPartition(3).addAcknowledgements(accept).build(),
                         ErrorCode.PARTITION_NOT_FOUND)
                 .forEach(
@@ -251,6 +255,32 @@ class QueueClientsIT {
                     });
             assertThat(values).containsExactlyInAnyOrder("job-1", "job-2", "job-3");
             assertThat(queue.describe().members()).hasSize(2);
+        }
+    }
+
+    @Test
+    void aStallAtTheLimitShowsInHealthAndToTheMember() {
+        Queue queue = queue("stalled", 1);
+        queue.configure(
+                Map.of(
+                        "share.partition.max.record.locks", "100",
+                        "share.release.backoff.mode", "fixed",
+                        "share.release.backoff.ms", "3600000"));
+        queue.produce(101);
+        String why = "100 in backoff, 0 waiting for their dead letters";
+        try (KqShareConsumer consumer = queue.consumer()) {
+            take(consumer, 100).forEach(Delivery::release);
+            eventually(
+                    "the member learns why",
+                    () -> {
+                        assertThat(consumer.poll(Duration.ofMillis(200))).isEmpty();
+                        return consumer.trouble()
+                                .filter(e -> e.getMessage().contains(why))
+                                .isPresent();
+                    });
+            assertThat(shell.run("kq cluster health -o json").out()).contains("queue_stalled", why);
+            queue.configure(Map.of("share.partition.max.record.locks", "200"));
+            assertThat(Queue.text(take(consumer, 1).get(0))).isEqualTo("job-100");
         }
     }
 

@@ -7,20 +7,19 @@ import com.google.protobuf.ByteString;
 import io.kq.broker.console.rpc.Route.Reply;
 import io.kq.internal.v1.DeadLetterPage;
 import io.kq.internal.v1.DeadLetterRow;
-import io.kq.internal.v1.RedriveOutcome;
-import io.kq.internal.v1.RedriveStep;
-import io.kq.protocol.rpc.share.DeadLetterTopic;
-import io.kq.protocol.share.DeadLetter;
-import io.kq.protocol.share.DeadLetterQueue;
+import io.kq.v1.AlterShareOffsetsRequest;
+import io.kq.v1.DeadLetter;
 import io.kq.v1.GetShareGroupRequest;
+import io.kq.v1.ListDeadLettersRequest;
+import io.kq.v1.ListDeadLettersResponse;
+import io.kq.v1.RedriveDeadLettersRequest;
 import io.kq.v1.ShareGroupServiceGrpc;
 import java.util.List;
-import java.util.Map;
 
 /** Share groups and their dead letters. */
 final class ShareRoutes {
 
-    /** Dead letters in one response, and in one step of a redrive. */
+    /** Dead letters in one response. */
     private static final int COUNT_MAX = 100;
 
     private static final int PREVIEW_BYTES = 1024;
@@ -37,50 +36,59 @@ final class ShareRoutes {
                                         .setGroup(call.path().get(1))
                                         .build()),
                 get("groups/*/dead-letters", ShareRoutes::deadLetters),
+                post("groups/*/share-offsets", ShareRoutes::reset),
                 post("groups/*/redrive", ShareRoutes::redrive));
     }
 
-    private static DeadLetterQueue queue(ApiCall call, OwnNode node) {
-        return DeadLetterTopic.of(node::ask, call.path().get(1));
+    private static Reply reset(ApiCall call, OwnNode node) {
+        AlterShareOffsetsRequest request =
+                Json.parse(call.body(), AlterShareOffsetsRequest.newBuilder())
+                        .setGroup(call.path().get(1))
+                        .build();
+        return new Reply(node.ask(ShareGroupServiceGrpc.getAlterShareOffsetsMethod(), request));
+    }
+
+    private static Reply redrive(ApiCall call, OwnNode node) {
+        RedriveDeadLettersRequest request =
+                Json.parse(call.body(), RedriveDeadLettersRequest.newBuilder())
+                        .setGroup(call.path().get(1))
+                        .build();
+        return new Reply(node.ask(ShareGroupServiceGrpc.getRedriveDeadLettersMethod(), request));
     }
 
     private static Reply deadLetters(ApiCall call, OwnNode node) {
-        DeadLetterQueue queue = queue(call, node);
-        Map<Integer, Long> ends = queue.ends();
-        DeadLetterPage.Builder page = DeadLetterPage.newBuilder().putAllEnds(ends);
-        queue.read(
-                ends,
-                false,
-                letter -> {
-                    if (page.getLettersCount() == COUNT_MAX) {
-                        page.setMore(true);
-                    } else {
-                        page.addLetters(row(letter));
-                    }
-                    return !page.getMore();
-                });
+        ListDeadLettersRequest.Builder request =
+                ListDeadLettersRequest.newBuilder().setGroup(call.path().get(1));
+        DeadLetterPage.Builder page = DeadLetterPage.newBuilder();
+        do {
+            request.setPageSize(COUNT_MAX - page.getLettersCount());
+            ListDeadLettersResponse listed =
+                    node.ask(ShareGroupServiceGrpc.getListDeadLettersMethod(), request.build());
+            listed.getDeadLettersList().forEach(letter -> page.addLetters(row(letter)));
+            page.putAllEnds(listed.getEndOffsetsMap())
+                    .setMore(!listed.getNextPageToken().isEmpty());
+            request.setPageToken(listed.getNextPageToken());
+        } while (page.getMore() && page.getLettersCount() < COUNT_MAX);
         return new Reply(page.build());
     }
 
     private static DeadLetterRow row(DeadLetter letter) {
         DeadLetterRow.Builder row =
                 DeadLetterRow.newBuilder()
-                        .setId(letter.partition() + "@" + letter.offset())
-                        .setTopic(shortened(letter.source().partition().topic()))
-                        .setPartition(letter.source().partition().partition())
-                        .setOffset(letter.source().offset())
-                        .setTimestampMs(letter.timestampMillis())
-                        .setDeliveryCount(letter.deliveryCount())
-                        .setCause(shortened(letter.cause()));
-        letter.problem().ifPresent(why -> row.setProblem(shortened(why.getMessage())));
-        letter.original()
-                .map(record -> record.key())
-                .map(ShareRoutes::preview)
-                .ifPresent(row::setKey);
-        letter.original()
-                .map(record -> record.value())
-                .map(ShareRoutes::preview)
-                .ifPresent(row::setValue);
+                        .setId(letter.getPartition() + "@" + letter.getOffset())
+                        .setTopic(shortened(letter.getSourceTopic()))
+                        .setPartition(letter.getSourcePartition())
+                        .setOffset(letter.getSourceOffset())
+                        .setTimestampMs(letter.getTimestampMs())
+                        .setDeliveryCount(letter.getDeliveryCount())
+                        .setCause(shortened(letter.getCause()))
+                        .setProblem(shortened(letter.getError().getMessage()));
+        if (letter.getOriginal().hasKey()) {
+            row.setKey(preview(letter.getOriginal().getKey()));
+        }
+        if (letter.getOriginal().hasValue()) {
+            row.setValue(preview(letter.getOriginal().getValue()));
+        }
         return row.build();
     }
 
@@ -90,24 +98,14 @@ final class ShareRoutes {
     }
 
     /** The first bytes. If they are UTF-8, they end with a whole character. */
-    private static ByteString preview(byte[] bytes) {
-        int end = Math.min(bytes.length, PREVIEW_BYTES);
-        while (end < bytes.length && end > PREVIEW_BYTES - 3 && (bytes[end] & 0xc0) == 0x80) {
+    private static ByteString preview(ByteString bytes) {
+        int end = Math.min(bytes.size(), PREVIEW_BYTES);
+        while (end < bytes.size()
+                && end > PREVIEW_BYTES - 3
+                && (bytes.byteAt(end) & 0xc0) == 0x80) {
             end--;
         }
-        return ByteString.copyFrom(bytes, 0, end);
-    }
-
-    private static Reply redrive(ApiCall call, OwnNode node) {
-        RedriveStep step = Json.read(call.body(), RedriveStep.getDefaultInstance());
-        DeadLetterQueue.Redrive done =
-                queue(call, node).redrive(step.getEndsMap(), COUNT_MAX, step.getSkipFailed());
-        RedriveOutcome.Builder outcome =
-                RedriveOutcome.newBuilder()
-                        .setSentCount((int) done.sentCount())
-                        .setSkippedCount((int) done.skippedCount())
-                        .setMore(done.sentCount() + done.skippedCount() == COUNT_MAX);
-        done.failure().ifPresent(why -> outcome.setFailure(why.getMessage()));
-        return new Reply(outcome.build());
+        // A substring would keep the whole record in memory.
+        return ByteString.copyFrom(bytes.substring(0, end).asReadOnlyByteBuffer());
     }
 }

@@ -52,7 +52,10 @@ public final class ShareGroupMembership {
             int epoch,
             Optional<String> rackId,
             Optional<Set<String>> topicNames) {
-        GroupMembership.authorize(context, groupId, topicNames.orElse(Set.of()), "");
+        context.require(Operation.SHARE_HEARTBEAT, Resource.group(groupId));
+        for (String topic : topicNames.orElse(Set.of())) {
+            context.require(Operation.SHARE_HEARTBEAT, Resource.topic(topic));
+        }
         if (epoch < ShareHeartbeat.LEAVE) {
             throw GroupLimits.invalid(
                     "member_epoch", "member_epoch is " + epoch + "; it must be -1 or more.");

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.core.share.Acknowledgement;
 import io.kq.broker.partition.core.share.AcquiredRange;
+import io.kq.broker.partition.core.share.Receipt;
 import io.kq.broker.partition.core.share.ShareQueue;
 import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
@@ -15,6 +16,7 @@ import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.share.Failures;
 import io.kq.broker.share.ShareBacklog;
 import io.kq.broker.share.ShareDescription;
+import io.kq.broker.share.SharePartition;
 import io.kq.broker.share.ShareReport;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.metadata.group.ShareStart;
@@ -38,6 +40,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * on the group and on the topic, and the partition's leader. Any thread; never blocks.
  */
 public final class ShareRequests implements AutoCloseable {
+
+    /** The metadata key of the error of {@link #stall}. */
+    public static final String STALLED = "stalled";
 
     private static final Duration CLEAN_UP_INTERVAL = Duration.ofSeconds(30);
 
@@ -153,6 +158,25 @@ public final class ShareRequests implements AutoCloseable {
         }
         FeatureLevel.require(
                 FeatureLevel.METADATA_0_3, image().cluster().metadataVersion(), "A share group");
+    }
+
+    /** For the {@link Receipt}s of what was just acquired; 0 if those locks are already lost. */
+    public int ownerId(String groupId, TopicIdPartition partition) {
+        return local.partitions()
+                .find(new ShareKey(groupId, partition))
+                .map(SharePartition::ownerId)
+                .orElse(0);
+    }
+
+    /** The error of the first of these partitions that is stalled at a limit on this node. */
+    public Optional<RejectedException> stall(String groupId, List<TopicIdPartition> partitions) {
+        return partitions.stream()
+                .flatMap(id -> local.partitions().stall(new ShareKey(groupId, id)).stream())
+                .findFirst()
+                .map(
+                        why ->
+                                new RejectedException(ErrorCode.LIMIT_EXCEEDED, why)
+                                        .with(STALLED, "true"));
     }
 
     /** How long the group's records are locked. */

@@ -10,6 +10,7 @@ import io.kq.broker.request.Operation;
 import io.kq.broker.request.Permit;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.Resource;
+import io.kq.broker.rpc.InProcessHeader;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.acl.ResourceType;
@@ -24,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 public final class Access {
 
     private static final Context.Key<Access> CURRENT = Context.key("kq-access");
+
+    /** On a unary call that the node makes to its own services in the name of this caller. */
+    public static final InProcessHeader<RequestContext> DELEGATOR =
+            new InProcessHeader<>("kq-delegator-bin", RequestContext.class);
 
     private static final String SUGGESTION = "suggestion";
 

@@ -36,6 +36,11 @@ final class AccessGate implements ServerInterceptor {
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         MethodDescriptor<Q, A> method = call.getMethodDescriptor();
         AccessRule<Q> rule = AccessTable.of(method);
+        RequestContext delegator = Access.DELEGATOR.get(headers).orElse(null);
+        if (delegator != null && method.getType() == MethodType.UNARY) {
+            RequestContext delegated = CallOrigins.withDeadline(delegator.delegated(rule));
+            return startUnary(new Access(delegated, rule.operation()), rule, call, headers, next);
+        }
         Identity identity = identify(call, headers);
         RequestOrigin origin = CallOrigins.of(call, headers, identity.principal());
         RequestContext context = policy.context(origin, identity.hasNodeCertificate(), rule);
@@ -51,6 +56,15 @@ final class AccessGate implements ServerInterceptor {
                             next)
                     : access.start(call, headers, next);
         }
+        return startUnary(access, rule, call, headers, next);
+    }
+
+    private static <Q, A> ServerCall.Listener<Q> startUnary(
+            Access access,
+            AccessRule<Q> rule,
+            ServerCall<Q, A> call,
+            Metadata headers,
+            ServerCallHandler<Q, A> next) {
         if (access.isFull() && !rule.isAuditedByGate()) {
             return access.start(call, headers, next);
         }

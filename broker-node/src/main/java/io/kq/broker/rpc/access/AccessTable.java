@@ -255,6 +255,14 @@ final class AccessTable {
                 DELETE_OFFSETS,
                 Check.CALL,
                 request -> groupAnd(request.getGroup(), request.getTopicsList()));
+        group(
+                ShareGroupServiceGrpc.getListDeadLettersMethod(),
+                Operation.LIST_DEAD_LETTERS,
+                request -> request.getGroup());
+        group(
+                ShareGroupServiceGrpc.getRedriveDeadLettersMethod(),
+                Operation.REDRIVE_DEAD_LETTERS,
+                request -> request.getGroup());
     }
 
     private static void transactions() {

@@ -61,9 +61,9 @@ record CallOrigin(
         };
     }
 
-    /** Only the console calls from within the process. */
+    /** Only the console's requests originate within the process. */
     boolean isConsole() {
-        return connection instanceof InProcessSocketAddress;
+        return context.connection() instanceof InProcessSocketAddress;
     }
 
     /** Whether its requests may be passed on to the leader's node. */

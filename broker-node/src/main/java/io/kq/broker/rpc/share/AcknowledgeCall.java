@@ -81,6 +81,6 @@ final class AcknowledgeCall {
                                             + "; it must be ACCEPT, RELEASE, REJECT or RENEW.");
                 };
         long last = proto.hasLastOffset() ? proto.getLastOffset() : proto.getOffset();
-        return new Acknowledgement(proto.getOffset(), last, type);
+        return new Acknowledgement(proto.getOffset(), last, type, proto.getReceipt());
     }
 }

@@ -2,6 +2,7 @@ package io.kq.broker.rpc.share;
 
 import io.grpc.stub.ServerCallStreamObserver;
 import io.kq.broker.request.Retries;
+import io.kq.broker.request.group.GroupMembership;
 import io.kq.broker.request.share.PlainShareFetch.Member;
 import io.kq.metadata.sharegroup.ShareHeartbeat;
 import io.kq.metadata.sharegroup.ShareHeartbeatReply;
@@ -84,28 +85,30 @@ final class JoinCall {
         var unused = CancellableCalls.attempt(() -> MemberExit.run(node, own));
     }
 
-    /** Each heartbeat names the topics, so that a revoked permission ends the call. */
     private void beat() {
         if (over) {
             return;
         }
-        CompletableFuture<ShareHeartbeatReply> sent =
-                CancellableCalls.attempt(
-                        () ->
-                                node.groups()
-                                        .share()
-                                        .membership()
-                                        .heartbeat(
-                                                member.context(),
-                                                member.groupId(),
-                                                member.memberId(),
-                                                epoch,
-                                                Optional.empty(),
-                                                Optional.of(topics)));
+        CompletableFuture<ShareHeartbeatReply> sent = CancellableCalls.attempt(this::send);
         heartbeat = sent;
         var unused =
                 sent.whenComplete(
                         (reply, failure) -> node.timers().submit(() -> onReply(reply, failure)));
+    }
+
+    /** Each heartbeat checks that the topics may be read, so that a revocation ends the call. */
+    private CompletableFuture<ShareHeartbeatReply> send() {
+        GroupMembership.authorize(member.context(), member.groupId(), topics, "");
+        return node.groups()
+                .share()
+                .membership()
+                .heartbeat(
+                        member.context(),
+                        member.groupId(),
+                        member.memberId(),
+                        epoch,
+                        Optional.empty(),
+                        Optional.of(topics));
     }
 
     private void onReply(ShareHeartbeatReply reply, @Nullable Throwable failure) {

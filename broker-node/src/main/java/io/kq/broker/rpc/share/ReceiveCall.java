@@ -2,6 +2,7 @@ package io.kq.broker.rpc.share;
 
 import io.kq.broker.request.Retries;
 import io.kq.broker.request.share.PlainShareFetch.Member;
+import io.kq.broker.request.share.ShareRequests;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
@@ -68,6 +69,9 @@ final class ReceiveCall {
     private final Set<CompletableFuture<?>> running = ConcurrentHashMap.newKeySet();
     private final Set<Integer> resting = ConcurrentHashMap.newKeySet();
     private volatile @Nullable RejectedException problem;
+
+    /** Of a leader at its limit, which goes on being asked: any acknowledgement can end that. */
+    private volatile @Nullable RejectedException stall;
 
     /**
      * @param routes throws if the call must fail
@@ -240,7 +244,10 @@ final class ReceiveCall {
 
     private void onError(int leaderId, Throwable failure) {
         RejectedException error = Retries.rejection(failure).orElse(null);
-        if (error != null && (error.code().isRetriable() || PASSING.contains(error.code()))) {
+        if (error != null && error.metadata().containsKey(ShareRequests.STALLED)) {
+            stall = error;
+        } else if (error != null
+                && (error.code().isRetriable() || PASSING.contains(error.code()))) {
             problem = error;
             resting.add(leaderId);
         } else {
@@ -257,7 +264,9 @@ final class ReceiveCall {
             timers.submit(() -> round(false));
         } else {
             ReceiveResponse.Builder empty = received.toBuilder().clearError();
-            Optional.ofNullable(problem).map(RejectionCodec::toProto).ifPresent(empty::setError);
+            Optional.ofNullable(problem == null ? stall : problem)
+                    .map(RejectionCodec::toProto)
+                    .ifPresent(empty::setError);
             response.complete(empty.build());
         }
     }

@@ -6,6 +6,7 @@ import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.Resource;
 import io.kq.broker.request.group.NamedPartition;
+import io.kq.broker.request.redrive.DeadLetterRequests;
 import io.kq.broker.request.share.PlainShareFetch.Member;
 import io.kq.broker.rpc.Answers;
 import io.kq.broker.rpc.access.Access;
@@ -23,8 +24,12 @@ import io.kq.v1.JoinRequest;
 import io.kq.v1.JoinResponse;
 import io.kq.v1.LeaveRequest;
 import io.kq.v1.LeaveResponse;
+import io.kq.v1.ListDeadLettersRequest;
+import io.kq.v1.ListDeadLettersResponse;
 import io.kq.v1.ReceiveRequest;
 import io.kq.v1.ReceiveResponse;
+import io.kq.v1.RedriveDeadLettersRequest;
+import io.kq.v1.RedriveDeadLettersResponse;
 import io.kq.v1.ShareGroupServiceGrpc.ShareGroupServiceImplBase;
 import io.kq.v1.ShareOffset;
 import java.time.Duration;
@@ -49,11 +54,13 @@ public final class ShareGroupService extends ShareGroupServiceImplBase implement
     private static final Duration DEADLINE_MARGIN = Duration.ofMillis(100);
 
     private final ShareServices node;
+    private final DeadLetterRequests deadLetters;
     private final Set<JoinCall> joins = ConcurrentHashMap.newKeySet();
     private volatile boolean stopping;
 
-    public ShareGroupService(ShareServices node) {
+    public ShareGroupService(ShareServices node, DeadLetterRequests deadLetters) {
         this.node = node;
+        this.deadLetters = deadLetters;
     }
 
     private static RequestContext context() {
@@ -186,6 +193,33 @@ public final class ShareGroupService extends ShareGroupServiceImplBase implement
                 observer,
                 () -> node.groups().share().offsets().delete(context(), request.getGroup(), topics),
                 done -> DeleteShareOffsetsResponse.getDefaultInstance());
+    }
+
+    @Override
+    public void listDeadLetters(
+            ListDeadLettersRequest request, StreamObserver<ListDeadLettersResponse> observer) {
+        Answers.unary(
+                observer,
+                () ->
+                        deadLetters.list(
+                                context(),
+                                request.getGroup(),
+                                DeadLetterMessages.listFromProto(request)),
+                DeadLetterMessages::pageToProto);
+    }
+
+    @Override
+    public void redriveDeadLetters(
+            RedriveDeadLettersRequest request,
+            StreamObserver<RedriveDeadLettersResponse> observer) {
+        Answers.unary(
+                observer,
+                () ->
+                        deadLetters.redrive(
+                                context(),
+                                request.getGroup(),
+                                DeadLetterMessages.redriveFromProto(request)),
+                DeadLetterMessages::outcomeToProto);
     }
 
     private static RejectedException stopped() {

@@ -1,9 +1,9 @@
 package io.kq.broker.rpc.survey;
 
 import io.kq.broker.capacity.Store;
-import io.kq.broker.health.DeadLetterFailure;
 import io.kq.broker.health.NodeReport;
 import io.kq.broker.health.NodeReport.Directory;
+import io.kq.broker.health.QueueProblem;
 import io.kq.broker.health.RaftView;
 import io.kq.broker.rpc.DiskUseCodec;
 import io.kq.internal.v1.DescribeNodeResponse;
@@ -64,11 +64,12 @@ final class NodeReportCodec {
                             }
                         });
         report.stores().forEach((store, usage) -> proto.addStores(toProto(store, usage)));
-        for (DeadLetterFailure failure : report.deadLetterFailures()) {
-            proto.addDeadLetterFailuresBuilder()
-                    .setGroupId(failure.groupId())
-                    .setRecordCount(failure.recordCount())
-                    .setReason(failure.reason());
+        for (QueueProblem problem : report.queueProblems()) {
+            proto.addQueueProblemsBuilder()
+                    .setGroupId(problem.groupId())
+                    .setStalled(problem.stalled())
+                    .setCount(problem.count())
+                    .setReason(problem.reason());
         }
         return proto.setControllerId(details.controllerId())
                 .setRemoteStorage(RemoteReportCodec.toProto(report.remote()))
@@ -114,12 +115,13 @@ final class NodeReportCodec {
                                         .toList(),
                                 unreachable(proto))),
                 stores(proto.getStoresList()),
-                proto.getDeadLetterFailuresList().stream()
+                proto.getQueueProblemsList().stream()
                         .map(
                                 one ->
-                                        new DeadLetterFailure(
+                                        new QueueProblem(
                                                 one.getGroupId(),
-                                                one.getRecordCount(),
+                                                one.getStalled(),
+                                                one.getCount(),
                                                 one.getReason()))
                         .toList(),
                 RemoteReportCodec.fromProto(proto.getRemoteStorage()));

@@ -63,7 +63,7 @@ final class GroupRows {
                         ApiKeys.SHARE_GROUP_HEARTBEAT,
                         version -> ShareGroupMessages.join(GROUP, "m", TOPIC),
                         group(READ),
-                        topic(READ)),
+                        topic(DESCRIBE)),
                 row(
                         ApiKeys.SHARE_GROUP_DESCRIBE,
                         version -> ShareGroupMessages.describe(GROUP),

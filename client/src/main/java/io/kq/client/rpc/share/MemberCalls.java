@@ -142,12 +142,13 @@ public final class MemberCalls implements ShareLink {
                 new TopicPartition(delivery.getTopic(), delivery.getPartition()),
                 RecordMessages.fromProto(delivery.getRecord()),
                 delivery.getLogAppendTime(),
-                delivery.getDeliveryCount());
+                delivery.getDeliveryCount(),
+                delivery.getReceipt());
     }
 
     @Override
     public CompletableFuture<Void> acknowledge(
-            TopicPartition partition, SortedMap<Long, AcknowledgeType> byOffset) {
+            TopicPartition partition, SortedMap<Long, Outcome> byOffset) {
         AcknowledgeRequest.Builder request =
                 AcknowledgeRequest.newBuilder()
                         .setGroup(config.groupId())
@@ -155,11 +156,19 @@ public final class MemberCalls implements ShareLink {
                         .setTopic(partition.topic())
                         .setPartition(partition.partition());
         Acknowledgement.Builder range = null;
-        for (Map.Entry<Long, AcknowledgeType> one : byOffset.entrySet()) {
-            io.kq.v1.AcknowledgeType type = toProto(one.getValue());
+        for (Map.Entry<Long, Outcome> one : byOffset.entrySet()) {
+            io.kq.v1.AcknowledgeType type = toProto(one.getValue().type());
+            long receipt = one.getValue().receipt();
             long offset = one.getKey();
-            if (range == null || range.getType() != type || range.getLastOffset() + 1 != offset) {
-                range = request.addAcknowledgementsBuilder().setOffset(offset).setType(type);
+            if (range == null
+                    || range.getType() != type
+                    || range.getReceipt() != receipt
+                    || range.getLastOffset() + 1 != offset) {
+                range =
+                        request.addAcknowledgementsBuilder()
+                                .setOffset(offset)
+                                .setType(type)
+                                .setReceipt(receipt);
             }
             range.setLastOffset(offset);
         }

@@ -1,37 +1,36 @@
 package io.kq.client.rpc.share;
 
-import io.grpc.MethodDescriptor;
+import io.kq.client.admin.DeadLetter;
+import io.kq.client.admin.RedriveStep;
 import io.kq.client.admin.ShareGroupDescription;
 import io.kq.client.admin.ShareGroups;
 import io.kq.client.rpc.UnaryCalls;
 import io.kq.client.rpc.group.GroupMapping;
 import io.kq.protocol.TopicPartition;
+import io.kq.protocol.rpc.RecordMessages;
 import io.kq.protocol.rpc.RejectionCodec;
-import io.kq.protocol.rpc.share.BlockingCalls;
-import io.kq.protocol.rpc.share.DeadLetterTopic;
-import io.kq.protocol.share.DeadLetterQueue;
-import io.kq.runtime.EventLoop;
 import io.kq.v1.AlterShareOffsetsRequest;
 import io.kq.v1.DeleteShareOffsetsRequest;
 import io.kq.v1.GetShareGroupRequest;
 import io.kq.v1.GetShareGroupResponse;
+import io.kq.v1.ListDeadLettersRequest;
+import io.kq.v1.ListDeadLettersResponse;
+import io.kq.v1.RedriveDeadLettersRequest;
+import io.kq.v1.RedriveDeadLettersResponse;
 import io.kq.v1.ShareGroupServiceGrpc;
 import io.kq.v1.SharePartition;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /** The admin calls about share groups in the client's own values. */
 public final class ShareGroupCalls implements ShareGroups {
 
     private final UnaryCalls calls;
-    private final EventLoop loop;
 
-    public ShareGroupCalls(UnaryCalls calls, EventLoop loop) {
+    public ShareGroupCalls(UnaryCalls calls) {
         this.calls = calls;
-        this.loop = loop;
     }
 
     @Override
@@ -93,23 +92,77 @@ public final class ShareGroupCalls implements ShareGroups {
     }
 
     @Override
-    public DeadLetterQueue deadLetters(String group) {
-        return DeadLetterTopic.of(new Blocking(), group);
+    public CompletableFuture<DeadLetter.Page> listDeadLetters(
+            String group, boolean includeRedriven, int countMax, String pageToken) {
+        return calls.callNewer(
+                        ShareGroupServiceGrpc.getListDeadLettersMethod(),
+                        ListDeadLettersRequest.newBuilder()
+                                .setGroup(group)
+                                .setIncludeRedriven(includeRedriven)
+                                .setPageSize(requirePositive(countMax))
+                                .setPageToken(pageToken)
+                                .build())
+                .thenApply(ShareGroupCalls::page);
     }
 
-    private final class Blocking implements BlockingCalls {
-        @Override
-        public <Q, A> A ask(MethodDescriptor<Q, A> method, Q request) {
-            if (loop.isCurrent()) {
-                throw new IllegalStateException(
-                        "This blocking call would deadlock the client's own thread: call it from"
-                                + " another thread.");
-            }
-            try {
-                return calls.call(method, request).join();
-            } catch (CompletionException failure) {
-                throw RejectionCodec.fromThrowable(failure);
-            }
+    private static int requirePositive(int countMax) {
+        if (countMax < 1) {
+            throw new IllegalArgumentException(
+                    "countMax is " + countMax + "; it must be at least 1.");
         }
+        return countMax;
+    }
+
+    private static DeadLetter.Page page(ListDeadLettersResponse proto) {
+        return new DeadLetter.Page(
+                proto.getDeadLetterTopic(),
+                proto.getDeadLettersList().stream().map(ShareGroupCalls::letter).toList(),
+                proto.getNextPageToken(),
+                proto.getEndOffsetsMap());
+    }
+
+    private static DeadLetter letter(io.kq.v1.DeadLetter proto) {
+        return new DeadLetter(
+                proto.getPartition(),
+                proto.getOffset(),
+                proto.getTimestampMs(),
+                new DeadLetter.Source(
+                        new TopicPartition(proto.getSourceTopic(), proto.getSourcePartition()),
+                        proto.getSourceOffset()),
+                proto.getDeliveryCount(),
+                proto.getCause(),
+                proto.getRedriven(),
+                proto.hasOriginal()
+                        ? Optional.of(RecordMessages.fromProto(proto.getOriginal()))
+                        : Optional.empty(),
+                proto.hasError()
+                        ? Optional.of(RejectionCodec.fromProto(proto.getError()))
+                        : Optional.empty());
+    }
+
+    @Override
+    public CompletableFuture<RedriveStep> redrive(
+            String group, Map<Integer, Long> ends, int countMax, boolean skipFailed) {
+        return calls.callNewer(
+                        ShareGroupServiceGrpc.getRedriveDeadLettersMethod(),
+                        RedriveDeadLettersRequest.newBuilder()
+                                .setGroup(group)
+                                .putAllEndOffsets(ends)
+                                .setMaxRecords(requirePositive(countMax))
+                                .setSkipFailed(skipFailed)
+                                .build())
+                .thenApply(ShareGroupCalls::step);
+    }
+
+    private static RedriveStep step(RedriveDeadLettersResponse proto) {
+        return new RedriveStep(
+                proto.getDeadLetterTopic(),
+                proto.getSentCount(),
+                proto.getSkippedList().stream().map(RejectionCodec::fromProto).toList(),
+                proto.getMore(),
+                proto.getEndOffsetsMap(),
+                proto.hasError()
+                        ? Optional.of(RejectionCodec.fromProto(proto.getError()))
+                        : Optional.empty());
     }
 }

@@ -4,8 +4,18 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.util.List;
 
-/** One outcome for the offsets from {@code firstOffset} to {@code lastOffset}, inclusive. */
-public record Acknowledgement(long firstOffset, long lastOffset, AcknowledgeType type) {
+/**
+ * One outcome for the offsets from {@code firstOffset} to {@code lastOffset}, inclusive.
+ *
+ * @param receipt the {@link Receipt} of their delivery
+ */
+public record Acknowledgement(
+        long firstOffset, long lastOffset, AcknowledgeType type, long receipt) {
+
+    /** For whichever delivery the member holds. */
+    public Acknowledgement(long firstOffset, long lastOffset, AcknowledgeType type) {
+        this(firstOffset, lastOffset, type, Receipt.NONE);
+    }
 
     /**
      * Checks that the ranges ascend and do not overlap.

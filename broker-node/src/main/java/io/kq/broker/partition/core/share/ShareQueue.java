@@ -21,6 +21,12 @@ public final class ShareQueue {
     /** Not exceeded even to finish a batch. It bounds the size of a snapshot. */
     public static final int UNFINISHED_MAX = 30_000;
 
+    /** Dead letters and short backoffs reach the limit for a moment, and that is no stall. */
+    private static final long STALL_MILLIS = 5_000;
+
+    /** While members hold records, they may only be busy. */
+    private static final long HELD_STALL_MILLIS = 60_000;
+
     private final RandomSource random;
 
     /** Invariant: all are below {@link #endOffset}. */
@@ -28,6 +34,9 @@ public final class ShareQueue {
 
     /** The first offset that was never delivered. Invariant: never falls. */
     private long endOffset;
+
+    /** When {@link #endOffset} last rose by a fetch; 0: not under this owner. */
+    private long advancedMillis;
 
     private ShareTotals totals;
 
@@ -95,6 +104,12 @@ public final class ShareQueue {
         return ranges.unfinished() < rules.unfinishedMax() && hardRoom(room) > 0 ? endOffset : -1;
     }
 
+    /** Whether a limit keeps it from delivering, and has let no new record pass for a while. */
+    public boolean isStalled(ShareRules rules, long room, long nowMillis) {
+        long grace = ranges.acquired() == 0 ? STALL_MILLIS : HELD_STALL_MILLIS;
+        return nextFetchOffset(rules, room) < 0 && nowMillis - advancedMillis >= grace;
+    }
+
     private long hardRoom(long room) {
         return Math.max(0, Math.min(room, UNFINISHED_MAX - ranges.unfinished()));
     }
@@ -126,6 +141,9 @@ public final class ShareQueue {
             // Offsets without a record were finished, so the start offset may have moved.
             revision++;
         }
+        if (reached > endOffset) {
+            advancedMillis = nowMillis;
+        }
         ranges = next;
         endOffset = reached;
         totals = totals.plus(0, pass.redelivered(), 0, 0, 0);
@@ -150,7 +168,10 @@ public final class ShareQueue {
             rewrite.keepBefore(one.firstOffset());
             for (long at = one.firstOffset(); at <= one.lastOffset(); ) {
                 Range part = rewrite.take(one.lastOffset() + 1);
-                if (part == null || part.start() != at || !part.isHeldBy(memberId)) {
+                if (part == null
+                        || part.start() != at
+                        || !part.isHeldBy(memberId)
+                        || !Receipt.admitsDelivery(one.receipt(), part.deliveryCount())) {
                     throw notHeld(at);
                 }
                 Range next = change.acknowledged(part, one.type());

@@ -114,6 +114,41 @@ class ShareQueueTest {
     }
 
     @Test
+    void recordsInBackoffStallOnlyAtTheLimit() {
+        rules = rules(5, 100, false, new Backoff(HOUR, HOUR, false));
+        append(99, 1, 1, 1);
+        fetch("a", 99);
+        acknowledge("a", 0, 98, RELEASE);
+        now += 10_000;
+        assertThat(queue.isStalled(rules, room, now)).isFalse();
+        assertThat(fetch("a", 1)).containsExactly(range(99, 99, 1));
+        assertThat(queue.isStalled(rules, room, now + 10_000)).as("the member is busy").isFalse();
+        assertThat(queue.isStalled(rules, room, now + 60_000)).isTrue();
+        acknowledge("a", 99, 99, RELEASE);
+        assertThat(fetch("a", 1)).isEmpty();
+        assertThat(queue.isStalled(rules, room, now)).isFalse();
+        assertThat(queue.isStalled(rules, room, now + 5_000)).isTrue();
+        now += 2 * HOUR;
+        queue.advance(rules, now);
+        assertThat(queue.isStalled(rules, room, now)).as("it lacks only members").isFalse();
+    }
+
+    @Test
+    void theReceiptOfAnEarlierDeliverySettlesNothing() {
+        append(1);
+        fetch("a", 1);
+        now += LOCK;
+        assertThat(fetch("a", 1)).containsExactly(range(0, 0, 2));
+        assertRejected(
+                ErrorCode.INVALID_RECORD_STATE,
+                "a",
+                new Acknowledgement(0, 0, RELEASE, Receipt.of(7, 1)));
+        queue.acknowledge(
+                "a", List.of(new Acknowledgement(0, 0, ACCEPT, Receipt.of(7, 2))), rules, now);
+        assertThat(queue.unfinished()).isZero();
+    }
+
+    @Test
     void theHeapAndTheSnapshotLimitCutABatch() {
         append(100_000);
         room = 32;

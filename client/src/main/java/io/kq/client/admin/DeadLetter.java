@@ -1,8 +1,10 @@
-package io.kq.protocol.share;
+package io.kq.client.admin;
 
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.record.BatchRecord;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -29,4 +31,14 @@ public record DeadLetter(
 
     /** Where the record was. */
     public record Source(TopicPartition partition, long offset) {}
+
+    /**
+     * Some dead letters, by partition and offset. A page can be empty without being the last.
+     *
+     * @param topic the dead-letter topic
+     * @param nextToken empty: this is the last page
+     * @param ends the end offset of each partition of that topic
+     */
+    public record Page(
+            String topic, List<DeadLetter> letters, String nextToken, Map<Integer, Long> ends) {}
 }

@@ -11,21 +11,22 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class DeadLetterFailureTest {
+class QueueProblemTest {
 
     private static ShareReport share(String group, long archiving, Optional<String> problem) {
         ShareBacklog backlog = new ShareBacklog(0, 9, 0, 9, 0, 0, archiving, ShareTotals.ZERO);
         return new ShareReport(
-                group, new TopicPartition("jobs", 0), backlog, ShareTotals.ZERO, problem);
+                group,
+                new TopicPartition("jobs", 0),
+                backlog,
+                ShareTotals.ZERO,
+                problem,
+                Optional.empty());
     }
 
     private static NodeReport report(int nodeId, ShareReport... shares) {
         return new NodeReport(
-                nodeId,
-                List.of(),
-                Optional.empty(),
-                Map.of(),
-                DeadLetterFailure.of(List.of(shares)));
+                nodeId, List.of(), Optional.empty(), Map.of(), QueueProblem.of(List.of(shares)));
     }
 
     @Test
@@ -38,7 +39,7 @@ class DeadLetterFailureTest {
                                 1,
                                 share("mail", 4, missing),
                                 share("billing", 5, Optional.empty())));
-        assertThat(DeadLetterFailure.findings(reports))
+        assertThat(QueueProblem.findings(reports))
                 .extracting(Finding::problem)
                 .containsExactly(
                         "The dead letters of share group 'mail' cannot be written (7 waiting): No"

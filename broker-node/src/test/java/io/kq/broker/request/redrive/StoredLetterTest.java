@@ -1,4 +1,4 @@
-package io.kq.protocol.rpc.share;
+package io.kq.broker.request.redrive;
 
 import static io.kq.protocol.DeadLetterHeaders.COPY;
 import static io.kq.protocol.DeadLetterHeaders.GROUP;
@@ -6,33 +6,33 @@ import static io.kq.protocol.DeadLetterHeaders.OFFSET;
 import static io.kq.protocol.DeadLetterHeaders.PARTITION;
 import static io.kq.protocol.DeadLetterHeaders.TOPIC;
 import static io.kq.protocol.DeadLetterHeaders.TOPIC_ID;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
-import io.kq.v1.Record;
+import io.kq.protocol.record.BatchRecord;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StoredLetterTest {
 
-    private static final Record EMPTY = Record.getDefaultInstance();
+    private static final BatchRecord EMPTY = new BatchRecord(0, 0, null, null, List.of());
 
-    private static Record with(Record record, String... headers) {
-        Record.Builder builder = record.toBuilder();
+    static BatchRecord with(BatchRecord record, String... headers) {
+        List<BatchRecord.Header> all = new ArrayList<>(record.headers());
         for (int i = 0; i < headers.length; i += 2) {
-            builder.addHeadersBuilder()
-                    .setKey(headers[i])
-                    .setValue(ByteString.copyFromUtf8(headers[i + 1]));
+            all.add(new BatchRecord.Header(headers[i], headers[i + 1].getBytes(UTF_8)));
         }
-        return builder.build();
+        return new BatchRecord(record.offset(), 0, record.key(), record.value(), all);
     }
 
-    private static Record letter(Record record, String group, String partition) {
+    private static BatchRecord letter(BatchRecord record, String group, String partition) {
         return with(record, TOPIC, "jobs", PARTITION, partition, OFFSET, "7", GROUP, group);
     }
 
     @Test
     void copyOfARecordWithoutKeyAndValueIsToldFromNoCopy() {
-        Record bare = letter(EMPTY, "workers", "0");
+        BatchRecord bare = letter(EMPTY, "workers", "0");
         assertThat(StoredLetter.parse(bare).orElseThrow().copy()).isEmpty();
         assertThat(StoredLetter.parse(with(bare, COPY, "true")).orElseThrow().copy())
                 .contains(EMPTY);
@@ -40,12 +40,12 @@ class StoredLetterTest {
 
     @Test
     void deadLetterOfADeadLetterKeepsTheHeadersOfTheFirst() {
-        Record first = with(letter(with(EMPTY, "trace", "1"), "workers", "0"), COPY, "true");
+        BatchRecord first = with(letter(with(EMPTY, "trace", "1"), "workers", "0"), COPY, "true");
         StoredLetter second =
                 StoredLetter.parse(with(letter(first, "auditors", "3"), COPY, "true"))
                         .orElseThrow();
-        assertThat(second.group()).isEqualTo("auditors");
-        assertThat(second.source().partition().partition()).isEqualTo(3);
+        assertThat(second.groupId()).isEqualTo("auditors");
+        assertThat(second.source().partition()).isEqualTo(3);
         assertThat(second.copy()).contains(first);
     }
 

@@ -1,0 +1,130 @@
+package io.kq.broker;
+
+import static io.kq.protocol.acl.AclOperation.READ;
+import static io.kq.protocol.acl.AclOperation.WRITE;
+import static io.kq.protocol.acl.ResourceType.GROUP;
+import static io.kq.protocol.acl.ResourceType.TOPIC;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Channel;
+import io.kq.protocol.DeadLetterHeaders;
+import io.kq.protocol.acl.AclBinding;
+import io.kq.runtime.Eventually;
+import io.kq.v1.AlterConfigsRequest;
+import io.kq.v1.AlterShareOffsetsRequest;
+import io.kq.v1.ConfigResourceType;
+import io.kq.v1.ConfigServiceGrpc;
+import io.kq.v1.ListDeadLettersRequest;
+import io.kq.v1.LogServiceGrpc;
+import io.kq.v1.ProduceOnceRequest;
+import io.kq.v1.Record;
+import io.kq.v1.RedriveDeadLettersRequest;
+import io.kq.v1.ShareGroupServiceGrpc;
+import io.kq.v1.ShareGroupServiceGrpc.ShareGroupServiceBlockingStub;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The node reads and writes dead letters with the caller's permissions, not with its own. */
+@Tag("slow")
+class DeadLetterAccessIT {
+
+    private static final RedriveDeadLettersRequest REDRIVE =
+            RedriveDeadLettersRequest.newBuilder().setGroup("workers").build();
+    private static final ListDeadLettersRequest LIST =
+            ListDeadLettersRequest.newBuilder().setGroup("workers").build();
+
+    private static List<AclBinding> rights(String user) {
+        return List.of(
+                GuardedNode.allows(user, READ, GROUP, "workers"),
+                GuardedNode.allows(user, READ, GROUP, "workers.redrive"),
+                GuardedNode.allows(user, READ, TOPIC, "dlq.jobs"),
+                GuardedNode.allows(user, READ, TOPIC, "jobs"),
+                GuardedNode.allows(user, WRITE, TOPIC, "jobs"));
+    }
+
+    @Test
+    void aRedriveNeedsEveryPermissionOfItsParts(@TempDir Path directory) {
+        try (GuardedNode node = new GuardedNode(directory)) {
+            addDeadLetter(node);
+            for (int missing = 0; missing < rights("any").size(); missing++) {
+                String user = "without" + missing;
+                List<AclBinding> others = new ArrayList<>(rights(user));
+                others.remove(missing);
+                node.add(others);
+                assertThatThrownBy(() -> stub(node, user).redriveDeadLetters(REDRIVE))
+                        .as(user)
+                        .hasMessageMatching("(?s).*(PERMISSION_DENIED|may not).*");
+            }
+            var hidden = stub(node, "without3").listDeadLetters(LIST).getDeadLetters(0);
+            assertThat(hidden.hasOriginal()).isFalse();
+            assertThat(hidden.getError().getReason()).isEqualTo("PERMISSION_DENIED");
+
+            node.add(rights("operator"));
+            var operator = stub(node, "operator");
+            assertThat(operator.listDeadLetters(LIST).getDeadLetters(0).getOriginal().getValue())
+                    .isEqualTo(ByteString.copyFromUtf8("job"));
+            assertThat(operator.redriveDeadLetters(REDRIVE).getSentCount()).isOne();
+            assertThat(operator.redriveDeadLetters(REDRIVE).getSentCount()).isZero();
+        }
+    }
+
+    private static ShareGroupServiceBlockingStub stub(GuardedNode node, String user) {
+        return ShareGroupServiceGrpc.newBlockingStub(node.as(user));
+    }
+
+    private static void addDeadLetter(GuardedNode node) {
+        Channel root = node.as(GuardedNode.ROOT);
+        node.createTopic("jobs");
+        node.createTopic("dlq.jobs");
+        produce(root, "jobs", Record.newBuilder().setValue(ByteString.copyFromUtf8("job")));
+        Record.Builder letter = Record.newBuilder();
+        Map.of(
+                        DeadLetterHeaders.GROUP, "workers",
+                        DeadLetterHeaders.TOPIC, "jobs",
+                        DeadLetterHeaders.PARTITION, "0",
+                        DeadLetterHeaders.OFFSET, "0")
+                .forEach(
+                        (key, value) ->
+                                letter.addHeadersBuilder()
+                                        .setKey(key)
+                                        .setValue(ByteString.copyFromUtf8(value)));
+        produce(root, "dlq.jobs", letter);
+        AlterConfigsRequest.Builder configs = AlterConfigsRequest.newBuilder();
+        configs.getResourceBuilder()
+                .setType(ConfigResourceType.CONFIG_RESOURCE_TYPE_GROUP)
+                .setName("workers");
+        configs.addChangesBuilder()
+                .setName("errors.deadletterqueue.topic.name")
+                .setValue("dlq.jobs");
+        var unused = ConfigServiceGrpc.newBlockingStub(root).alterConfigs(configs.build());
+        AlterShareOffsetsRequest.Builder creation =
+                AlterShareOffsetsRequest.newBuilder().setGroup("workers");
+        creation.addOffsetsBuilder().setTopic("jobs");
+        var stub = stub(node, GuardedNode.ROOT);
+        Eventually.eventually(
+                "the group and its dead letter",
+                () -> {
+                    var unusedResponse = stub.alterShareOffsets(creation.build());
+                    return stub.listDeadLetters(LIST).getDeadLettersCount() == 1;
+                });
+    }
+
+    private static void produce(Channel root, String topic, Record.Builder record) {
+        ProduceOnceRequest.Builder request = ProduceOnceRequest.newBuilder();
+        request.addBatchesBuilder().setTopic(topic).getPlainBuilder().addRecords(record);
+        Eventually.eventually(
+                "a record in " + topic,
+                () ->
+                        !LogServiceGrpc.newBlockingStub(root)
+                                .produceOnce(request.build())
+                                .getResults(0)
+                                .hasError());
+    }
+}
