@@ -160,10 +160,16 @@ final class SampleMetadata {
                                             .collect(
                                                     Collectors.toMap(
                                                             i -> new TopicIdPartition(ORDERS, i),
-                                                            i -> new ShareStart(4, 10 + i))),
+                                                            SampleMetadata::shareStart)),
                                     Set.of())));
 
     private SampleMetadata() {}
+
+    /** A backup has no leader epoch for a start: the restore derives this one from the topic. */
+    private static ShareStart shareStart(int partition) {
+        int leaderEpoch = orders().partitions().get(partition).leaderEpoch();
+        return new ShareStart(4, 10 + partition, leaderEpoch + RestoredCluster.EPOCHS_LEFT_OUT - 1);
+    }
 
     private static TopicImage orders() {
         return IMAGE.topic(ORDERS).orElseThrow();
