@@ -13,7 +13,6 @@ import io.kq.broker.share.codec.StoredState;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.broker.share.state.StateCommand;
 import io.kq.log.PartitionLog.EpochEnd;
-import io.kq.log.remote.read.RemoteMissException;
 import io.kq.metadata.group.ShareStart;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -66,11 +65,13 @@ final class ShareLoader {
 
     private void attempt() {
         long sentNanos = environment.clock().nanoTime();
+        DownloadWait download = new DownloadWait(environment, disk, deadlineNanos);
         var unused =
                 environment
                         .states()
                         .apply(StateCommand.claim(key, start.stateEpoch(), leader.leaderEpoch()))
-                        .thenComposeAsync(stored -> fitWhenDownloaded(stored, sentNanos), disk)
+                        .thenComposeAsync(
+                                stored -> download.run(() -> fit(stored, sentNanos)), disk)
                         .whenComplete(
                                 (claim, failure) -> {
                                     if (failure == null) {
@@ -97,25 +98,6 @@ final class ShareLoader {
         } else {
             result.completeExceptionally(error);
         }
-    }
-
-    /** A lookup by time or by leader epoch may need the log's remote part. */
-    private CompletableFuture<SharePartition.Claim> fitWhenDownloaded(
-            StoredState stored, long sentNanos) {
-        try {
-            return fit(stored, sentNanos);
-        } catch (RemoteMissException miss) {
-            if (environment.clock().nanoTime() - deadlineNanos >= 0) {
-                throw downloading();
-            }
-            return miss.ready()
-                    .thenComposeAsync(ready -> fitWhenDownloaded(stored, sentNanos), disk);
-        }
-    }
-
-    static RejectedException downloading() {
-        return new RejectedException(
-                ErrorCode.NOT_READY, "The log is being downloaded from remote storage.");
     }
 
     /** A snapshot that differs from the stored one is stored before any record is delivered. */

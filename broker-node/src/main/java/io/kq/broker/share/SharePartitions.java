@@ -13,7 +13,6 @@ import io.kq.broker.share.codec.SnapshotCodec;
 import io.kq.broker.share.codec.StoredState;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.broker.share.state.StateCommand;
-import io.kq.log.remote.read.RemoteMissException;
 import io.kq.metadata.group.ShareStart;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -42,6 +41,9 @@ public final class SharePartitions {
     private static final int PARTITION_BYTES = 4096;
 
     private static final Duration IDLE_MAX = Duration.ofMinutes(5);
+
+    /** For a download. It is shorter than the timeout of the node that asks. */
+    private static final Duration DESCRIBE_WAIT_MAX = Duration.ofSeconds(4);
 
     /**
      * What the share partitions need from their node.
@@ -189,11 +191,15 @@ public final class SharePartitions {
         if (share != null) {
             return completedFuture(share.backlog());
         }
+        long deadlineNanos = host.environment().clock().nanoTime() + DESCRIBE_WAIT_MAX.toNanos();
+        DownloadWait download = new DownloadWait(host.environment(), host.disk(), deadlineNanos);
+        Function<StoredState, ShareBacklog> figures =
+                stored -> describeStored(key, leader, start, stored, end);
         return host.environment()
                 .states()
                 .apply(StateCommand.read(key))
-                .thenApplyAsync(
-                        stored -> describeStored(key, leader, start, stored, end),
+                .thenComposeAsync(
+                        stored -> download.run(() -> completedFuture(figures.apply(stored))),
                         start.leaderEpoch() == ShareStart.ANY_EPOCH ? Runnable::run : host.disk());
     }
 
@@ -209,7 +215,9 @@ public final class SharePartitions {
                         started
                                 ? SnapshotCodec.snapshot(stored.snapshot())
                                 : ShareSnapshot.startingAt(
-                                        Math.max(logStart, givenOffset(leader, start)),
+                                        Math.max(
+                                                logStart,
+                                                ShareLoader.givenOffset(leader.reads(), start)),
                                         leader.leaderEpoch()),
                         host.environment().random());
         queue.advance(
@@ -220,14 +228,6 @@ public final class SharePartitions {
             var unused = open(key, leader, start, -1);
         }
         return ShareBacklog.of(queue.status(), end, leader.leaderEpoch());
-    }
-
-    private static long givenOffset(PartitionLeader leader, ShareStart start) {
-        try {
-            return ShareLoader.givenOffset(leader.reads(), start);
-        } catch (RemoteMissException miss) {
-            throw ShareLoader.downloading();
-        }
     }
 
     /** Why the share partition delivers no new records, if it is loaded and at its limit. */
