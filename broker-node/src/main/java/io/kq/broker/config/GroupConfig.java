@@ -1,6 +1,5 @@
 package io.kq.broker.config;
 
-import io.kq.broker.config.ShareGroupConfig.OffsetReset;
 import io.kq.broker.config.ShareGroupKeys.Bounded;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.ErrorCode;

@@ -2,7 +2,7 @@ package io.kq.broker.share;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.kq.broker.config.ShareGroupConfig;
+import io.kq.broker.config.OffsetReset;
 import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.LeaderLog;
 import io.kq.broker.partition.PartitionLeader;
@@ -147,7 +147,7 @@ final class ShareLoader {
     }
 
     private long byConfig(LeaderLog log, long end) {
-        ShareGroupConfig.OffsetReset reset = group.config().offsetReset();
+        OffsetReset reset = group.config().offsetReset();
         long latest = firstSeenEnd < 0 ? end : firstSeenEnd;
         return switch (reset.kind()) {
             case EARLIEST -> 0;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.broker.config.ShareGroupConfig.Backoff;
 import io.kq.broker.config.ShareGroupConfig.DeadLetters;
-import io.kq.broker.config.ShareGroupConfig.OffsetReset;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
