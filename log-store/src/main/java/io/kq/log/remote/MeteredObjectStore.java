@@ -31,8 +31,11 @@ public final class MeteredObjectStore implements ObjectStore {
 
     private record Failure(long sinceNanos, long lastNanos, String cause) {}
 
-    /** A failure says nothing about the present once nobody has retried for so long. */
-    private static final Duration FORGOTTEN_AFTER = Duration.ofMinutes(15);
+    /**
+     * Work that still needs the store retries within half this time. If none does, as after its
+     * partition has moved, no success would ever end the outage.
+     */
+    private static final Duration FORGOTTEN_AFTER = Duration.ofMinutes(1);
 
     private static final class Meter {
         final LongAdder count = new LongAdder();
@@ -45,10 +48,12 @@ public final class MeteredObjectStore implements ObjectStore {
 
     /** A request in progress. Compared by identity. */
     private static final class Pending {
+        final Meter meter;
         final long startNanos;
         final long deadlineNanos;
 
-        Pending(long startNanos, Duration timeout) {
+        Pending(Meter meter, long startNanos, Duration timeout) {
+            this.meter = meter;
             this.startNanos = startNanos;
             this.deadlineNanos = startNanos + timeout.toNanos();
         }
@@ -123,7 +128,8 @@ public final class MeteredObjectStore implements ObjectStore {
     private <T> T metered(Request request, long sizeBytes, Call<T> call)
             throws ObjectStoreException {
         Meter meter = meter(request);
-        Pending started = new Pending(clock.nanoTime(), BucketAccess.timeoutOf(timeout, sizeBytes));
+        Pending started =
+                new Pending(meter, clock.nanoTime(), BucketAccess.timeoutOf(timeout, sizeBytes));
         pending.add(started);
         try {
             T result = call.run();
@@ -168,9 +174,16 @@ public final class MeteredObjectStore implements ObjectStore {
         }
     }
 
-    private static @Nullable Failure current(Meter meter, long nowNanos) {
+    /** A retry in progress keeps a failure current, however long it takes. */
+    private @Nullable Failure current(Meter meter, long nowNanos) {
         Failure failure = meter.failure;
-        return failure == null || nowNanos - failure.lastNanos() > FORGOTTEN_AFTER.toNanos()
+        long idleUntilNanos =
+                pending.stream()
+                        .filter(request -> request.meter == meter)
+                        .mapToLong(request -> request.startNanos)
+                        .min()
+                        .orElse(nowNanos);
+        return failure == null || idleUntilNanos - failure.lastNanos() > FORGOTTEN_AFTER.toNanos()
                 ? null
                 : failure;
     }

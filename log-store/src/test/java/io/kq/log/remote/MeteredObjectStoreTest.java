@@ -46,6 +46,30 @@ class MeteredObjectStoreTest implements ObjectStoreContract {
     }
 
     @Test
+    void aFailureThatNothingRetriesEndsAfterAMinute() {
+        memory.faults((request, key) -> Fault.FAIL);
+        assertFails(Kind.UNAVAILABLE, () -> store.get("a"));
+
+        clock.advance(Duration.ofSeconds(60));
+        assertThat(store.outage()).isPresent();
+        clock.advance(Duration.ofSeconds(1));
+        assertThat(store.outage()).isEmpty();
+    }
+
+    @Test
+    void aSlowRetryContinuesTheOutage() {
+        memory.faults(
+                (request, key) -> {
+                    clock.advance(Duration.ofMinutes(2));
+                    return Fault.FAIL;
+                });
+        assertFails(Kind.UNAVAILABLE, () -> store.get("a"));
+        assertFails(Kind.UNAVAILABLE, () -> store.get("a"));
+
+        assertThat(store.outage().map(Outage::duration)).contains(Duration.ofMinutes(4));
+    }
+
+    @Test
     void aMissingObjectIsNoOutage() {
         assertFails(Kind.NOT_FOUND, () -> store.get("a"));
 
