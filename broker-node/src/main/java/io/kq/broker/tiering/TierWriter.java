@@ -183,9 +183,10 @@ final class TierWriter {
         if (ownership.check(now)) {
             StoredTier stored = stored(pointer);
             stored.requireNotAhead(pointer);
-            listed =
-                    TierPointer.initial(
-                            pointer.generation(), stored.manifest(pointer).startOffset());
+            // An empty tier's manifest is replaced unread: it may be the lost one whose records
+            // an operator has given up.
+            long start = pointer.isEmpty() ? 0 : stored.manifest(pointer).startOffset();
+            listed = TierPointer.initial(pointer.generation(), start);
             sweep = new TierSweep(services);
         }
     }

@@ -368,6 +368,19 @@ final class TierWorld {
         return image.tiers().pointer(PARTITION).orElseThrow().endOffset();
     }
 
+    /** Loses the current manifest, elects a leader, and deletes all uploaded records. */
+    void giveUpALostManifest() throws ObjectStoreException {
+        TierPointer pointer = image.tiers().pointer(PARTITION).orElseThrow();
+        String key = new TierKeys(PARTITION, pointer.generation()).manifest(pointer.manifest());
+        elect(leader().log);
+        decide(
+                new TierCommit.AdvanceStart(
+                        PARTITION, leader().log.leaderEpoch(), pointer.endOffset()));
+        // Last, because every change of the image checks the objects.
+        store.delete(key);
+        settle();
+    }
+
     private Set<String> objects() {
         return store.keys().tailSet(TierKeys.TOPICS);
     }

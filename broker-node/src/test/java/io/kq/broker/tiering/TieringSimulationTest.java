@@ -57,6 +57,17 @@ class TieringSimulationTest {
         assertThat(world.appendWith("remote.log.copy.disable", "false", 0)).isEqualTo(13);
     }
 
+    @Test
+    void uploadsResumeOnceTheRecordsOfALostManifestAreDeleted() throws Exception {
+        TierWorld world = new TierWorld(0, Bug.NONE);
+        world.appendWith("remote.log.copy.disable", "false", 3);
+
+        world.giveUpALostManifest();
+
+        assertThat(world.appendWith("remote.log.copy.disable", "false", 2)).isEqualTo(5);
+        world.finish();
+    }
+
     @ParameterizedTest
     @EnumSource(value = Bug.class, mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void findsAPlantedBug(Bug bug) {
