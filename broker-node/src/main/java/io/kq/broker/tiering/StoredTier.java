@@ -1,10 +1,12 @@
 package io.kq.broker.tiering;
 
 import io.kq.log.io.LogBytes;
+import io.kq.log.producer.ProducerSnapshot;
 import io.kq.log.remote.ObjectContent;
 import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.StoredObject;
+import io.kq.log.remote.format.DamagedObjectException;
 import io.kq.log.remote.format.FooterCodec;
 import io.kq.log.remote.format.Manifest;
 import io.kq.log.remote.format.ManifestCodec;
@@ -20,9 +22,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The manifests and objects of one partition in the store, for one step. Blocking. */
 final class StoredTier implements Pages<ObjectStoreException> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StoredTier.class);
 
     private final ObjectStore store;
     private final TierKeys keys;
@@ -57,6 +63,32 @@ final class StoredTier implements Pages<ObjectStoreException> {
     ObjectFooter footer(TierEntry object) throws ObjectStoreException {
         return FooterCodec.decode(
                 store.get(keys.of(object), object.sizeBytes(), object.footerBytes()), object);
+    }
+
+    /** Of a tier that is not empty. */
+    TierEntry lastObject(TierPointer pointer) throws ObjectStoreException {
+        return manifest(pointer).objectAt(pointer.endOffset() - 1, this).orElseThrow();
+    }
+
+    /**
+     * The producers at the end of a tier that is not empty. They are unknown if its last object is
+     * lost: a partition that waited for it would have no leader, and only a leader can delete the
+     * lost records.
+     */
+    ProducerSnapshot producersAtEnd(TierPointer pointer) throws ObjectStoreException {
+        try {
+            return footer(lastObject(pointer)).producers();
+        } catch (ObjectStoreException | DamagedObjectException e) {
+            if (e instanceof ObjectStoreException failure && failure.kind().isOutage()) {
+                throw failure;
+            }
+            LOG.error(
+                    "The producers at the end of the remote tier are lost, a retried batch may be"
+                            + " written twice partition={} reason={}",
+                    keys.partition(),
+                    e.getMessage());
+            return ProducerSnapshot.unknownAt(pointer.endOffset());
+        }
     }
 
     /**

@@ -7,7 +7,6 @@ import io.kq.log.producer.ProducerSnapshot;
 import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.format.DamagedObjectException;
-import io.kq.log.remote.format.ObjectFooter;
 import io.kq.log.remote.format.TierEntry;
 import io.kq.log.remote.format.TierKeys;
 import io.kq.log.remote.format.UploadedOutcome;
@@ -38,10 +37,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -272,38 +269,38 @@ public final class Tiering implements TierLinks, AutoCloseable {
         if (tier.isEmpty()) {
             return CompletableFuture.completedFuture(ProducerSnapshot.unknownAt(tier.endOffset()));
         }
-        return readLast(partition, tier, (object, footer) -> footer.producers());
+        return read(partition, tier, stored -> stored.producersAtEnd(tier));
     }
 
     /** {@link UploadedOutcome#of} the last object of a tier that is not empty. */
     public CompletableFuture<Optional<UploadedOutcome>> outcomeOf(
             TopicIdPartition partition, TierPointer tier, long producerId, long firstOffset) {
-        return readLast(
+        return read(
                 partition,
                 tier,
-                (object, footer) -> UploadedOutcome.of(object, footer, producerId, firstOffset));
+                stored -> {
+                    TierEntry last = stored.lastObject(tier);
+                    return UploadedOutcome.of(last, stored.footer(last), producerId, firstOffset);
+                });
     }
 
-    private <T> CompletableFuture<T> readLast(
-            TopicIdPartition partition,
-            TierPointer tier,
-            BiFunction<TierEntry, ObjectFooter, T> result) {
-        Supplier<T> read =
+    private interface Read<T> {
+        T from(StoredTier stored) throws ObjectStoreException;
+    }
+
+    private <T> CompletableFuture<T> read(
+            TopicIdPartition partition, TierPointer tier, Read<T> read) {
+        TierKeys keys = new TierKeys(partition, tier.generation());
+        return CompletableFuture.supplyAsync(
                 () -> {
-                    TierKeys keys = new TierKeys(partition, tier.generation());
-                    StoredTier stored = new StoredTier(services.store(), keys);
                     try {
-                        TierEntry last =
-                                stored.manifest(tier)
-                                        .objectAt(tier.endOffset() - 1, stored)
-                                        .orElseThrow();
-                        return result.apply(last, stored.footer(last));
+                        return read.from(new StoredTier(services.store(), keys));
                     } catch (ObjectStoreException | DamagedObjectException e) {
                         throw new RejectedException(
                                 ErrorCode.STORAGE_FAULT, String.valueOf(e.getMessage()));
                     }
-                };
-        return CompletableFuture.supplyAsync(read, workers);
+                },
+                workers);
     }
 
     @Override
