@@ -8,6 +8,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.backup.ClusterBackup;
 import io.kq.runtime.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
@@ -35,6 +36,9 @@ public final class BackupUploader {
 
     /** The image of the last backup; null: none in this term, or an attempt has failed since. */
     private @Nullable MetadataImage uploaded;
+
+    /** Of the newest backup; null: not read in this term. Another node may have written it. */
+    private @Nullable List<ClusterBackup.Group> groups;
 
     private OptionalLong checkedAtNanos = OptionalLong.empty();
     private boolean failing;
@@ -88,6 +92,7 @@ public final class BackupUploader {
                                                 >= FeatureLevel.METADATA_0_3);
         if (image.isEmpty()) {
             uploaded = null;
+            groups = null;
             takenAtNanos = OptionalLong.empty();
             return;
         }
@@ -140,13 +145,18 @@ public final class BackupUploader {
         if (!ownership.check()) {
             return false;
         }
-        ClusterBackup backup = source.complete(MetadataBackup.of(image, clock.epochMillis()));
+        ClusterBackup metadata = MetadataBackup.of(image, clock.epochMillis());
+        if (groups == null) {
+            groups = backups.newestGroupsOf(metadata.clusterId());
+        }
+        ClusterBackup backup = source.complete(metadata, groups);
         // Reading the groups can take longer than a check is valid, or than a term lasts.
         if (controlled.get().isEmpty() || !ownership.check()) {
             return false;
         }
         backups.add(backup);
         uploaded = image;
+        groups = backup.groups();
         takenAtNanos = OptionalLong.of(nowNanos);
         return true;
     }

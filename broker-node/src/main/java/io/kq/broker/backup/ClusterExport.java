@@ -49,9 +49,6 @@ public final class ClusterExport implements BackupSource {
 
     private LogPosition schemasEnd = LogPosition.START;
 
-    /** The share groups of the last backup, by id. */
-    private Map<String, Map<TopicIdPartition, ClusterBackup.ShareOffset>> lastShares = Map.of();
-
     public ClusterExport(
             Supplier<MetadataImage> image,
             GroupRequests groups,
@@ -64,20 +61,18 @@ public final class ClusterExport implements BackupSource {
     }
 
     @Override
-    public ClusterBackup complete(ClusterBackup metadata) throws InterruptedException {
+    public ClusterBackup complete(ClusterBackup metadata, List<Group> earlier)
+            throws InterruptedException {
         Map<String, UUID> topicIds = new HashMap<>();
         metadata.topics().forEach(topic -> topicIds.put(topic.name(), topic.id()));
-        List<Group> all = groups(topicIds);
-        Map<String, Map<TopicIdPartition, ClusterBackup.ShareOffset>> shares = new HashMap<>();
-        all.forEach(
-                group ->
-                        group.shareOffsets().ifPresent(offsets -> shares.put(group.id(), offsets)));
-        lastShares = shares;
-        return metadata.withGroups(all)
+        Map<String, Group> earlierById = new HashMap<>();
+        earlier.forEach(group -> earlierById.put(group.id(), group));
+        return metadata.withGroups(groups(topicIds, earlierById))
                 .withSchemas(topicIds.containsKey(RegistryRecord.TOPIC) ? schemas() : List.of());
     }
 
-    private List<Group> groups(Map<String, UUID> topicIds) throws InterruptedException {
+    private List<Group> groups(Map<String, UUID> topicIds, Map<String, Group> earlier)
+            throws InterruptedException {
         List<Group> all = new ArrayList<>();
         String after = "";
         while (true) {
@@ -86,7 +81,7 @@ public final class ClusterExport implements BackupSource {
                             after, GROUPS_AT_ONCE, EnumSet.allOf(ConsumerGroup.State.class));
             GroupLists.Page page = await(groups.lists().page(context(), Set.of(), query));
             List<CompletableFuture<Group>> reads =
-                    page.groups().stream().map(group -> read(group, topicIds)).toList();
+                    page.groups().stream().map(group -> read(group, topicIds, earlier)).toList();
             for (CompletableFuture<Group> read : reads) {
                 try {
                     all.add(await(read));
@@ -104,11 +99,14 @@ public final class ClusterExport implements BackupSource {
         }
     }
 
-    private CompletableFuture<Group> read(ListedGroup group, Map<String, UUID> topicIds) {
+    private CompletableFuture<Group> read(
+            ListedGroup group, Map<String, UUID> topicIds, Map<String, Group> earlier) {
         String id = group.id();
         if (group.type().equals(ListedGroup.SHARE)) {
             Map<TopicIdPartition, ClusterBackup.ShareOffset> last =
-                    lastShares.getOrDefault(id, Map.of());
+                    Optional.ofNullable(earlier.get(id))
+                            .flatMap(Group::shareOffsets)
+                            .orElse(Map.of());
             return groups.share()
                     .offsets()
                     .describe(context(), id, Optional.empty())

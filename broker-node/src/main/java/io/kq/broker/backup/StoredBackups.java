@@ -8,9 +8,12 @@ import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.StoredObject;
 import io.kq.protocol.backup.BackupText;
 import io.kq.protocol.backup.ClusterBackup;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -28,6 +31,9 @@ public record StoredBackups(ObjectStore store) {
     private static final int NUMBER_DIGITS = 18;
     private static final Pattern NUMBERED =
             Pattern.compile(PREFIX + "[^/]+/\\d{" + NUMBER_DIGITS + "}-\\d+\\.backup");
+
+    /** A backup and its key. */
+    public record Stored(String key, ClusterBackup backup) {}
 
     /** The key of the backup that a cluster was restored from. */
     public static String originOf(String clusterId) {
@@ -54,6 +60,33 @@ public record StoredBackups(ObjectStore store) {
      */
     public ClusterBackup read(String key) throws ObjectStoreException {
         return BackupText.parse(new String(store.get(key), UTF_8));
+    }
+
+    /** Downloads the first that is intact, and tells {@code skipped} why those before are not. */
+    public Optional<Stored> firstUsable(List<String> keys, Consumer<String> skipped)
+            throws ObjectStoreException {
+        for (String key : keys) {
+            try {
+                return Optional.of(new Stored(key, read(key)));
+            } catch (IllegalArgumentException e) {
+                skipped.accept(key + " cannot be used: " + e.getMessage());
+            } catch (ObjectStoreException e) {
+                if (e.kind() != ObjectStoreException.Kind.NOT_FOUND) {
+                    throw e;
+                }
+                skipped.accept(key + " is missing");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The groups of a cluster's newest intact backup, or else of its origin. */
+    List<ClusterBackup.Group> newestGroupsOf(String clusterId) throws ObjectStoreException {
+        List<String> keys = new ArrayList<>(keysOf(clusterId));
+        keys.add(originOf(clusterId));
+        return firstUsable(keys, reason -> {})
+                .map(stored -> stored.backup().groups())
+                .orElse(List.of());
     }
 
     /** Uploads one. */

@@ -10,6 +10,7 @@ import io.kq.log.remote.StoredObject;
 import io.kq.protocol.backup.ClusterBackup;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -101,17 +102,9 @@ record BucketBackup(String key, ClusterBackup backup, List<String> skipped) {
     private static BucketBackup firstUsable(StoredBackups backups, List<String> keys)
             throws ObjectStoreException {
         List<String> skipped = new ArrayList<>();
-        for (String key : keys) {
-            try {
-                return new BucketBackup(key, backups.read(key), skipped);
-            } catch (IllegalArgumentException e) {
-                skipped.add(key + " cannot be used: " + e.getMessage());
-            } catch (ObjectStoreException e) {
-                if (e.kind() != ObjectStoreException.Kind.NOT_FOUND) {
-                    throw e;
-                }
-                skipped.add(key + " is missing");
-            }
+        Optional<StoredBackups.Stored> found = backups.firstUsable(keys, skipped::add);
+        if (found.isPresent()) {
+            return new BucketBackup(found.get().key(), found.get().backup(), skipped);
         }
         throw StartRefusedException.failed(
                 "BACKUP_UNUSABLE",

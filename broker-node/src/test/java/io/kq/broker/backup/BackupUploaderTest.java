@@ -14,10 +14,12 @@ import io.kq.metadata.record.MetadataRecord.ClusterCreated;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.metadata.record.MetadataRecord.GroupConfigChanged;
 import io.kq.protocol.backup.ClusterBackup;
+import io.kq.protocol.backup.ClusterBackup.Group;
 import io.kq.runtime.ManualClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -35,14 +37,16 @@ class BackupUploaderTest {
     private boolean controls = true;
     private boolean owns = true;
     private boolean newSchemas;
+    private List<Group> earlierGroups = List.of();
 
     private final BackupUploader uploader =
             new BackupUploader(
                     () -> Optional.of(image).filter(any -> controls),
                     new BackupSource() {
                         @Override
-                        public ClusterBackup complete(ClusterBackup metadata) {
+                        public ClusterBackup complete(ClusterBackup metadata, List<Group> earlier) {
                             newSchemas = false;
+                            earlierGroups = earlier;
                             return metadata;
                         }
 
@@ -102,6 +106,22 @@ class BackupUploaderTest {
         assertThat(stepAfter(INTERVAL)).isZero();
         owns = true;
         assertThat(stepAfter(INTERVAL)).isEqualTo(1);
+    }
+
+    /** Partitions are often offline just then, because their leader was the former controller. */
+    @Test
+    void aNewControllerFallsBackOnTheQueuesOfItsPredecessorsBackup() throws Exception {
+        stepAfter(Duration.ZERO);
+        controls = false;
+        stepAfter(INTERVAL);
+        List<Group> queues = List.of(Group.share("workers", Map.of()));
+        backups.add(backups.read(backups.keysOf("a").get(0)).withGroups(queues));
+        store.put("backups/a/000000000000000003-1.backup", ObjectContent.of(new byte[1]));
+
+        controls = true;
+        stepAfter(INTERVAL);
+
+        assertThat(earlierGroups).isEqualTo(queues);
     }
 
     @Test
