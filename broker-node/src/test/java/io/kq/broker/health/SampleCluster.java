@@ -220,7 +220,7 @@ final class SampleCluster {
         return new RaftView(number, group.leader(), 3, members);
     }
 
-    private MetadataImage image() {
+    MetadataImage image() {
         MetadataImage base = brokers.image();
         Map<Integer, BrokerImage> all = new TreeMap<>(base.brokers());
         drained.forEach(
