@@ -1,0 +1,155 @@
+package io.kq.system.faults.tiered;
+
+import static io.kq.runtime.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.broker.backup.StoredBackups;
+import io.kq.client.KqAdmin;
+import io.kq.client.admin.TierDescription;
+import io.kq.log.remote.BucketAccess;
+import io.kq.log.remote.ObjectStore;
+import io.kq.log.remote.ObjectStoreException;
+import io.kq.log.remote.ObjectStores;
+import io.kq.log.remote.StoreUrl;
+import io.kq.log.remote.format.Manifest;
+import io.kq.log.remote.format.ManifestCodec;
+import io.kq.log.remote.format.TierEntry;
+import io.kq.log.remote.format.TierKeys;
+import io.kq.runtime.Clock;
+import io.kq.system.harness.ClusterUnderLoad;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The bucket and the server that {@code with-seaweedfs.sh} has started. */
+final class Bucket implements AutoCloseable {
+
+    /** With a region and static keys, the SDK contacts nothing but the endpoint. */
+    private static final String REGION = "us-east-1";
+
+    private final ObjectStore store =
+            ObjectStores.open(
+                    StoreUrl.parse(url()),
+                    new BucketAccess(
+                            Optional.of(URI.create(server("ENDPOINT"))),
+                            Optional.of(REGION),
+                            true,
+                            Optional.of(
+                                    new BucketAccess.Keys(
+                                            server("ACCESS_KEY"), server("SECRET_KEY"))),
+                            Duration.ofSeconds(20)),
+                    Clock.system());
+
+    private static String server(String name) {
+        String variable = "KQ_TEST_S3_" + name;
+        return Objects.requireNonNull(System.getenv(variable), variable + " is not set");
+    }
+
+    private static String url() {
+        return "s3://" + server("BUCKET") + "/faults";
+    }
+
+    static Map<String, String> nodeSettings() {
+        return Map.of(
+                "remote.storage.url", url(),
+                "remote.storage.endpoint", server("ENDPOINT"),
+                "remote.storage.region", REGION,
+                "remote.storage.access.key", server("ACCESS_KEY"),
+                "remote.storage.secret.key", server("SECRET_KEY"));
+    }
+
+    /** The credentials, which no node may show. */
+    static List<String> keys() {
+        return List.of(server("ACCESS_KEY"), server("SECRET_KEY"));
+    }
+
+    /** Requests hang. Those that time out meanwhile may take effect after {@link #resume}. */
+    void pause() throws IOException {
+        signal("-STOP");
+    }
+
+    void resume() throws IOException {
+        signal("-CONT");
+    }
+
+    private static void signal(String name) throws IOException {
+        Process kill = new ProcessBuilder("kill", name, server("PID")).start();
+        assertThat(kill.onExit().join().exitValue()).as("kill " + name).isZero();
+    }
+
+    void awaitBackupAfter(String clusterId, long millis) {
+        StoredBackups backups = new StoredBackups(store);
+        eventually(
+                "a new backup in the bucket",
+                ClusterUnderLoad.TIMEOUT,
+                () -> backups.read(backups.keysOf(clusterId).get(0)).takenAtMillis() > millis);
+    }
+
+    /**
+     * Waits until the bucket has all records of a topic that is not being written, from offset 0,
+     * and no other object of any topic.
+     */
+    void awaitExactly(KqAdmin admin, String topic) {
+        eventually(
+                "the bucket has every record and no orphan",
+                ClusterUnderLoad.TIMEOUT,
+                () -> hasExactly(admin.describeTiers(topic).join()));
+    }
+
+    /** Throws what a wait that times out is to report. */
+    private boolean hasExactly(List<TierDescription> tiers) throws ObjectStoreException {
+        Map<Integer, Long> ends = new TreeMap<>();
+        for (TierDescription tier : tiers) {
+            require(tier.local().orElseThrow().lagRecords() == 0, "not uploaded: " + tier);
+            ends.put(tier.partition().partition(), tier.remoteEndOffset());
+        }
+        Set<String> keys = new TreeSet<>();
+        store.listAll(TierKeys.TOPICS).forEach(object -> keys.add(object.key()));
+        Set<String> needed = new TreeSet<>();
+        for (String key : keys) {
+            if (key.endsWith(".manifest")) {
+                Manifest manifest = ManifestCodec.decode(store.get(key));
+                int partition = manifest.keys().partition().partition();
+                require(
+                        manifest.startOffset() == 0 && ends.remove(partition, manifest.endOffset()),
+                        "not the manifest of a whole partition: " + key);
+                needed.add(key);
+                addKeys(manifest.keys(), manifest.entries(), needed);
+            }
+        }
+        require(ends.isEmpty(), "no manifest for " + ends);
+        require(keys.containsAll(needed), "objects are missing");
+        keys.removeAll(needed);
+        require(keys.isEmpty(), "orphans: " + keys);
+        System.out.println("the bucket has " + needed.size() + " objects, and no orphan");
+        return true;
+    }
+
+    private static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw new IllegalStateException(problem);
+        }
+    }
+
+    private void addKeys(TierKeys tier, List<TierEntry> entries, Set<String> keys)
+            throws ObjectStoreException {
+        for (TierEntry entry : entries) {
+            keys.add(tier.of(entry));
+            if (entry.isPage()) {
+                addKeys(tier, ManifestCodec.decodePage(store.get(tier.of(entry)), entry), keys);
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}

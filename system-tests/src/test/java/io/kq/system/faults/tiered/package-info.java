@@ -1,0 +1,8 @@
+/**
+ * Tiered storage on node processes against an S3 server: faults, and a restore from the bucket.
+ * Entry type: {@link io.kq.system.faults.tiered.TieredFaultsMain}. One thread.
+ */
+@NullMarked
+package io.kq.system.faults.tiered;
+
+import org.jspecify.annotations.NullMarked;
