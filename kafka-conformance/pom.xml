@@ -48,6 +48,8 @@
           <includes combine.self="override"><include>**/*Test</include><include>**/*IT</include></includes>
           <!-- A concurrent collector would take the processors from the nodes. -->
           <argLine>${test.jvm.options} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms1g</argLine>
+          <!-- ShareConsumerTest takes a third of the time, so it must not start last. -->
+          <runOrder>reversealphabetical</runOrder>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
         </configuration>
       </plugin>

@@ -89,6 +89,8 @@ record ClusterSpec(
             requested.put("transaction.version", "1");
         }
         requested.putAll(config.perServerOverrideProperties().getOrDefault(nodeId, Map.of()));
+        // SaslUsers logs in with a token.
+        requested.computeIfPresent("sasl.enabled.mechanisms", (key, all) -> all + ",OAUTHBEARER");
         List<String> settings = new ArrayList<>();
         requested.forEach(
                 (kafkaName, value) -> {

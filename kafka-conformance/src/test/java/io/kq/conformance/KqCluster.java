@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import kafka.server.ControllerServer;
 import kafka.server.KafkaBroker;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.GroupProtocol;
 import org.apache.kafka.clients.consumer.ShareConsumer;
@@ -164,7 +165,8 @@ final class KqCluster implements ClusterInstance {
     }
 
     private static int partitionCount(Admin admin, String topic) throws Exception {
-        return admin.listTopics().names().get().contains(topic)
+        ListTopicsOptions all = new ListTopicsOptions().listInternal(true);
+        return admin.listTopics(all).names().get().contains(topic)
                 ? admin.describeTopics(List.of(topic))
                         .allTopicNames()
                         .get()

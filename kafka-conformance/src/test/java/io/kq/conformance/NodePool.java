@@ -41,8 +41,8 @@ final class NodePool implements AutoCloseable {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrapServers()))) {
             Set<String> topics =
                     admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
-            if (topics.contains(Topic.SHARE_GROUP_STATE_TOPIC_NAME)) {
-                // The tests of share groups count its records.
+            if (topics.stream().anyMatch(Topic::isInternal)) {
+                // They cannot be deleted, and tests create them or count their records.
                 return false;
             }
             List<String> groups =

@@ -156,7 +156,8 @@ final class Nodes implements AutoCloseable {
         boolean ownListener = broker && spec.controller() == Controller.HIDDEN;
         settings.add(
                 (ownListener ? "named.listeners=TEST://" : "listeners=") + "127.0.0.1:" + port(id));
-        users.ifPresent(present -> settings.addAll(present.nodeSettings()));
+        users.ifPresent(
+                present -> settings.addAll(present.nodeSettings(ownListener ? "TEST" : "CLIENT")));
         settings.addAll(
                 List.of(
                         "node.id=" + id,

@@ -29,8 +29,9 @@ final class SaslUsers {
         keys = issuer.publish(directory.resolve("jwks.json"));
     }
 
-    List<String> nodeSettings() {
+    List<String> nodeSettings(String listener) {
         return List.of(
+                "listener.security.protocol.map=" + listener + ":SASL_PLAINTEXT",
                 "authorization.enabled=true",
                 "super.users=User:" + KAFKA_PLAIN_ADMIN,
                 "auth.password.enabled=true",
