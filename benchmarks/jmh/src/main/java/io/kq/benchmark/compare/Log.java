@@ -4,15 +4,15 @@ import java.time.Duration;
 import java.util.Locale;
 
 /** Progress lines on standard error, each with the time since the run began. */
-final class Log {
+public final class Log {
 
     private final long startNanos = System.nanoTime();
 
-    Duration elapsed() {
+    public Duration elapsed() {
         return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 
-    void say(String text) {
+    public void say(String text) {
         Duration elapsed = elapsed();
         System.err.printf(
                 Locale.ROOT, "%02d:%02d %s%n", elapsed.toMinutes(), elapsed.toSecondsPart(), text);

@@ -19,7 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 /** The clusters of a run, in a temporary directory. They end with this process. */
-final class Testbed {
+public final class Testbed {
 
     private final Path directory;
     private final Path logs;
@@ -37,12 +37,9 @@ final class Testbed {
     /** Starts the nodes, and does not wait until they are ready. */
     static Testbed start(Path root, Path distribution, Options options)
             throws IOException, InterruptedException {
-        Path directory = Files.createTempDirectory("kq-compare.");
-        Path logs = Files.createDirectories(root.resolve("benchmarks/jmh/target/compare-logs"));
-        Testbed testbed = new Testbed(directory, logs, new Machine(directory, !options.quick()));
-        Runtime.getRuntime().addShutdownHook(new Thread(testbed::close));
+        Testbed testbed = empty(root, !options.quick());
         KqProduct kq = new KqProduct(distribution);
-        Certificates certificates = Certificates.create(kq, directory.resolve("certificates"));
+        Certificates certificates = testbed.createCertificates(kq);
         if (!options.kqOnly()) {
             Product kafka = new KafkaProduct(root.resolve("benchmarks/kafka/target/lib"));
             Product reference = options.baseline().<Product>map(KqProduct::new).orElse(kafka);
@@ -52,6 +49,30 @@ final class Testbed {
         return testbed;
     }
 
+    /**
+     * Starts only kq's nodes, and does not wait until they are ready.
+     *
+     * @param name of their log files
+     */
+    public static Testbed startAlone(Path root, String name, KqProduct kq, boolean keepMemoryFull)
+            throws IOException, InterruptedException {
+        Testbed testbed = empty(root, keepMemoryFull);
+        testbed.add(name, kq, testbed.createCertificates(kq));
+        return testbed;
+    }
+
+    private static Testbed empty(Path root, boolean keepMemoryFull) throws IOException {
+        Path directory = Files.createTempDirectory("kq-compare.");
+        Path logs = Files.createDirectories(root.resolve("benchmarks/jmh/target/compare-logs"));
+        Testbed testbed = new Testbed(directory, logs, new Machine(directory, keepMemoryFull));
+        Runtime.getRuntime().addShutdownHook(new Thread(testbed::close));
+        return testbed;
+    }
+
+    private Certificates createCertificates(KqProduct kq) throws IOException, InterruptedException {
+        return Certificates.create(kq, directory.resolve("certificates"));
+    }
+
     private void add(String name, Product product, Certificates certificates)
             throws IOException, InterruptedException {
         Cluster cluster = new Cluster(product, directory.resolve(name), logs, certificates);
@@ -59,7 +80,7 @@ final class Testbed {
         cluster.startNodes();
     }
 
-    Cluster cluster(Contender contender) {
+    public Cluster cluster(Contender contender) {
         return clusters.get(contender == Contender.REFERENCE ? 0 : clusters.size() - 1);
     }
 
@@ -77,7 +98,7 @@ final class Testbed {
         return false;
     }
 
-    Machine machine() {
+    public Machine machine() {
         return machine;
     }
 

@@ -65,8 +65,7 @@ final class TotalLoss {
     }
 
     private void requireHiddenKeys() {
-        String configs =
-                output("kq configs --describe --broker 0 --all");
+        String configs = output("kq configs --describe --broker 0 --all");
         assertThat(configs).contains("remote.storage.secret.key").doesNotContain(Bucket.keys());
         for (NodeProcess node : cluster.nodes()) {
             assertThat(node.log() + node.output() + node.errors()).doesNotContain(Bucket.keys());

@@ -100,6 +100,18 @@ public final class Cluster {
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
+    /** The size of a node's objects after a full collection, which this causes. */
+    public long liveHeapBytes(int node) throws IOException, InterruptedException {
+        String pid = Long.toString(nodes.get(node).pid());
+        String histogram =
+                Commands.run(
+                                new ProcessBuilder(
+                                        Commands.jdkTool("jcmd"), pid, "GC.class_histogram"))
+                        .strip();
+        // The last line is "Total INSTANCES BYTES".
+        return Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1));
+    }
+
     /** Starts a flight recording on every node. */
     public void startRecording(String name) throws IOException, InterruptedException {
         for (long pid : pids()) {

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Runs short commands. */
-final class Commands {
+public final class Commands {
 
     private Commands() {}
 
@@ -15,12 +15,13 @@ final class Commands {
         return Path.of(System.getProperty("java.home"), "bin", name).toString();
     }
 
-    /** Waits for the command, and throws with its output if it fails. */
-    static void run(ProcessBuilder command) throws IOException, InterruptedException {
+    /** Waits for the command and returns its output, or throws with it if the command fails. */
+    public static String run(ProcessBuilder command) throws IOException, InterruptedException {
         Process process = command.redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         if (process.waitFor() != 0) {
             throw new IOException(String.join(" ", command.command()) + " failed: " + output);
         }
+        return output;
     }
 }

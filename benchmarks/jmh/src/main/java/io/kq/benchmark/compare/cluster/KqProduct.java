@@ -4,10 +4,19 @@ import io.kq.benchmark.compare.cluster.Ports.Use;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** kq as the launcher of its distribution starts it. */
-public record KqProduct(Path distribution) implements Product {
+/**
+ * kq as the launcher of its distribution starts it.
+ *
+ * @param extraSettings of every node, each as {@code name=value}
+ */
+public record KqProduct(Path distribution, List<String> extraSettings) implements Product {
+
+    public KqProduct(Path distribution) {
+        this(distribution, List.of());
+    }
 
     @Override
     public ProcessBuilder configure(int node, Path directory, Ports ports, Path keyStore)
@@ -26,6 +35,7 @@ public record KqProduct(Path distribution) implements Product {
                         "metadata.peers=" + ports.voters(Use.NODE),
                         "group.initial.rebalance.delay.ms=0");
         Path file = Files.write(directory.resolve("kq.properties"), settings);
+        Files.write(file, extraSettings, StandardOpenOption.APPEND);
         ProcessBuilder command = command("server", "start", "--config", file.toString());
         command.environment().put("KQ_LOG_DIR", directory.toString());
         command.environment().put("KQ_HEAP_OPTS", String.join(" ", HEAP_OPTIONS));

@@ -9,8 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -19,6 +21,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
@@ -61,6 +64,12 @@ public final class Topics {
      * @param firstLeader leads partition 0; the other partitions go to the nodes in turn
      */
     public String create(int partitions, int firstLeader) throws InterruptedException {
+        return create(partitions, firstLeader, Map.of());
+    }
+
+    /** The same with further topic configs. */
+    public String create(int partitions, int firstLeader, Map<String, String> configs)
+            throws InterruptedException {
         String topic = newName();
         Map<Integer, List<Integer>> replicas = new HashMap<>();
         for (int partition = 0; partition < partitions; partition++) {
@@ -71,10 +80,7 @@ public final class Topics {
                             .mapToObj(node -> node % Cluster.NODES)
                             .toList());
         }
-        NewTopic request =
-                new NewTopic(topic, replicas).configs(Map.of("min.insync.replicas", "2"));
-        existing.add(topic);
-        change(() -> admin.createTopics(List.of(request)).all().get(), TopicExistsException.class);
+        create(topic, replicas, 2, configs);
         awaitInSync(topic);
         recordCount(topic); // Every leader serves its partition.
         return topic;
@@ -82,19 +88,28 @@ public final class Topics {
 
     /** Creates a topic whose one partition has its only replica on node 0, and returns its name. */
     public String createOnFirstNode() throws InterruptedException {
+        return createOnFirstNode(Map.of("leader.replication.throttled.replicas", "*"));
+    }
+
+    /** The same with these topic configs, and without the throttle. */
+    public String createOnFirstNode(Map<String, String> configs) throws InterruptedException {
         String topic = newName();
-        NewTopic request =
-                new NewTopic(topic, Map.of(0, List.of(0)))
-                        .configs(
-                                Map.of(
-                                        "min.insync.replicas",
-                                        "1",
-                                        "leader.replication.throttled.replicas",
-                                        "*"));
-        existing.add(topic);
-        change(() -> admin.createTopics(List.of(request)).all().get(), TopicExistsException.class);
+        create(topic, Map.of(0, List.of(0)), 1, configs);
         recordCount(topic);
         return topic;
+    }
+
+    private void create(
+            String topic,
+            Map<Integer, List<Integer>> replicas,
+            int inSyncMin,
+            Map<String, String> configs)
+            throws InterruptedException {
+        Map<String, String> all = new HashMap<>(configs);
+        all.put("min.insync.replicas", Integer.toString(inSyncMin));
+        NewTopic request = new NewTopic(topic, replicas).configs(all);
+        existing.add(topic);
+        change(() -> admin.createTopics(List.of(request)).all().get(), TopicExistsException.class);
     }
 
     /**
@@ -105,10 +120,27 @@ public final class Topics {
                 new ConfigResource(ConfigResource.Type.BROKER, "0"),
                 "leader.replication.throttled.rate",
                 Long.toString(bytesPerSecond));
+        startReassignment(topic, List.of(1));
+    }
+
+    /** Gives partition 0 these replicas, and waits until exactly they are in sync. */
+    public void reassign(String topic, List<Integer> replicas) throws InterruptedException {
+        startReassignment(topic, replicas);
+        while (!inSync(topic).equals(Set.copyOf(replicas))) {
+            Thread.sleep(RETRY_MILLIS);
+        }
+    }
+
+    private Set<Integer> inSync(String topic) throws InterruptedException {
+        return partitions(topic).get(0).isr().stream().map(Node::id).collect(Collectors.toSet());
+    }
+
+    private void startReassignment(String topic, List<Integer> replicas)
+            throws InterruptedException {
         var move =
                 Map.of(
                         new TopicPartition(topic, 0),
-                        Optional.of(new NewPartitionReassignment(List.of(1))));
+                        Optional.of(new NewPartitionReassignment(replicas)));
         call(() -> admin.alterPartitionReassignments(move).all().get());
     }
 

@@ -85,7 +85,7 @@ public final class Backlog {
     }
 
     /** Spreads records evenly over the partitions of an empty topic. */
-    static void write(
+    public static void write(
             Round round,
             String topic,
             Payloads payloads,

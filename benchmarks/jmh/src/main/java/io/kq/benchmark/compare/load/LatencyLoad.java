@@ -24,7 +24,11 @@ public record LatencyLoad(boolean queue) implements Load {
 
     @Override
     public Map<String, Double> run(Round round) throws Exception {
-        String topic = round.topics().create(1, 0);
+        return run(round, round.topics().create(1, 0));
+    }
+
+    /** A round on an empty topic with one partition. */
+    public Map<String, Double> run(Round round, String topic) throws Exception {
         int perSecond = round.isWarmUp() ? WARM_UP_PER_SECOND : PER_SECOND;
         long skipped = 1 + perSecond * round.leadIn().toMillis() / 1000;
         long count = skipped + perSecond * round.length().toSeconds();

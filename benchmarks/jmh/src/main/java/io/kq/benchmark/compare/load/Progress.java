@@ -3,12 +3,12 @@ package io.kq.benchmark.compare.load;
 import io.kq.benchmark.compare.client.Client;
 
 /** Counts a consumer's records, and checks that each partition's offsets have no gap or repeat. */
-final class Progress implements Client.Visitor {
+public final class Progress implements Client.Visitor {
 
     private final long[] nextOffsets;
     private long count;
 
-    Progress(int partitions) {
+    public Progress(int partitions) {
         this.nextOffsets = new long[partitions];
     }
 
@@ -23,7 +23,7 @@ final class Progress implements Client.Visitor {
     }
 
     /** Polls until the count is at least {@code recordCount}. */
-    void readUntil(long recordCount, Client.Reader reader) throws InterruptedException {
+    public void readUntil(long recordCount, Client.Reader reader) throws InterruptedException {
         while (count < recordCount) {
             if (Thread.interrupted()) {
                 throw new InterruptedException("Read " + count + " of " + recordCount + ".");

@@ -27,7 +27,7 @@ public record Round(Cluster cluster, boolean kqClient, int number, Duration leng
         return kqClient ? new KqClient(bootstrap, ca) : new KafkaClient(bootstrap, ca);
     }
 
-    KafkaClient kafkaClient() {
+    public KafkaClient kafkaClient() {
         return new KafkaClient(cluster.bootstrap(false), Optional.empty());
     }
 

@@ -5,10 +5,10 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The median and the range of some rounds. */
-record Summary(double median, double min, double max) {
+public record Summary(double median, double min, double max) {
 
     /** Empty without values. */
-    static Optional<Summary> of(List<Double> values) {
+    public static Optional<Summary> of(List<Double> values) {
         if (values.isEmpty()) {
             return Optional.empty();
         }
@@ -22,7 +22,7 @@ record Summary(double median, double min, double max) {
         return min <= other.max && other.min <= max;
     }
 
-    String withRange() {
+    public String withRange() {
         return format(median) + " (" + format(min) + " to " + format(max) + ")";
     }
 

@@ -2,6 +2,7 @@ package io.kq.benchmark.scale.observe;
 
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import io.kq.benchmark.relay.Relay;
 import io.kq.client.ClientConfig;
 import io.kq.client.KqAdmin;
 import io.kq.client.KqProducer;
@@ -40,8 +41,8 @@ record ClientCosts(Report report, String address, String topic) {
     void measure() throws IOException, InterruptedException, ExecutionException, TimeoutException {
         NodeAddress node = NodeAddress.parse(address);
         try (KqProducer first = producer(address);
-                CountingRelay javaRelay = new CountingRelay(node);
-                CountingRelay stubRelay = new CountingRelay(node)) {
+                Relay javaRelay = new Relay(node.host(), node.port());
+                Relay stubRelay = new Relay(node.host(), node.port())) {
             // Loads the classes and fills the static caches, which are no cost of one client.
             first.partitionCount(topic);
             long heap = liveHeapBytes();
@@ -72,7 +73,7 @@ record ClientCosts(Report report, String address, String topic) {
     }
 
     /** Later updates stay unread; the relay counts them all the same. */
-    private void watchWithStub(ManagedChannel channel, CountingRelay relay) throws IOException {
+    private void watchWithStub(ManagedChannel channel, Relay relay) throws IOException {
         byte[] snapshot =
                 ClusterServiceGrpc.newBlockingStub(channel)
                         .withDeadlineAfter(report.millisLeft(), TimeUnit.MILLISECONDS)
