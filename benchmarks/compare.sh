@@ -16,7 +16,7 @@
 # These options print their results and store nothing:
 #
 #   --quick          one round of one second, without warm-up and without keeping memory full. Later options override it.
-#   --baseline DIR   compare with the kq distribution in DIR instead of Kafka. Give both class archives, or neither.
+#   --baseline DIR   compare with the kq distribution in DIR (0.3.0 or newer) instead of Kafka. Give both class archives, or neither.
 #   --kq-only        start no second cluster
 #   --profile DIR    write a flight recording of each kq node and workload to DIR
 #
