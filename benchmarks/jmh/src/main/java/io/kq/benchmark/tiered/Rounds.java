@@ -15,12 +15,14 @@ import java.util.stream.Stream;
 /** Runs the variants of a measurement in turn, so that a drift of the machine affects all alike. */
 record Rounds(Cluster cluster, Machine machine, Plan plan, Log log) {
 
+    private static final int ROUNDS_MIN = 3;
+
     record Variant(String name, Load load) {}
 
     /**
      * Returns a series for each variant.
      *
-     * @param end since the start of the run. After the first measured round, no round starts that
+     * @param end since the start of the run. After three measured rounds, no round starts that
      *     would end later.
      */
     List<Series> alternate(Duration end, Variant... variants) throws Exception {
@@ -39,7 +41,7 @@ record Rounds(Cluster cluster, Machine machine, Plan plan, Log log) {
                 series.get(i).rounds().add(run(variants[i], number));
             }
             Duration now = log.elapsed();
-            if (now.plus(now.minus(start)).compareTo(end) > 0) {
+            if (number >= ROUNDS_MIN && now.plus(now.minus(start)).compareTo(end) > 0) {
                 break;
             }
         }

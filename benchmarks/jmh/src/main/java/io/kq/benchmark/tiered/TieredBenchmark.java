@@ -27,14 +27,14 @@ import java.util.concurrent.TimeoutException;
 /** Runs all measurements on one cluster, and prints each result as soon as it has it. */
 public final class TieredBenchmark {
 
-    // When each measurement ends at the latest, since the start of the run.
+    // When each measurement is to end, since the start of the run.
     private static final Duration REPLICAS_END = Duration.ofSeconds(140);
     private static final Duration READS_END = Duration.ofSeconds(220);
     private static final Duration LATENCY_END = Duration.ofSeconds(325);
     private static final Duration PRODUCE_END = Duration.ofSeconds(435);
 
-    /** A run that takes longer fails. With the store's start, it is eight minutes. */
-    private static final Duration RUN_MAX = Duration.ofSeconds(465);
+    /** A run that takes longer fails. */
+    private static final Duration RUN_MAX = Duration.ofMinutes(15);
 
     /** The default intervals are longer than a round, and the balancer would move the history. */
     private static final List<String> SETTINGS =
