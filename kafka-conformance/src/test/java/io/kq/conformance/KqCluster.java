@@ -25,6 +25,7 @@ import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.test.ClusterInstance;
 import org.apache.kafka.common.test.api.ClusterConfig;
 import org.apache.kafka.common.test.api.Type;
@@ -96,11 +97,12 @@ final class KqCluster implements ClusterInstance {
      * kq node refuses connections until it is ready, and a request during the backoff fails.
      */
     @Override
-    public <K, V> ShareConsumer<K, V> shareConsumer(Map<String, Object> configs) {
+    public <K, V> ShareConsumer<K, V> shareConsumer(
+            Map<String, Object> configs, Deserializer<K> keys, Deserializer<V> values) {
         Map<String, Object> eager = new HashMap<>(configs);
         eager.putIfAbsent(RECONNECT_BACKOFF_MS_CONFIG, 0);
         eager.putIfAbsent(RECONNECT_BACKOFF_MAX_MS_CONFIG, 0);
-        return ClusterInstance.super.shareConsumer(eager);
+        return ClusterInstance.super.shareConsumer(eager, keys, values);
     }
 
     /**
