@@ -3,6 +3,7 @@ package io.kq.conformance;
 import static io.kq.conformance.Brokers.internals;
 import static io.kq.runtime.Eventually.eventually;
 import static org.apache.kafka.clients.CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG;
+import static org.apache.kafka.clients.CommonClientConfigs.METADATA_RECOVERY_STRATEGY_CONFIG;
 import static org.apache.kafka.clients.CommonClientConfigs.RECONNECT_BACKOFF_MAX_MS_CONFIG;
 import static org.apache.kafka.clients.CommonClientConfigs.RECONNECT_BACKOFF_MS_CONFIG;
 
@@ -87,9 +88,17 @@ final class KqCluster implements ClusterInstance {
         return Brokers.of(nodes);
     }
 
+    /**
+     * Tests that crash all brokers count records exactly. A classic consumer that rebootstraps
+     * meanwhile may rejoin before it has validated its positions, and then commits none of them.
+     */
     @Override
     public <K, V> Consumer<K, V> consumer(Map<String, Object> configs) {
-        return CoordinatorLookup.addTo(ClusterInstance.super.consumer(configs), this);
+        Map<String, Object> own = new HashMap<>(configs);
+        if (!nodes.spec().controlledShutdown()) {
+            own.putIfAbsent(METADATA_RECOVERY_STRATEGY_CONFIG, "none");
+        }
+        return CoordinatorLookup.addTo(ClusterInstance.super.consumer(own), this);
     }
 
     /**
