@@ -1,7 +1,6 @@
 /**
  * What consumer groups cost: many members at once, commits. Each class with a main method is one
- * measurement, which {@code benchmarks/groups.sh} runs; the assignor is JMH's, by {@code
- * benchmarks/jmh.sh}.
+ * measurement, which {@code benchmarks/groups.sh} runs.
  */
 @NullMarked
 package io.kq.benchmark.group;
