@@ -32,8 +32,8 @@ public final class MeteredObjectStore implements ObjectStore {
     private record Failure(long sinceNanos, long lastNanos, String cause) {}
 
     /**
-     * Work that still needs the store retries within half this time. If none does, as after its
-     * partition has moved, no success would ever end the outage.
+     * Uploads, reads and backups retry within half this time. If nothing does, as after a partition
+     * has moved, no success would ever end the outage.
      */
     private static final Duration FORGOTTEN_AFTER = Duration.ofMinutes(1);
 
