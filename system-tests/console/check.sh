@@ -45,8 +45,10 @@ kill "$dev"
 KQ=$KQ DATA=$home/closed PORT=$((base + 20)) SHOTS=$home/shots node "$home/closed.mjs" || status=1
 # The balancer needs a cluster that has lost no node.
 wait "$dev"
-"$KQ" dev --brokers 3 --fresh --data "$home/balance" --port-base "$base" > "$home/balance.log" 2>&1 &
+"$KQ" dev --brokers 3 --fresh --data "$home/balance" --port-base "$base" --remote-storage \
+  --override remote.upload.interval=1s --override log.retention.check.interval.ms=1s > "$home/balance.log" 2>&1 &
 dev=$!
 await_ready "$home/balance.log"
 KQ=$KQ ADMIN=http://127.0.0.1:$((base + 3)) SHOTS=$home/shots node "$home/balance.mjs" || status=1
+KQ=$KQ ADMIN=http://127.0.0.1:$((base + 3)) SHOTS=$home/shots node "$home/tiers.mjs" || status=1
 exit "$status"

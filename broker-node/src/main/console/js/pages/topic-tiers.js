@@ -1,7 +1,7 @@
 // @ts-check
 // The sizes and the upload lag of a tiered topic's partitions.
 import { h } from "../dom.js";
-import { bytes, count, duration } from "../format.js";
+import { age, bytes, count } from "../format.js";
 
 /**
  * A partition of DescribeTiers. Its 64-bit numbers arrive as text.
@@ -18,7 +18,7 @@ function cells({ remoteBytes, local }) {
   const remote = bytes(Number(remoteBytes));
   if (!local) return ["–", remote, "–", "–", "–"];
   const lag = Number(local.lagRecords);
-  return [bytes(Number(local.sizeBytes)), remote, local.startOffset, count(lag), lag ? duration(Number(local.lagMs)) : "–"];
+  return [bytes(Number(local.sizeBytes)), remote, local.startOffset, count(lag), lag ? age(Number(local.lagMs)) : "–"];
 }
 
 /**
