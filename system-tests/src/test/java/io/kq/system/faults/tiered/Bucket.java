@@ -56,13 +56,29 @@ final class Bucket implements AutoCloseable {
         return "s3://" + server("BUCKET") + "/faults";
     }
 
+    /** With short intervals. */
     static Map<String, String> nodeSettings() {
         return Map.of(
-                "remote.storage.url", url(),
-                "remote.storage.endpoint", server("ENDPOINT"),
-                "remote.storage.region", REGION,
-                "remote.storage.access.key", server("ACCESS_KEY"),
-                "remote.storage.secret.key", server("SECRET_KEY"));
+                "remote.storage.url",
+                url(),
+                "remote.storage.endpoint",
+                server("ENDPOINT"),
+                "remote.storage.region",
+                REGION,
+                "remote.storage.access.key",
+                server("ACCESS_KEY"),
+                "remote.storage.secret.key",
+                server("SECRET_KEY"),
+                "remote.storage.request.timeout",
+                "3s",
+                "remote.upload.interval",
+                "2s",
+                "remote.delete.delay",
+                "3s",
+                "remote.backup.interval",
+                "2s",
+                "log.retention.check.interval.ms",
+                "500ms");
     }
 
     /** The credentials, which no node may show. */
@@ -71,12 +87,17 @@ final class Bucket implements AutoCloseable {
     }
 
     /** Requests hang. Those that time out meanwhile may take effect after {@link #resume}. */
-    void pause() throws IOException {
+    static void pause() throws IOException {
         signal("-STOP");
     }
 
-    void resume() throws IOException {
+    static void resume() throws IOException {
         signal("-CONT");
+    }
+
+    /** As the cluster's health reports it. */
+    static boolean fails(KqAdmin admin) {
+        return admin.health().join().problems().toString().contains("Remote storage fails");
     }
 
     private static void signal(String name) throws IOException {

@@ -47,11 +47,8 @@ record StoreFaults(ClusterUnderLoad load, Bucket bucket) {
     }
 
     private void failOverWhileTheStoreHangs() throws IOException {
-        bucket.pause();
-        eventually(
-                "health reports the store",
-                TIMEOUT,
-                () -> problems().contains("Remote storage fails"));
+        Bucket.pause();
+        eventually("health reports the store", TIMEOUT, () -> Bucket.fails(load.admin()));
         load.awaitWrites();
         assertThat(load.workload().awaitCommits(TIMEOUT)).as("the group goes on").isTrue();
         load.admin().deleteTopic(DELETED_TOPIC).join();
@@ -61,7 +58,7 @@ record StoreFaults(ClusterUnderLoad load, Bucket bucket) {
         assertThat(load.workload().awaitInSync(load.plan().replicas(), TIMEOUT))
                 .as("the node catches up without the store")
                 .isTrue();
-        bucket.resume();
+        Bucket.resume();
         awaitHealed();
     }
 
@@ -131,10 +128,6 @@ record StoreFaults(ClusterUnderLoad load, Bucket bucket) {
 
     private static long localStart(TierDescription tier) {
         return tier.local().orElseThrow().startOffset();
-    }
-
-    private String problems() {
-        return load.admin().health().join().problems().toString();
     }
 
     private String topic() {

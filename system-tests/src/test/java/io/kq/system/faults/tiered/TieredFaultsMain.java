@@ -6,7 +6,6 @@ import io.kq.system.harness.ClusterUnderLoad;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -19,14 +18,6 @@ public final class TieredFaultsMain {
     /** Node 3 has no replica of the topic at first. */
     private static final List<List<Integer>> ASSIGNMENTS =
             List.of(List.of(0, 1, 2), List.of(1, 2, 0), List.of(2, 0, 1), List.of(0, 2, 1));
-
-    private static final Map<String, String> SHORT_INTERVALS =
-            Map.of(
-                    "remote.storage.request.timeout", "3s",
-                    "remote.upload.interval", "2s",
-                    "remote.delete.delay", "3s",
-                    "remote.backup.interval", "2s",
-                    "log.retention.check.interval.ms", "500ms");
 
     /** A short local tail, so that most reads go to the store. */
     private static final Map<String, String> TOPIC_CONFIGS =
@@ -41,10 +32,8 @@ public final class TieredFaultsMain {
     /** See the class. */
     public static void main(String[] arguments) throws IOException {
         Path directory = Path.of(arguments[0]);
-        Map<String, String> settings = new HashMap<>(Bucket.nodeSettings());
-        settings.putAll(SHORT_INTERVALS);
         try (Bucket bucket = new Bucket();
-                Cluster cluster = Cluster.prepare(directory, 4, settings)) {
+                Cluster cluster = Cluster.prepare(directory, 4, Bucket.nodeSettings())) {
             cluster.startDeadNodes();
             Plan plan = plan(cluster);
             try (ClusterUnderLoad load = new ClusterUnderLoad(directory, cluster, plan)) {

@@ -52,7 +52,8 @@ public final class TransactionFaultsMain {
                                         Scenario.onCluster(workload, cluster, directory)));
     }
 
-    static TransactionalClients clients(String name) {
+    /** The clients with this name in the scripts. */
+    public static TransactionalClients clients(String name) {
         return switch (name) {
             case "grpc" -> new GrpcTransactionalClients();
             case "kafka-classic" -> KafkaTransactionalClients.CLASSIC;
