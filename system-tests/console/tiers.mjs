@@ -26,17 +26,22 @@ const cells = () => row.locator("td").allTextContents();
 await claim("a tiered topic's page has the sizes of kq topics --describe", async () => {
   await page.goto(`${process.env.ADMIN}/#/topics/history`);
   await row.waitFor();
-  const { localBytes, remoteBytes } = await tier();
-  return same(await cells(), [size(localBytes), size(remoteBytes), "1", "0", "–"]);
+  const difference = async () => {
+    const { localBytes, remoteBytes } = await tier();
+    return same(await cells(), [size(localBytes), size(remoteBytes), "1", "0", "–"]);
+  };
+  // The sizes are sampled, so the page may be a moment behind.
+  return until("they agree", async () => !(await difference())).then(() => "", difference);
 });
 
 await claim("records that are not uploaded are counted, with their age", async () => {
   await kq(["configs", "--alter", "--topic", "history", "--add-config", "remote.log.copy.disable=true,local.retention.bytes=-2"]);
   await write();
-  await until("the page shows the lag", async () => (await cells())[3] === "1");
+  await until("the page shows a lag of some seconds", async () => /^([2-9]|\d\d) s$/.test((await cells())[4]), 60_000);
   await page.screenshot({ path: `${process.env.SHOTS}/tiers.png` });
-  const age = (await cells())[4];
-  return /^\d+ (s|min)$/.test(age) ? same(errors, []) : `the age is shown as ${age}`;
+  const [records, age] = (await cells()).slice(3);
+  const { uploadLagMs } = await tier();
+  return parseInt(age, 10) > Math.ceil(uploadLagMs / 1000) ? `${age} for ${uploadLagMs} ms` : same([records, errors], ["1", []]);
 });
 
 await browser.close();

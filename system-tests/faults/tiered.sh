@@ -8,7 +8,7 @@
 #   transactions   The workload of transactions.sh with Kafka's Java client, on tiered topics.
 #
 # Env: SEED (of the transactions; default: random), KEEP=1 keeps the work directories of good runs, NO_BUILD=1 uses what is built.
-# Exits with 0, 1 if a check fails, or 2 if it cannot run.
+# Exits with 0, 1 if a part fails, or 2 if an argument is invalid or kq is not built.
 set -uo pipefail
 # shellcheck source=workload.sh
 source "$(dirname "${BASH_SOURCE[0]}")/workload.sh"

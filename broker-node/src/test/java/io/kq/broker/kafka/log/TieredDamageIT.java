@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What clients and operators see while the first object of a partition is damaged. */
-@Tag("rotation")
+@Tag("slow")
 class TieredDamageIT {
 
     private static final TopicPartition PARTITION = new TopicPartition("history", 0);
@@ -43,6 +43,9 @@ class TieredDamageIT {
 
     /** It is inside the value of the first record. */
     private static final int DAMAGED_POSITION = VALUE_BYTES / 2;
+
+    /** A reset to the start would hide that the consumer was told to reset. */
+    private static final Map<String, String> RESET_TO_END = Map.of("auto.offset.reset", "latest");
 
     enum Damage {
         FLIPPED_BIT,
@@ -63,8 +66,7 @@ class TieredDamageIT {
                                 "remote.storage.url=" + store.toUri(),
                                 "remote.upload.interval=100ms",
                                 "log.retention.check.interval.ms=100");
-                KafkaConsumer<byte[], byte[]> consumer =
-                        cluster.consumer(Map.of("auto.offset.reset", "latest"))) {
+                KafkaConsumer<byte[], byte[]> consumer = cluster.consumer(RESET_TO_END)) {
             upload(cluster);
             Path object = firstObject(store);
             byte[] intact = Files.readAllBytes(object);
@@ -75,7 +77,10 @@ class TieredDamageIT {
             consumer.seek(PARTITION, 0);
             eventually(
                     "the Kafka consumer's fetch has found the damage",
-                    () -> poll(consumer, offsets) == 0 && !damageFindings(cluster).isEmpty());
+                    () -> {
+                        assertThat(poll(consumer, offsets)).as("the position").isZero();
+                        return !damageFindings(cluster).isEmpty();
+                    });
             assertThat(damageFindings(cluster))
                     .singleElement()
                     .extracting(HealthFinding::getProblem)
