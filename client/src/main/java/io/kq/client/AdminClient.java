@@ -21,6 +21,7 @@ import io.kq.client.admin.ReplicaDescription;
 import io.kq.client.admin.SchemaRegistry;
 import io.kq.client.admin.ShareGroups;
 import io.kq.client.admin.TierDescription;
+import io.kq.client.admin.TierOffset;
 import io.kq.client.admin.TopicCreated;
 import io.kq.client.admin.TopicDescription;
 import io.kq.client.admin.TopicPage;
@@ -423,13 +424,7 @@ final class AdminClient implements KqAdmin {
     @Override
     public CompletableFuture<Map<TopicPartition, Long>> listMaxTimestampOffsets(
             Set<TopicPartition> partitions) {
-        return offsets.find(
-                partitions.stream()
-                        .map(
-                                partition ->
-                                        new OffsetQuery(
-                                                partition, OffsetQuery.Kind.MAX_TIMESTAMP, 0))
-                        .toList());
+        return offsets.findAll(partitions, OffsetQuery.Kind.MAX_TIMESTAMP);
     }
 
     @Override
@@ -441,6 +436,12 @@ final class AdminClient implements KqAdmin {
     @Override
     public CompletableFuture<List<TierDescription>> describeTiers(String topic) {
         return replicas.tiers(topic);
+    }
+
+    @Override
+    public CompletableFuture<Map<TopicPartition, Long>> listTierOffsets(
+            Set<TopicPartition> partitions, TierOffset offset) {
+        return offsets.findAll(partitions, OffsetQuery.Kind.of(offset));
     }
 
     @Override
@@ -489,8 +490,7 @@ final class AdminClient implements KqAdmin {
     @Override
     public CompletableFuture<Map<TopicPartition, Long>> listRecordEndOffsets(
             Set<TopicPartition> partitions) {
-        return offsets.withoutTrailingMarkers()
-                .find(partitions.stream().map(StartOffsets::latest).toList());
+        return offsets.withoutTrailingMarkers().findAll(partitions, OffsetQuery.Kind.LATEST);
     }
 
     @Override

@@ -1,9 +1,13 @@
 package io.kq.client;
 
 import io.kq.client.admin.TierDescription;
+import io.kq.client.admin.TierOffset;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicPartition;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The part of {@link KqAdmin} for tiered storage. */
@@ -14,6 +18,16 @@ public interface TierAdmin {
      * is not tiered. Fails with TOPIC_NOT_FOUND.
      */
     default CompletableFuture<List<TierDescription>> describeTiers(String topic) {
+        return unsupported();
+    }
+
+    /** One offset for each partition, also of a topic that is not tiered. */
+    default CompletableFuture<Map<TopicPartition, Long>> listTierOffsets(
+            Set<TopicPartition> partitions, TierOffset offset) {
+        return unsupported();
+    }
+
+    private static <T> CompletableFuture<T> unsupported() {
         return CompletableFuture.failedFuture(
                 new RejectedException(
                         ErrorCode.UNSUPPORTED, "This KqAdmin has no tiered storage."));

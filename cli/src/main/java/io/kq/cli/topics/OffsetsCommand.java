@@ -11,6 +11,7 @@ import io.kq.cli.shell.Shell;
 import io.kq.cli.shell.Terminal;
 import io.kq.client.KqAdmin;
 import io.kq.client.KqConsumer.Position;
+import io.kq.client.admin.TierOffset;
 import io.kq.client.admin.TopicDescription;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.TopicPartition;
@@ -39,7 +40,7 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "",
-            "Partitions with no record at or after --time are omitted.",
+            "Partitions that have no such offset are omitted.",
             "",
             "Examples:",
             "  kq offsets --topic first_topic",
@@ -80,8 +81,9 @@ public final class OffsetsCommand implements Callable<Integer> {
                 names = "--time",
                 paramLabel = "TIME",
                 description =
-                        "latest or -1, earliest or -2, max-timestamp or -3, milliseconds since"
-                                + " 1970, or a date and time. Default: latest.")
+                        "latest or -1, earliest or -2, max-timestamp or -3, earliest-local or -4,"
+                                + " latest-tiered or -5, earliest-pending-upload or -6,"
+                                + " milliseconds since 1970, or a date and time. Default: latest.")
         String time = "latest";
 
         @Option(names = "--exclude-internal-topics", description = "Exclude internal topics.")
@@ -165,21 +167,25 @@ public final class OffsetsCommand implements Callable<Integer> {
     }
 
     private static Lookup lookup(String time) {
-        if (time.equals("max-timestamp") || time.equals("-3")) {
-            return KqAdmin::listMaxTimestampOffsets;
-        }
-        Position position = position(time);
+        return switch (time) {
+            case "latest", "-1" -> at(Position.LATEST);
+            case "earliest", "-2" -> at(Position.EARLIEST);
+            case "max-timestamp", "-3" -> KqAdmin::listMaxTimestampOffsets;
+            case "earliest-local", "-4" -> at(TierOffset.EARLIEST_LOCAL);
+            case "latest-tiered", "-5" -> at(TierOffset.LATEST_TIERED);
+            case "earliest-pending-upload", "-6" -> at(TierOffset.EARLIEST_PENDING_UPLOAD);
+            default -> at(Position.timestamp(Moment.parseMillis("--time", time)));
+        };
+    }
+
+    private static Lookup at(Position position) {
         return (admin, partitions) ->
                 admin.listOffsets(
                         partitions.stream().collect(Collectors.toMap(one -> one, one -> position)));
     }
 
-    private static Position position(String time) {
-        return switch (time) {
-            case "latest", "-1" -> Position.LATEST;
-            case "earliest", "-2" -> Position.EARLIEST;
-            default -> Position.timestamp(Moment.parseMillis("--time", time));
-        };
+    private static Lookup at(TierOffset offset) {
+        return (admin, partitions) -> admin.listTierOffsets(partitions, offset);
     }
 
     private static Set<Integer> partitions(@Nullable String list) {

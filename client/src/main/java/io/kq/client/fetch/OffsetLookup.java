@@ -4,6 +4,7 @@ import io.kq.client.metadata.OffsetQuery;
 import io.kq.protocol.TopicPartition;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -24,6 +25,12 @@ public interface OffsetLookup {
      * holds up no other.
      */
     CompletableFuture<Void> find(List<OffsetQuery> queries, Answers answers);
+
+    /** The same kind of offset of each partition. The kind takes no timestamp. */
+    default CompletableFuture<Map<TopicPartition, Long>> findAll(
+            Set<TopicPartition> partitions, OffsetQuery.Kind kind) {
+        return find(partitions.stream().map(one -> new OffsetQuery(one, kind, 0)).toList());
+    }
 
     /** Told of each partition's offset. */
     @FunctionalInterface

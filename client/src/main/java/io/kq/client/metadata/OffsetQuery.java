@@ -1,5 +1,6 @@
 package io.kq.client.metadata;
 
+import io.kq.client.admin.TierOffset;
 import io.kq.protocol.TopicPartition;
 
 /**
@@ -18,6 +19,17 @@ public record OffsetQuery(TopicPartition partition, Kind kind, long timestampMil
         /** The first record that is not older than a timestamp. */
         TIMESTAMP,
         /** The first record with the largest timestamp. */
-        MAX_TIMESTAMP
+        MAX_TIMESTAMP,
+        EARLIEST_LOCAL,
+        LATEST_TIERED,
+        EARLIEST_PENDING_UPLOAD;
+
+        public static Kind of(TierOffset offset) {
+            return switch (offset) {
+                case EARLIEST_LOCAL -> EARLIEST_LOCAL;
+                case LATEST_TIERED -> LATEST_TIERED;
+                case EARLIEST_PENDING_UPLOAD -> EARLIEST_PENDING_UPLOAD;
+            };
+        }
     }
 }

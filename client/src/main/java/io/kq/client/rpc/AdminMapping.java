@@ -232,6 +232,9 @@ final class AdminMapping {
             case EARLIEST -> message.setEarliest(true).build();
             case LATEST -> message.setLatest(true).build();
             case MAX_TIMESTAMP -> message.setMaxTimestamp(true).build();
+            case EARLIEST_LOCAL -> message.setEarliestLocal(true).build();
+            case LATEST_TIERED -> message.setLatestTiered(true).build();
+            case EARLIEST_PENDING_UPLOAD -> message.setEarliestPendingUpload(true).build();
             case TIMESTAMP -> message.setTimestampMs(query.timestampMillis()).build();
         };
     }
