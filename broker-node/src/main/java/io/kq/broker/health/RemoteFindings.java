@@ -90,7 +90,8 @@ final class RemoteFindings {
                                 : " First: " + sentence(visible.get(0).problem())),
                 "restore the object from the bucket's versions or a backup; the nodes' logs name"
                         + " every one",
-                "or give its records up with DeleteRecords, which also deletes all before them");
+                "or give its records up with kq records --delete, which also deletes all before"
+                        + " them");
     }
 
     private static String sentence(String text) {

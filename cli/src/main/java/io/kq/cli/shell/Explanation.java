@@ -149,6 +149,10 @@ public final class Explanation {
 
     private static String configDefault(RejectedException rejected) {
         String name = rejected.metadata().getOrDefault("name", "");
+        if (name.equals(TopicConfig.REMOTE_STORAGE_ENABLE.key())) {
+            // Its default can be the very value that was refused.
+            return "see docs/tiered-storage.md for the configs of a tiered topic";
+        }
         return TopicConfig.of(name)
                 .map(config -> name + "=" + config.defaultValue() + " is its default")
                 .orElse("correct the value");
@@ -210,15 +214,33 @@ public final class Explanation {
         String offset = facts.containsKey("offset") ? " from offset " + facts.get("offset") : "";
         String place = partition.isEmpty() ? "" : "cannot read " + partition + offset + ": ";
         if (facts.containsKey("remote_end_offset")) {
-            return CommandFailure.from(rejected, place + rejected.getMessage())
-                    .next("restore the object from the bucket's versions or a backup")
-                    .next("or skip its records with --offset " + facts.get("remote_end_offset"));
+            CommandFailure failure =
+                    CommandFailure.from(rejected, place + rejected.getMessage())
+                            .next("restore the object from the bucket's versions or a backup");
+            return withSkip(failure, partition, facts.get("remote_end_offset"));
         }
         return CommandFailure.from(rejected, place + rejected.getMessage())
                 .next("kq cluster brokers -o wide (shows which data directories have a problem)")
                 .next(
                         "on its node, run kq inspect --verify on the data directory (shows what is"
                                 + " damaged; --records shows the intact records)");
+    }
+
+    /** {@code partition} is as in {@code orders-0}, or empty if no consumer has failed. */
+    private static CommandFailure withSkip(CommandFailure failure, String partition, String end) {
+        int dash = partition.lastIndexOf('-');
+        if (dash < 0) {
+            return failure.next("or continue after its records, at offset " + end);
+        }
+        String topic = partition.substring(0, dash);
+        String index = partition.substring(dash + 1);
+        return failure.next(
+                        "or skip its records: kq consume --topic %s --partition %s --offset %s"
+                                .formatted(topic, index, end))
+                .next(
+                        "for a stopped group: kq groups --reset-offsets --group G"
+                                + " --topic %s:%s --to-offset %s --execute"
+                                        .formatted(topic, index, end));
     }
 
     /** Found by the reader, or in what a client sent. */
