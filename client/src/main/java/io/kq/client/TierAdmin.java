@@ -21,7 +21,10 @@ public interface TierAdmin {
         return unsupported();
     }
 
-    /** One offset for each partition, also of a topic that is not tiered. */
+    /**
+     * One offset for each partition, also of a topic that is not tiered. Nodes before 0.3.0 reject
+     * it with INVALID_ARGUMENT.
+     */
     default CompletableFuture<Map<TopicPartition, Long>> listTierOffsets(
             Set<TopicPartition> partitions, TierOffset offset) {
         return unsupported();

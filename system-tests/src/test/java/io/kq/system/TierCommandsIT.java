@@ -57,7 +57,8 @@ class TierCommandsIT {
     }
 
     private static void awaitDescription(String part) {
-        eventually(part, () -> output("topics --describe -o wide --topic " + TOPIC).contains(part));
+        String describe = "topics --describe -o wide --topic " + TOPIC;
+        eventually(part, () -> run(describe).out().contains(part));
     }
 
     @AfterAll
@@ -98,6 +99,10 @@ class TierCommandsIT {
     @Test
     void theCommandsThatSkipAMissingObjectWorkAsShown() throws IOException {
         deleteFirstObject();
+        assertThat(run("offsets --time 1 --topic " + TOPIC).err())
+                .as("no consumer is at the damage, so none may be moved past it")
+                .contains("at offset 1")
+                .doesNotContain("--execute");
         String consume = "consume --group readers --from-beginning --until-end --topic " + TOPIC;
         Ran failed = run(consume);
         assertThat(failed.exitCode()).isEqualTo(1);

@@ -217,7 +217,7 @@ public final class Explanation {
             CommandFailure failure =
                     CommandFailure.from(rejected, place + rejected.getMessage())
                             .next("restore the object from the bucket's versions or a backup");
-            return withSkip(failure, partition, facts.get("remote_end_offset"));
+            return withSkip(failure, facts);
         }
         return CommandFailure.from(rejected, place + rejected.getMessage())
                 .next("kq cluster brokers -o wide (shows which data directories have a problem)")
@@ -226,10 +226,12 @@ public final class Explanation {
                                 + " damaged; --records shows the intact records)");
     }
 
-    /** {@code partition} is as in {@code orders-0}, or empty if no consumer has failed. */
-    private static CommandFailure withSkip(CommandFailure failure, String partition, String end) {
+    /** Only a consumer is at the damage. After a lookup, the commands would skip intact records. */
+    private static CommandFailure withSkip(CommandFailure failure, Map<String, String> facts) {
+        String end = facts.getOrDefault("remote_end_offset", "");
+        String partition = facts.getOrDefault("partition", "");
         int dash = partition.lastIndexOf('-');
-        if (dash < 0) {
+        if (dash < 0 || !facts.containsKey("offset")) {
             return failure.next("or continue after its records, at offset " + end);
         }
         String topic = partition.substring(0, dash);

@@ -31,6 +31,9 @@ record Downloads(
         TopicPartition partition,
         TierPointer pointer) {
 
+    /** The fact of a STORAGE_FAULT that tells where a reader can continue. */
+    static final String DAMAGE_END = "remote_end_offset";
+
     /** The heap of a decoded manifest, page or footer, by its stored size. */
     private static final int DECODED_FACTOR = 3;
 
@@ -177,7 +180,7 @@ record Downloads(
                         source.endOffset(),
                         problem));
         return new RejectedException(ErrorCode.STORAGE_FAULT, problem)
-                .with("remote_end_offset", Long.toString(source.endOffset()));
+                .with(DAMAGE_END, Long.toString(source.endOffset()));
     }
 
     private TierKeys keys() {

@@ -8,15 +8,16 @@ import io.kq.log.remote.format.TierEntry;
 import io.kq.log.remote.read.DownloadCache.Order;
 import io.kq.log.slice.EmptySlice;
 import io.kq.log.slice.LogSlice;
+import io.kq.protocol.RejectedException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The tiered records of one partition as of one pointer. Any thread; never blocks.
  *
- * <p>Every method may throw a {@link RemoteMissException}, and a {@link
- * io.kq.protocol.RejectedException}: STORAGE_FAULT for a missing or damaged object, and
- * OFFSET_NOT_AVAILABLE while the store fails.
+ * <p>Every method may throw a {@link RemoteMissException}, and a {@link RejectedException}:
+ * STORAGE_FAULT for a missing or damaged object, and OFFSET_NOT_AVAILABLE while the store fails.
  */
 public final class RemoteLog {
 
@@ -54,6 +55,22 @@ public final class RemoteLog {
         if (offset >= bound) {
             return new EmptySlice(offset);
         }
+        return cappingDamage(() -> readChunk(offset, bound, bytesMax, committed));
+    }
+
+    /** The local log may still have records of a damaged object, and nobody is to skip those. */
+    private <T> T cappingDamage(Supplier<T> read) {
+        try {
+            return read.get();
+        } catch (RejectedException e) {
+            String damageEnd = e.metadata().get(Downloads.DAMAGE_END);
+            throw damageEnd != null && Long.parseLong(damageEnd) > endOffset
+                    ? e.with(Downloads.DAMAGE_END, Long.toString(endOffset))
+                    : e;
+        }
+    }
+
+    private LogSlice readChunk(long offset, long bound, int bytesMax, boolean committed) {
         CacheEntry<Chunk> entry = chunks.get(chunkAt(offset), Order.LAST);
         Chunk chunk = entry.value();
         Chunk.Range range = chunk.range();
@@ -136,7 +153,7 @@ public final class RemoteLog {
     /** The first record in {@code [fromOffset, bound)} with at least this timestamp. */
     public Optional<TimestampAndOffset> findByTimestamp(
             long timestampMillis, long fromOffset, long bound) {
-        return new TimeSearch(index, fromOffset, bound).first(timestampMillis);
+        return cappingDamage(() -> new TimeSearch(index, fromOffset, bound).first(timestampMillis));
     }
 
     /**
@@ -145,7 +162,7 @@ public final class RemoteLog {
      */
     public Optional<TimestampAndOffset> findMaxTimestamp(
             long floorMillis, long fromOffset, long bound) {
-        return new TimeSearch(index, fromOffset, bound).newest(floorMillis);
+        return cappingDamage(() -> new TimeSearch(index, fromOffset, bound).newest(floorMillis));
     }
 
     /** For its leader epochs. */

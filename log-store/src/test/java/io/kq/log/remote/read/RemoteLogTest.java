@@ -292,6 +292,27 @@ class RemoteLogTest {
         assertThat(next(400)).isEqualTo(600);
     }
 
+    @Test
+    void theOffsetAfterDamageSkipsNoLocalRecord() {
+        TierPointer pointer =
+                new TierPointer(1, 1, attempt.manifestName(), 0, END, 5, written.position());
+        log = logs.log(ID, new TopicPartition("t", 0), pointer, 250);
+
+        store.remove(objects.get(1));
+        assertThat(readUntilFailure(new ArrayList<>()).metadata())
+                .containsEntry("remote_end_offset", "250");
+
+        store.remove(objects.get(0));
+        forgetCache();
+        assertThat(readUntilFailure(new ArrayList<>()).metadata())
+                .containsEntry("remote_end_offset", "200");
+
+        store.remove(keys.manifest(attempt.manifestName()));
+        forgetCache();
+        assertThat(readUntilFailure(new ArrayList<>()).metadata())
+                .containsEntry("remote_end_offset", "250");
+    }
+
     private void forgetCache() {
         round();
         clock.advance(DownloadCache.IDLE_MAX);
