@@ -236,13 +236,10 @@ public final class Explanation {
         }
         String topic = partition.substring(0, dash);
         String index = partition.substring(dash + 1);
-        return failure.next(
-                        "or skip its records: kq consume --topic %s --partition %s --offset %s"
-                                .formatted(topic, index, end))
-                .next(
-                        "for a stopped group: kq groups --reset-offsets --group G"
-                                + " --topic %s:%s --to-offset %s --execute"
-                                        .formatted(topic, index, end));
+        String from = " --partition " + index + " --offset " + end;
+        String to = " --topic " + topic + ":" + index + " --to-offset " + end + " --execute";
+        return failure.next("or skip its records: kq consume --topic " + topic + from)
+                .next("for a stopped group: kq groups --reset-offsets --group G" + to);
     }
 
     /** Found by the reader, or in what a client sent. */
