@@ -21,6 +21,7 @@
     <module>metadata-raft</module>
     <module>kafka-messages</module>
     <module>schema-formats</module>
+    <module>broker-data</module>
     <module>broker-node</module>
     <module>client</module>
     <module>client-schemas</module>
@@ -98,6 +99,8 @@
       <dependency><groupId>io.kq</groupId><artifactId>kq-remote-s3</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-metadata-raft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-kafka-messages</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.kq</groupId><artifactId>kq-broker-data</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.kq</groupId><artifactId>kq-broker-data</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-broker-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-schema-formats</artifactId><version>${project.version}</version></dependency>

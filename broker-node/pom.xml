@@ -10,6 +10,7 @@
     <dependency><groupId>io.kq</groupId><artifactId>kq-protocol</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-log-store</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-metadata-raft</artifactId></dependency>
+    <dependency><groupId>io.kq</groupId><artifactId>kq-broker-data</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-kafka-messages</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-schema-formats</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId></dependency>
@@ -28,6 +29,7 @@
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-log-store</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.kq</groupId><artifactId>kq-broker-data</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>
     <!-- For KafkaToolsIT, without what only Kafka's servers need. -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId><version>${kafka.version}</version><scope>test</scope>

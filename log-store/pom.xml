@@ -21,9 +21,9 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
-        <!-- The test doubles of tiered storage. Also with -Dmaven.test.skip: other modules still resolve it. -->
+        <!-- The test doubles of disks and object stores. Also with -Dmaven.test.skip: other modules still resolve it. -->
         <executions><execution><goals><goal>test-jar</goal></goals>
-          <configuration><skip>false</skip><includes><include>io/kq/log/remote/**</include></includes></configuration></execution></executions>
+          <configuration><skip>false</skip><includes><include>io/kq/log/**</include></includes></configuration></execution></executions>
       </plugin>
     </plugins>
   </build>

@@ -4,8 +4,8 @@ import io.kq.broker.StopSequence.Stage;
 import io.kq.broker.config.GroupConfig;
 import io.kq.broker.config.GroupKeys;
 import io.kq.broker.config.LiveSettings;
+import io.kq.broker.config.LiveShareConfig;
 import io.kq.broker.config.Settings;
-import io.kq.broker.config.ShareGroupConfig;
 import io.kq.broker.config.ShareGroupKeys;
 import io.kq.broker.offsets.OffsetsExport;
 import io.kq.broker.partition.PartitionRegistry;
@@ -19,6 +19,7 @@ import io.kq.broker.rpc.group.GrpcRemoteCoordinator;
 import io.kq.broker.rpc.group.ShareCoordinatorService;
 import io.kq.broker.rpc.log.GrpcOffsetsLog;
 import io.kq.broker.rpc.log.OffsetsTopicService;
+import io.kq.broker.share.ShareGroupConfig;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.classic.JoinRequest;
 import io.kq.metadata.heartbeat.MemberTiming;
@@ -99,7 +100,7 @@ final class NodeGroups {
 
     private static ShareHeartbeat.Settings shareSettings(
             Map<String, String> configs, Settings settings) {
-        ShareGroupConfig config = ShareGroupConfig.of(configs, settings);
+        ShareGroupConfig config = LiveShareConfig.parse(configs, settings);
         return new ShareHeartbeat.Settings(
                 config.sessionTimeoutMillis(),
                 config.heartbeatIntervalMillis(),

@@ -105,7 +105,7 @@ class LauncherIT {
         assertThat(Distribution.classPath("cli"))
                 .contains("kq-cli-" + Distribution.version() + ".jar", "slf4j-nop-2.0.17.jar")
                 .noneMatch(jar -> jar.matches(".*(rocksdb|ratis|logback|pcollections).*"))
-                .noneMatch(jar -> jar.matches("kq-(log-store|metadata-raft|broker-node).*"));
+                .noneMatch(jar -> jar.matches("kq-(log-store|metadata-raft|broker-).*"));
         assertThat(classPath(run)).hasSameSizeAs(Distribution.classPath("cli"));
     }
 

@@ -1,6 +1,7 @@
 package io.kq.broker.config;
 
 import io.kq.broker.config.ShareGroupKeys.Bounded;
+import io.kq.broker.share.OffsetReset;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;

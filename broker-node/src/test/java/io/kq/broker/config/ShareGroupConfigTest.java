@@ -3,8 +3,10 @@ package io.kq.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kq.broker.config.ShareGroupConfig.Backoff;
-import io.kq.broker.config.ShareGroupConfig.DeadLetters;
+import io.kq.broker.share.OffsetReset;
+import io.kq.broker.share.ShareGroupConfig;
+import io.kq.broker.share.ShareGroupConfig.Backoff;
+import io.kq.broker.share.ShareGroupConfig.DeadLetters;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +20,7 @@ class ShareGroupConfigTest {
 
     @Test
     void aGroupWithoutConfigsHasKafkasDefaults() {
-        assertThat(ShareGroupConfig.of(Map.of(), node()))
+        assertThat(LiveShareConfig.parse(Map.of(), node()))
                 .isEqualTo(
                         new ShareGroupConfig(
                                 45_000,
@@ -46,7 +48,7 @@ class ShareGroupConfigTest {
                         "errors.deadletterqueue.copy.record.enable", "true");
 
         ShareGroupConfig config =
-                ShareGroupConfig.of(
+                LiveShareConfig.parse(
                         configs,
                         node(
                                 "group.share.delivery.count.limit=7",
@@ -67,7 +69,7 @@ class ShareGroupConfigTest {
                 Map.of("share.record.lock.duration.ms", "1000", "share.release.backoff.ms", "9000");
 
         ShareGroupConfig config =
-                ShareGroupConfig.of(configs, node("group.share.max.release.backoff.ms=5000"));
+                LiveShareConfig.parse(configs, node("group.share.max.release.backoff.ms=5000"));
 
         assertThat(config.lockDurationMillis()).isEqualTo(15_000);
         assertThat(config.backoff().maxMillis()).isEqualTo(5_000);

@@ -1,6 +1,7 @@
 package io.kq.broker.request.share;
 
 import io.kq.broker.capacity.Stores;
+import io.kq.broker.config.LiveShareConfig;
 import io.kq.broker.config.Settings;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.PartitionRegistry;
@@ -52,7 +53,8 @@ public record ShareHost(
     }
 
     GroupRules group(String groupId) {
-        return new GroupRules(groupId, metadata::image, settings);
+        return new GroupRules(
+                new LiveShareConfig(() -> metadata.image().groupConfigs().of(groupId), settings));
     }
 
     /**

@@ -4,7 +4,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.kq.broker.config.Settings;
-import io.kq.broker.config.ShareGroupConfig;
 import io.kq.broker.config.ShareGroupKeys;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.request.route.LeaderRole;
@@ -12,6 +11,7 @@ import io.kq.broker.request.route.Router;
 import io.kq.broker.share.DeadLetterTopics;
 import io.kq.broker.share.Failures;
 import io.kq.broker.share.ShareDescription;
+import io.kq.broker.share.ShareGroupConfig;
 import io.kq.broker.share.codec.StoredState;
 import io.kq.broker.share.state.ShareStates;
 import io.kq.broker.share.state.StateCommand;

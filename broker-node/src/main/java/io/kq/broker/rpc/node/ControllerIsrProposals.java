@@ -1,6 +1,6 @@
 package io.kq.broker.rpc.node;
 
-import io.kq.broker.membership.IsrProposals;
+import io.kq.broker.partition.isr.IsrProposals;
 import io.kq.broker.rpc.ControllerCalls;
 import io.kq.broker.rpc.UnaryCall;
 import io.kq.internal.v1.ControllerServiceGrpc;

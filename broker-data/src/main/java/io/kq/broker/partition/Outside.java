@@ -1,9 +1,9 @@
 package io.kq.broker.partition;
 
-import io.kq.broker.membership.IsrProposals;
 import io.kq.broker.partition.core.leader.LeaderCore;
 import io.kq.broker.partition.files.MemoryStore;
 import io.kq.broker.partition.follower.LeaderLinks;
+import io.kq.broker.partition.isr.IsrProposals;
 
 /**
  * The other nodes, and the next process on this one, as partitions need them.

@@ -2,7 +2,6 @@ package io.kq.broker.share;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.kq.broker.config.ShareGroupConfig;
 import io.kq.broker.fetch.BatchScan;
 import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.PartitionLeader;

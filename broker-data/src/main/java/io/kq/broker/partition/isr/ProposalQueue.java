@@ -1,6 +1,5 @@
 package io.kq.broker.partition.isr;
 
-import io.kq.broker.membership.IsrProposals;
 import io.kq.broker.partition.core.leader.IsrProposal.Outcome;
 import io.kq.metadata.decision.IsrProposal;
 import io.kq.protocol.RejectedException;

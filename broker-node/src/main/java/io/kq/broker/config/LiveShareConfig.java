@@ -14,55 +14,45 @@ import static io.kq.broker.config.GroupConfig.SHARE_RECORD_LOCKS;
 import static io.kq.broker.config.GroupConfig.SHARE_RENEW_ENABLE;
 import static io.kq.broker.config.GroupConfig.SHARE_SESSION_TIMEOUT;
 
+import io.kq.broker.share.OffsetReset;
+import io.kq.broker.share.ShareGroupConfig;
+import io.kq.broker.share.ShareGroupConfig.Backoff;
+import io.kq.broker.share.ShareGroupConfig.DeadLetters;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The configs in effect for one share group. Immutable.
- *
- * @param heartbeatIntervalMillis at most a third of the session timeout
- * @param recordLocksMax of one partition
- * @param deadLetters empty if the group archives the records that it gives up on
- */
-public record ShareGroupConfig(
-        int sessionTimeoutMillis,
-        int heartbeatIntervalMillis,
-        int lockDurationMillis,
-        int deliveryCountLimit,
-        int recordLocksMax,
-        boolean readCommitted,
-        boolean renewEnabled,
-        OffsetReset offsetReset,
-        Backoff backoff,
-        Optional<DeadLetters> deadLetters) {
+/** The current configs of one share group, parsed again only after a change. Any thread. */
+public final class LiveShareConfig implements Supplier<ShareGroupConfig> {
 
-    /**
-     * The wait before a released or expired record is delivered again.
-     *
-     * @param maxMillis at least {@code initialMillis}
-     */
-    public record Backoff(Mode mode, long initialMillis, long maxMillis) {
-        /** The values of {@code share.release.backoff.mode}. */
-        public enum Mode {
-            OFF,
-            FIXED,
-            EXPONENTIAL
-        }
+    private record Parsed(Map<String, String> configs, Settings node, ShareGroupConfig config) {}
+
+    private final Supplier<Map<String, String>> stored;
+    private final Supplier<Settings> settings;
+    private volatile @Nullable Parsed parsed;
+
+    public LiveShareConfig(Supplier<Map<String, String>> stored, Supplier<Settings> settings) {
+        this.stored = stored;
+        this.settings = settings;
     }
 
-    /**
-     * Where the records go that a group gives up on.
-     *
-     * @param copyRecord whether a dead letter has the record's key, value and headers
-     * @param autoCreate whether a missing topic is created
-     * @param requiredPrefix what this node requires the topic's name to start with
-     */
-    public record DeadLetters(
-            String topic, boolean copyRecord, boolean autoCreate, String requiredPrefix) {}
+    @Override
+    @SuppressWarnings("ReferenceEquality") // settings are replaced, never changed
+    public ShareGroupConfig get() {
+        Map<String, String> configs = stored.get();
+        Settings node = settings.get();
+        Parsed known = parsed;
+        if (known == null || known.node() != node || !known.configs().equals(configs)) {
+            known = new Parsed(configs, node, parse(configs, node));
+            parsed = known;
+        }
+        return known.config();
+    }
 
     /** For a group with these stored configs, on a node with these settings. */
-    public static ShareGroupConfig of(Map<String, String> configs, Settings node) {
+    public static ShareGroupConfig parse(Map<String, String> configs, Settings node) {
         int session = bounded(SHARE_SESSION_TIMEOUT, configs, node);
         int heartbeat =
                 Math.min(

@@ -1,6 +1,5 @@
 package io.kq.broker.share;
 
-import io.kq.broker.config.ShareGroupConfig;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,4 +1,4 @@
-package io.kq.broker.membership;
+package io.kq.broker.partition.isr;
 
 import io.kq.metadata.decision.IsrProposal;
 import io.kq.protocol.RejectedException;

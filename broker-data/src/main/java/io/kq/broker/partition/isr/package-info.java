@@ -1,7 +1,7 @@
 /**
  * Between leaders and the metadata quorum: what the image says of an ISR, and how leaders ask for
- * another one. Decides nothing. May call {@code broker.membership}, {@code metadata}, {@code
- * partition.core.leader}, {@code protocol}, {@code runtime}.
+ * another one. Decides nothing. May call {@code metadata}, {@code partition.core.leader}, {@code
+ * protocol}, {@code runtime}.
  */
 @NullMarked
 package io.kq.broker.partition.isr;

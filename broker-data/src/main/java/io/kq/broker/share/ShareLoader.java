@@ -2,7 +2,6 @@ package io.kq.broker.share;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.kq.broker.config.OffsetReset;
 import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.LeaderLog;
 import io.kq.broker.partition.PartitionLeader;

@@ -1,4 +1,4 @@
-package io.kq.broker.config;
+package io.kq.broker.share;
 
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
@@ -10,7 +10,7 @@ import java.time.format.DateTimeParseException;
  */
 public record OffsetReset(Kind kind, Duration age) {
     private static final String BY_DURATION = "by_duration:";
-    static final String RANGE = "latest, earliest, by_duration:PT1H";
+    public static final String RANGE = "latest, earliest, by_duration:PT1H";
 
     /** The values of {@code share.auto.offset.reset}. */
     public enum Kind {
@@ -20,7 +20,7 @@ public record OffsetReset(Kind kind, Duration age) {
     }
 
     /** Throws {@link IllegalArgumentException} with the end of a sentence. */
-    static OffsetReset parse(String text) {
+    public static OffsetReset parse(String text) {
         if (text.startsWith(BY_DURATION)) {
             return new OffsetReset(Kind.BY_DURATION, age(text.substring(BY_DURATION.length())));
         }

@@ -1,6 +1,5 @@
 package io.kq.broker.doubles;
 
-import io.kq.broker.membership.IsrProposals;
 import io.kq.broker.partition.Outside;
 import io.kq.broker.partition.core.follower.FollowerEffect.Acknowledge;
 import io.kq.broker.partition.core.follower.FollowerEffect.Subscribe;
@@ -9,6 +8,7 @@ import io.kq.broker.partition.core.leader.LagBounds;
 import io.kq.broker.partition.core.leader.LeaderCore;
 import io.kq.broker.partition.follower.Follower;
 import io.kq.broker.partition.follower.LeaderLinks;
+import io.kq.broker.partition.isr.IsrProposals;
 import io.kq.metadata.decision.IsrProposal;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;

@@ -1,0 +1,47 @@
+package io.kq.broker.share;
+
+import java.util.Optional;
+
+/**
+ * The configs in effect for one share group. Immutable.
+ *
+ * @param heartbeatIntervalMillis at most a third of the session timeout
+ * @param recordLocksMax of one partition
+ * @param deadLetters empty if the group archives the records that it gives up on
+ */
+public record ShareGroupConfig(
+        int sessionTimeoutMillis,
+        int heartbeatIntervalMillis,
+        int lockDurationMillis,
+        int deliveryCountLimit,
+        int recordLocksMax,
+        boolean readCommitted,
+        boolean renewEnabled,
+        OffsetReset offsetReset,
+        Backoff backoff,
+        Optional<DeadLetters> deadLetters) {
+
+    /**
+     * The wait before a released or expired record is delivered again.
+     *
+     * @param maxMillis at least {@code initialMillis}
+     */
+    public record Backoff(Mode mode, long initialMillis, long maxMillis) {
+        /** The values of {@code share.release.backoff.mode}. */
+        public enum Mode {
+            OFF,
+            FIXED,
+            EXPONENTIAL
+        }
+    }
+
+    /**
+     * Where the records go that a group gives up on.
+     *
+     * @param copyRecord whether a dead letter has the record's key, value and headers
+     * @param autoCreate whether a missing topic is created
+     * @param requiredPrefix what this node requires the topic's name to start with
+     */
+    public record DeadLetters(
+            String topic, boolean copyRecord, boolean autoCreate, String requiredPrefix) {}
+}
