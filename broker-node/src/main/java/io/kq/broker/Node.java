@@ -46,7 +46,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -123,8 +122,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         NodeServices.Served served = services.serve(storage, partitions, lifecycle, tiered, stop);
         stop.await(knowledge.follow(config, channels, environment, stop));
         NodeTransactions.endOrphans(services, served.requests().log(), tiered, stop);
-        Supplier<Duration> backupAge = NodeBackups.start(services, tiered, served.requests(), stop);
-        services.watch(served, storage, partitions, health, backupAge, stop);
+        services.watch(served, storage, partitions, health, stop);
         awaitActive(lifecycle.start(), config, metadata, stop);
         health.checkStartup();
         Node node =

@@ -1,6 +1,7 @@
 package io.kq.broker;
 
 import io.kq.broker.StopSequence.Stage;
+import io.kq.broker.admin.RemoteMetrics;
 import io.kq.broker.backup.BackupUploader;
 import io.kq.broker.backup.ClusterExport;
 import io.kq.broker.backup.StoredBackups;
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /** Wires up the uploads of metadata backups. */
 final class NodeBackups {
@@ -22,11 +22,11 @@ final class NodeBackups {
 
     private NodeBackups() {}
 
-    /** Does nothing on a node without a store. Returns {@link BackupUploader#age}. */
-    static Supplier<Duration> start(
+    /** Does nothing on a node without a store. */
+    static NodeFeature start(
             NodeServices node, NodeTiering tiered, NodeRequests requests, StopSequence stop) {
         if (tiered.remote().isEmpty()) {
-            return () -> Duration.ZERO;
+            return NodeFeature.NONE;
         }
         MetadataSource metadata = node.knowledge().source();
         Clock clock = node.environment().clock();
@@ -65,6 +65,6 @@ final class NodeBackups {
                     thread.shutdownNow();
                     thread.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
                 });
-        return uploader::age;
+        return NodeFeature.NONE.withMeters(RemoteMetrics.ofBackups(uploader::age));
     }
 }

@@ -1,29 +1,34 @@
 package io.kq.broker;
 
+import io.kq.broker.admin.ShareMetrics;
+import io.kq.broker.health.QueueProblem;
+import io.kq.broker.kafka.share.ShareApis;
 import io.kq.broker.request.group.GroupRequests;
 import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.redrive.DeadLetterRequests;
 import io.kq.broker.request.share.PlainShareFetch;
 import io.kq.broker.request.share.ShareRequests;
+import io.kq.broker.rpc.GrpcServices;
 import io.kq.broker.rpc.share.DelegatedLog;
 import io.kq.broker.rpc.share.ShareGroupService;
 import io.kq.broker.rpc.share.ShareLeaderService;
 import io.kq.broker.rpc.share.ShareServices;
+import io.kq.broker.rpc.sharestate.ShareStateService;
 import io.kq.runtime.RandomSource;
+import java.util.List;
 
-/** Wires up share groups over gRPC. */
+/** Wires up what clients and operators see of share groups. */
 final class NodeQueues {
 
     private NodeQueues() {}
 
-    static ShareGroupService service(
+    static NodeFeature feature(
             NodeServices node,
             GroupRequests groups,
             ShareRequests shares,
             LogOperations logs,
             StopSequence stop) {
         PlainShareFetch fetches = new PlainShareFetch(shares, logs.reads());
-        node.born().server().serveNodesEarly(new ShareLeaderService(fetches));
         DeadLetterRequests deadLetters =
                 new DeadLetterRequests(
                         shares::deadLetterTopic,
@@ -44,6 +49,14 @@ final class NodeQueues {
                                 RandomSource.secure()),
                         deadLetters);
         stop.add(StopSequence.Stage.LEAVE, "share group members", service);
-        return service;
+        GrpcServices grpc =
+                new GrpcServices(
+                        List.of(service),
+                        List.of(
+                                new ShareLeaderService(fetches),
+                                new ShareStateService(shares.node())));
+        return NodeFeature.serving(grpc, ShareApis.handlers(shares))
+                .withMeters(ShareMetrics.of(shares::reports))
+                .withHealth(report -> report.withQueueProblems(QueueProblem.of(shares.reports())));
     }
 }

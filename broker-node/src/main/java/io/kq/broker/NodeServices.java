@@ -2,6 +2,7 @@ package io.kq.broker;
 
 import io.kq.broker.StopSequence.Stage;
 import io.kq.broker.admin.CatchUp;
+import io.kq.broker.admin.FeatureMeters;
 import io.kq.broker.admin.HostedPartitions;
 import io.kq.broker.admin.MeterSources;
 import io.kq.broker.admin.NodeMetrics;
@@ -19,7 +20,6 @@ import io.kq.broker.kafka.group.GroupApis;
 import io.kq.broker.kafka.log.LogApis;
 import io.kq.broker.kafka.security.SecurityApis;
 import io.kq.broker.kafka.security.sasl.KafkaAuthenticator;
-import io.kq.broker.kafka.share.ShareApis;
 import io.kq.broker.kafka.transaction.TransactionApis;
 import io.kq.broker.membership.BrokerLifecycle;
 import io.kq.broker.partition.PartitionRegistry;
@@ -35,6 +35,7 @@ import io.kq.broker.request.log.ProducerIds;
 import io.kq.broker.request.security.SecurityAdmin;
 import io.kq.broker.request.share.ShareRequests;
 import io.kq.broker.rpc.ControllerCalls;
+import io.kq.broker.rpc.GrpcServices;
 import io.kq.broker.rpc.NodeChannels;
 import io.kq.broker.rpc.admin.ClusterPicture;
 import io.kq.broker.rpc.admin.ClusterService;
@@ -67,15 +68,14 @@ import io.kq.broker.rpc.survey.NodeHealthService;
 import io.kq.broker.rpc.survey.TrafficService;
 import io.kq.broker.rpc.survey.UpgradeService;
 import io.kq.broker.rpc.transaction.TransactionService;
+import io.kq.broker.tiering.TieredStorage;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.balancer.Balancer;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** What a node serves: the other half of the composition root. */
 record NodeServices(
@@ -96,7 +96,8 @@ record NodeServices(
             AccessRecord refusals,
             LocalHealth health,
             NodeRequests requests,
-            NodeSchemas schemas) {}
+            NodeSchemas schemas,
+            List<FeatureMeters> meters) {}
 
     /** Makes all services and opens them to callers. */
     Served serve(
@@ -126,40 +127,11 @@ record NodeServices(
         LogOperations logOperations = logOperations(partitions, transactions, lifecycle, stop);
         ShareRequests shares =
                 NodeShares.start(this, partitions, logOperations, admin, groups, stop);
-        LocalHealth health = localHealth(storage, partitions, lifecycle, balancer, shares, tiering);
         LogService logs = logService(logOperations);
 
         NodeAccess access = access(logs, stop);
         NodeSchemas schemas = new NodeSchemas(this, partitions, admin, logOperations, access, stop);
 
-        born.server()
-                .serve(
-                        List.of(
-                                logs,
-                                new SchemaService(schemas.registry()),
-                                GroupService.of(groups, channels, groupBudget()),
-                                NodeQueues.service(this, groups, shares, logOperations, stop),
-                                new TransactionService(transactions.requests()),
-                                new TopicService(metadata, admin),
-                                trafficService(logs),
-                                new PartitionService(metadata, admin),
-                                NodeBalancer.service(balancer, admin),
-                                replicaService(admin, logOperations, health),
-                                new AclService(security),
-                                new QuotaService(security),
-                                new UserService(security),
-                                new ConfigService(admin),
-                                clusterService(quorum, watch, waits, admin, storage, health),
-                                new UpgradeService(admin.cluster())),
-                        List.of(
-                                new VoterService(knowledge.member()),
-                                new ControllerService(knowledge::quorum),
-                                new ReachabilityService(channels),
-                                feedService(),
-                                new StorageService(storage, partitions, lifecycle::brokerEpoch),
-                                new NodeHealthService(health, born.scans()),
-                                replicationService(partitions, stop)),
-                        access.grpcQuotas().behind(access.grpcClients().gate()));
         NodeRequests requests =
                 new NodeRequests(
                         access.policy(),
@@ -170,8 +142,98 @@ record NodeServices(
                         transactions.requests(),
                         security,
                         schemas.registry());
-        serveKafka(requests, access.kafkaAuthenticator(), lifecycle, stop);
-        return new Served(logs, access.record(), health, requests, schemas);
+
+        NodeFeature features =
+                logFeature(logs, logOperations, partitions, stop)
+                        .plus(groupFeature(requests))
+                        .plus(transactionFeature(requests))
+                        .plus(securityFeature(requests))
+                        .plus(adminFeature(requests, balancer, storage, partitions, lifecycle))
+                        .plus(NodeQueues.feature(this, groups, shares, logOperations, stop))
+                        .plus(tiering.feature(metadata, storage, partitions))
+                        .plus(NodeBackups.start(this, tiering, requests, stop));
+        LocalHealth health = localHealth(storage, partitions, lifecycle, balancer, features);
+        GrpcServices surveys =
+                new GrpcServices(
+                        List.of(
+                                replicaService(requests, tiering.state(partitions)),
+                                clusterService(quorum, watch, waits, admin, storage, health)),
+                        List.of(new NodeHealthService(health, born.scans())));
+
+        born.server()
+                .serve(
+                        features.grpc().plus(surveys),
+                        access.grpcQuotas().behind(access.grpcClients().gate()));
+        KafkaAuthenticator login = access.kafkaAuthenticator();
+        new NodeKafka(born.server(), settings, metadata, environment.clock())
+                .serve(List.of(login.handlers(), features.kafka()), login, lifecycle, stop);
+        return new Served(logs, access.record(), health, requests, schemas, features.meters());
+    }
+
+    private NodeFeature logFeature(
+            LogService logs,
+            LogOperations operations,
+            PartitionRegistry partitions,
+            StopSequence stop) {
+        return NodeFeature.serving(
+                new GrpcServices(
+                        List.of(logs, trafficService(logs)),
+                        List.of(replicationService(partitions, stop))),
+                LogApis.handlers(operations, born.stores()));
+    }
+
+    private NodeFeature groupFeature(NodeRequests requests) {
+        GroupRequests groups = requests.groups();
+        return NodeFeature.serving(
+                new GrpcServices(
+                        List.of(GroupService.of(groups, channels, groupBudget())), List.of()),
+                GroupApis.handlers(groups, requests.transactions().writes()::findCoordinator));
+    }
+
+    private static NodeFeature transactionFeature(NodeRequests requests) {
+        return NodeFeature.serving(
+                new GrpcServices(
+                        List.of(new TransactionService(requests.transactions())), List.of()),
+                TransactionApis.handlers(
+                        requests.transactions(), requests.log().producers()::newId));
+    }
+
+    private static NodeFeature securityFeature(NodeRequests requests) {
+        SecurityAdmin security = requests.security();
+        return NodeFeature.serving(
+                new GrpcServices(
+                        List.of(
+                                new AclService(security),
+                                new QuotaService(security),
+                                new UserService(security)),
+                        List.of()),
+                SecurityApis.of(security, requests.admin().propagation()));
+    }
+
+    private NodeFeature adminFeature(
+            NodeRequests requests,
+            Balancer balancer,
+            NodeStorage storage,
+            PartitionRegistry partitions,
+            BrokerLifecycle lifecycle) {
+        MetadataSource metadata = knowledge.source();
+        AdminOperations admin = requests.admin();
+        return NodeFeature.serving(
+                new GrpcServices(
+                        List.of(
+                                new TopicService(metadata, admin),
+                                new PartitionService(metadata, admin),
+                                NodeBalancer.service(balancer, admin),
+                                new ConfigService(admin),
+                                new SchemaService(requests.schemas()),
+                                new UpgradeService(admin.cluster())),
+                        List.of(
+                                new VoterService(knowledge.member()),
+                                new ControllerService(knowledge::quorum),
+                                new ReachabilityService(channels),
+                                feedService(),
+                                new StorageService(storage, partitions, lifecycle::brokerEpoch))),
+                AdminApis.handlers(config.nodeId(), metadata, admin, lifecycle::failoverSettled));
     }
 
     private NodeAccess access(LogService logs, StopSequence stop) {
@@ -209,46 +271,15 @@ record NodeServices(
         return watch;
     }
 
-    private void serveKafka(
-            NodeRequests requests,
-            KafkaAuthenticator login,
-            BrokerLifecycle lifecycle,
-            StopSequence stop) {
-        MetadataSource metadata = knowledge.source();
-        new NodeKafka(born.server(), settings, metadata, environment.clock())
-                .serve(
-                        List.of(
-                                login.handlers(),
-                                LogApis.handlers(requests.log(), born.stores()),
-                                ShareApis.handlers(requests.shares()),
-                                SecurityApis.of(
-                                        requests.security(), requests.admin().propagation()),
-                                AdminApis.handlers(
-                                        config.nodeId(),
-                                        metadata,
-                                        requests.admin(),
-                                        lifecycle::failoverSettled),
-                                GroupApis.handlers(
-                                        requests.groups(),
-                                        requests.transactions().writes()::findCoordinator),
-                                TransactionApis.handlers(
-                                        requests.transactions(),
-                                        requests.log().producers()::newId)),
-                        login,
-                        lifecycle,
-                        stop);
-    }
-
-    private ReplicaService replicaService(
-            AdminOperations admin, LogOperations logs, LocalHealth health) {
+    private ReplicaService replicaService(NodeRequests requests, Optional<TieredStorage> tiered) {
         int nodeId = config.nodeId();
         return new ReplicaService(
                 nodeId,
                 knowledge.source(),
-                admin.cluster(),
-                logs.producers(),
+                requests.admin().cluster(),
+                requests.log().producers(),
                 new Forwarder(nodeId, channels),
-                health.tiered());
+                tiered);
     }
 
     private LocalHealth localHealth(
@@ -256,8 +287,7 @@ record NodeServices(
             PartitionRegistry partitions,
             BrokerLifecycle lifecycle,
             Balancer balancer,
-            ShareRequests shares,
-            NodeTiering tiering) {
+            NodeFeature features) {
         return new LocalHealth(
                 config.nodeId(),
                 knowledge.source(),
@@ -270,8 +300,7 @@ record NodeServices(
                 born.stores(),
                 balancer::stalledMoves,
                 config.access().listeners().needingUsers(),
-                shares::reports,
-                tiering.state(partitions));
+                features.health());
     }
 
     private ClusterService clusterService(
@@ -356,7 +385,6 @@ record NodeServices(
             NodeStorage storage,
             PartitionRegistry partitions,
             NodeHealth health,
-            Supplier<Duration> backupAge,
             StopSequence stop) {
         NodeHistory history = history(served, partitions, stop);
         MeterSources sources =
@@ -380,9 +408,7 @@ record NodeServices(
                         served.health()::assess,
                         born.stores(),
                         served.health().outOfTouch(),
-                        served.requests().shares()::reports,
-                        served.health().tiered(),
-                        backupAge);
+                        served.meters());
         NodeMetrics metrics =
                 new NodeMetrics(
                         sources,

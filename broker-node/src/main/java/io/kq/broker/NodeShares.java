@@ -9,7 +9,6 @@ import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.share.ShareHost;
 import io.kq.broker.request.share.ShareRequests;
 import io.kq.broker.rpc.sharestate.GrpcShareNode;
-import io.kq.broker.rpc.sharestate.ShareStateService;
 import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.runtime.Clock;
 import io.kq.runtime.RandomSource;
@@ -47,7 +46,6 @@ final class NodeShares {
 
         groups.share().offsets().useProgress(requests.progress());
         stop.add(StopSequence.Stage.REST, "share partitions", requests);
-        node.born().server().serveNodesEarly(new ShareStateService(requests.node()));
         return requests;
     }
 

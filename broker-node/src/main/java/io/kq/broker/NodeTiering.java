@@ -1,11 +1,13 @@
 package io.kq.broker;
 
 import io.kq.broker.StopSequence.Stage;
+import io.kq.broker.admin.RemoteMetrics;
 import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.RemoteKeys;
 import io.kq.broker.config.Settings;
 import io.kq.broker.config.TieringKeys;
 import io.kq.broker.config.TopicDefaultKeys;
+import io.kq.broker.health.RemoteReport;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.request.admin.ImageWaits;
 import io.kq.broker.rpc.node.GrpcTierPeers;
@@ -17,6 +19,7 @@ import io.kq.metadata.MetadataSource;
 import io.kq.metadata.decision.TierConfigs;
 import io.kq.protocol.config.TopicConfig;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Wires up tiered storage.
@@ -51,6 +54,19 @@ record NodeTiering(Optional<NodeRemoteStorage> remote, Tiering tiering) {
                         settings.get(TieringKeys.UPLOAD_THREADS));
         stop.add(Stage.SERVICES, "tiering", tiering);
         return new NodeTiering(remote, tiering);
+    }
+
+    NodeFeature feature(
+            MetadataSource metadata, NodeStorage storage, PartitionRegistry partitions) {
+        if (remote.isEmpty()) {
+            return NodeFeature.NONE;
+        }
+        TieredStorage tiered = state(partitions).orElseThrow();
+        Supplier<RemoteReport> current =
+                () -> RemoteReport.of(tiered, metadata.image(), storage.directories());
+        return NodeFeature.NONE
+                .withMeters(RemoteMetrics.of(tiered))
+                .withHealth(report -> report.withRemote(current.get()));
     }
 
     /** Empty without {@code remote.storage.url}. */

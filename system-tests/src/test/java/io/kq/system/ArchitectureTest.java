@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The arrows of docs/ARCHITECTURE.md, held over the class files of all modules. */
@@ -95,6 +96,34 @@ class ArchitectureTest {
                         resideInAnyPackage("io.kq..").and(not(resideInAnyPackage(all))))
                 .allowEmptyShould(true)
                 .check(KQ);
+    }
+
+    /** A package that is not named here belongs to the rules, so new ones are checked too. */
+    @Test
+    void theLayersOfTheNodeDependOnlyOnLowerOnes() {
+        DescribedPredicate<JavaClass> dataPlane =
+                brokerPackages(
+                        "capacity compaction fetch partition replication share statelog stream"
+                                + " tiering");
+        DescribedPredicate<JavaClass> listeners =
+                brokerPackages("admin console history kafka rest rpc");
+        DescribedPredicate<JavaClass> wiring =
+                brokerPackages("logging paging").or(resideInAnyPackage("io.kq.broker"));
+        DescribedPredicate<JavaClass> rules =
+                resideInAnyPackage("io.kq.broker..").and(not(dataPlane.or(listeners).or(wiring)));
+
+        DescribedPredicate<JavaClass> above = wiring;
+        for (DescribedPredicate<JavaClass> layer : List.of(listeners, rules, dataPlane)) {
+            noClasses().that(layer).should().dependOnClassesThat(above).check(KQ);
+            above = above.or(layer);
+        }
+    }
+
+    private static DescribedPredicate<JavaClass> brokerPackages(String names) {
+        return resideInAnyPackage(
+                Stream.of(names.split(" "))
+                        .map(name -> "io.kq.broker." + name + "..")
+                        .toArray(String[]::new));
     }
 
     @Test

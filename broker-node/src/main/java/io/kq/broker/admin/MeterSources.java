@@ -8,14 +8,11 @@ import io.kq.broker.net.NodeTls;
 import io.kq.broker.request.AccessRecord;
 import io.kq.broker.request.LogTraffic;
 import io.kq.broker.rpc.server.CallCounts;
-import io.kq.broker.share.ShareReport;
-import io.kq.broker.tiering.TieredStorage;
 import io.kq.log.disk.DirectoryReport;
 import io.kq.metadata.Coordination;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.MetadataSource;
 import io.kq.runtime.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,9 +37,6 @@ import java.util.function.Supplier;
  * @param health the health model applied to this node's own facts
  * @param outOfTouch whether no controller has answered for a session timeout, so that other nodes
  *     may lead this one's partitions by now
- * @param shares the share partitions that are loaded here
- * @param tiered empty on a node without remote storage
- * @param backupAge of the last backup in the store; zero unless this node uploads them
  */
 public record MeterSources(
         int nodeId,
@@ -64,9 +58,7 @@ public record MeterSources(
         Supplier<Assessment> health,
         Stores stores,
         BooleanSupplier outOfTouch,
-        Supplier<List<ShareReport>> shares,
-        Optional<TieredStorage> tiered,
-        Supplier<Duration> backupAge) {
+        List<FeatureMeters> features) {
 
     /** Whether this node is the active controller. */
     boolean isController() {

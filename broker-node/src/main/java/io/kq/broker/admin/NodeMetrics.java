@@ -22,11 +22,10 @@ public final class NodeMetrics {
     private final PartitionMetrics offsets;
     private final Optional<KafkaExporterMetrics> kafka;
     private final GroupMetrics groups;
-    private final ShareMetrics shares;
     private final QuorumMetrics quorum;
     private final HealthMetrics health;
     private final StoreMetrics stores;
-    private final Optional<RemoteMetrics> remote;
+    private final List<Runnable> featureRefreshes;
 
     /** With kq's own names only. */
     public NodeMetrics(MeterSources sources, int labelsMax) {
@@ -63,15 +62,11 @@ public final class NodeMetrics {
                         labelsMax);
         health = new HealthMetrics(registry, sources.health());
         stores = new StoreMetrics(registry, sources.stores());
-        remote =
-                sources.tiered()
-                        .map(tiered -> new RemoteMetrics(scraped, tiered, omitted, labelsMax));
+        FeatureMeters.Target target =
+                new FeatureMeters.Target(registry, scraped, omitted, labelsMax);
+        featureRefreshes = sources.features().stream().map(one -> one.register(target)).toList();
         groups = new GroupMetrics(registry, scraped, sources, omitted, labelsMax);
-        shares = new ShareMetrics(scraped, sources, omitted, labelsMax);
         new TransactionMetrics(sources).register(registry);
-        if (remote.isPresent()) {
-            RemoteMetrics.registerBackupAge(registry, sources.backupAge());
-        }
         BalancerMetrics.register(registry, sources.metadata());
         quorum =
                 new QuorumMetrics(
@@ -104,10 +99,9 @@ public final class NodeMetrics {
         offsets.refresh(partitions);
         kafka.ifPresent(names -> names.refresh(partitions));
         groups.refresh();
-        shares.refresh();
         health.refresh();
         stores.refresh();
-        remote.ifPresent(RemoteMetrics::refresh);
+        featureRefreshes.forEach(Runnable::run);
         return registry.scrape();
     }
 

@@ -7,7 +7,6 @@ import io.kq.log.remote.MeteredObjectStore.Totals;
 import io.kq.log.remote.ObjectStore.Request;
 import io.kq.log.remote.read.RemoteLogs;
 import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.time.Duration;
 import java.util.Comparator;
@@ -19,7 +18,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /** Tiered storage. A node without a store has none of these meters. */
-final class RemoteMetrics {
+public final class RemoteMetrics {
 
     /** The sums over the partitions of a topic that are led here. */
     private record Row(String topic, long localBytes, long remoteBytes, long lagBytes) {
@@ -46,11 +45,15 @@ final class RemoteMetrics {
     private volatile List<TierStatus> led = List.of();
     private volatile List<Row> rows = List.of();
 
-    RemoteMetrics(ScrapedMeters scraped, TieredStorage storage, OmittedRows omitted, int rowsMax) {
-        this.scraped = scraped;
+    public static FeatureMeters of(TieredStorage storage) {
+        return target -> new RemoteMetrics(target, storage)::refresh;
+    }
+
+    private RemoteMetrics(FeatureMeters.Target target, TieredStorage storage) {
+        this.scraped = target.scraped();
         this.storage = storage;
-        this.omitted = omitted;
-        this.rowsMax = rowsMax;
+        this.omitted = target.omitted();
+        this.rowsMax = target.labelsMax();
         registerPartitions();
         registerStore(storage.store());
         registerCache(storage.reads());
@@ -130,7 +133,7 @@ final class RemoteMetrics {
     }
 
     /** Called before each scrape. */
-    void refresh() {
+    private void refresh() {
         led = storage.led().get();
         Map<String, Row> byTopic = new HashMap<>();
         led.forEach(tier -> byTopic.merge(tier.name().topic(), Row.of(tier), Row::plus));
@@ -141,11 +144,14 @@ final class RemoteMetrics {
         rows = omitted.shown("tiered_topics", largestFirst, rowsMax);
     }
 
-    static void registerBackupAge(MeterRegistry registry, Supplier<Duration> age) {
-        Gauge.builder("kq.remote.backup.age.seconds", () -> age.get().toMillis() / 1000.0)
-                .description(
-                        "On the active controller, the time since its last metadata backup in the"
-                                + " store, or else since its election; 0 on other nodes")
-                .register(registry);
+    public static FeatureMeters ofBackups(Supplier<Duration> age) {
+        return target -> {
+            Gauge.builder("kq.remote.backup.age.seconds", () -> age.get().toMillis() / 1000.0)
+                    .description(
+                            "On the active controller, the time since its last metadata backup in"
+                                    + " the store, or else since its election; 0 on other nodes")
+                    .register(target.registry());
+            return () -> {};
+        };
     }
 }

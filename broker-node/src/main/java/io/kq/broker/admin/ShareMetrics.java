@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /** All meters of the share partitions that this node leads. */
-final class ShareMetrics {
+public final class ShareMetrics {
 
     /** Those with the largest backlog are kept. */
     private static final Comparator<ShareReport> ORDER =
@@ -26,11 +26,15 @@ final class ShareMetrics {
     private volatile List<ShareReport> rows = List.of();
     private volatile long failingCount;
 
-    ShareMetrics(ScrapedMeters scraped, MeterSources sources, OmittedRows omitted, int labelsMax) {
-        this.scraped = scraped;
-        this.source = sources.shares();
-        this.omitted = omitted;
-        this.labelsMax = labelsMax;
+    public static FeatureMeters of(Supplier<List<ShareReport>> source) {
+        return target -> new ShareMetrics(target, source)::refresh;
+    }
+
+    private ShareMetrics(FeatureMeters.Target target, Supplier<List<ShareReport>> source) {
+        this.scraped = target.scraped();
+        this.source = source;
+        this.omitted = target.omitted();
+        this.labelsMax = target.labelsMax();
         gauge("backlog", "Records that a share group has not finished", ShareBacklog::backlog);
         gauge("acquired", "Records that members of a share group hold", ShareBacklog::acquired);
         gauge("waiting", "Records that wait for the end of their backoff", ShareBacklog::waiting);
@@ -89,7 +93,7 @@ final class ShareMetrics {
                 Integer.toString(row.partition().partition()));
     }
 
-    void refresh() {
+    private void refresh() {
         List<ShareReport> all = source.get();
         failingCount = all.stream().filter(one -> one.deadLetterProblem().isPresent()).count();
         TopRows<ShareReport> top = new TopRows<>(labelsMax, ORDER);

@@ -25,6 +25,7 @@ public final class HealthModel {
         findings.addAll(ShardFindings.of(quorum, shards));
         findings.addAll(NodeFindings.ofMembership(facts));
         facts.reports().values().forEach(report -> findings.addAll(NodeFindings.of(report)));
+        facts.reports().values().forEach(report -> findings.addAll(report.findings()));
         findings.addAll(partitions.findings());
         findings.addAll(MoveFindings.of(facts));
         findings.addAll(RemoteFindings.of(facts));

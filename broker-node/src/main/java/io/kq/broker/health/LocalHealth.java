@@ -4,8 +4,6 @@ import io.kq.broker.capacity.Stores;
 import io.kq.broker.census.PartitionCensus;
 import io.kq.broker.census.TopicPartitionImage;
 import io.kq.broker.partition.ReplicaCondition;
-import io.kq.broker.share.ShareReport;
-import io.kq.broker.tiering.TieredStorage;
 import io.kq.log.disk.DirectoryReport;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.MetadataSource;
@@ -20,6 +18,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Gathers what this node knows about itself. Any thread; waits for no disk and no other node.
@@ -29,7 +28,7 @@ import java.util.function.Supplier;
  * @param replicas the condition of a replica that is assigned to this node
  * @param brokenCodecs the result of {@link CodecProbe}
  * @param passwordListeners those of this node that accept nothing but passwords
- * @param tiered empty on a node without remote storage
+ * @param features each adds what one feature knows to the report
  */
 public record LocalHealth(
         int nodeId,
@@ -43,13 +42,20 @@ public record LocalHealth(
         Stores stores,
         Supplier<List<StalledMove>> stalledMoves,
         List<String> passwordListeners,
-        Supplier<List<ShareReport>> shares,
-        Optional<TieredStorage> tiered) {
+        List<UnaryOperator<NodeReport>> features) {
 
     /** Bounds the size of a report. */
     private static final int HALTED_MAX = 10_000;
 
     public NodeReport report() {
+        NodeReport report = withoutFeatures();
+        for (UnaryOperator<NodeReport> feature : features) {
+            report = feature.apply(report);
+        }
+        return report;
+    }
+
+    private NodeReport withoutFeatures() {
         int opening = 0;
         List<TopicPartition> halted = new ArrayList<>();
         for (TopicPartitionImage partition : census.take().hosted().toList()) {
@@ -74,10 +80,7 @@ public record LocalHealth(
                                 quorum.get()
                                         .map(MetadataQuorum::unreachableNodes)
                                         .orElse(Map.of()))),
-                stores.read(),
-                QueueProblem.of(shares.get()),
-                tiered.map(storage -> RemoteReport.of(storage, metadata.image(), directories.get()))
-                        .orElse(RemoteReport.NONE));
+                stores.read());
     }
 
     /** The health model applied to this node's report alone. */

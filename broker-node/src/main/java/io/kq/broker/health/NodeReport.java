@@ -10,12 +10,14 @@ import io.kq.runtime.Usage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What one node says about itself.
  *
  * @param details empty if the node runs a version that reports its directories only
  * @param stores how full its bounded stores are; empty if its version does not report them
+ * @param findings what the node judges without facts of other nodes
  */
 public record NodeReport(
         int nodeId,
@@ -23,12 +25,14 @@ public record NodeReport(
         Optional<Details> details,
         Map<Store, Usage> stores,
         List<QueueProblem> queueProblems,
-        RemoteReport remote) {
+        RemoteReport remote,
+        List<Finding> findings) {
 
     public NodeReport {
         directories = List.copyOf(directories);
         stores = Map.copyOf(stores);
         queueProblems = List.copyOf(queueProblems);
+        findings = List.copyOf(findings);
     }
 
     /** A report without problems of share groups. */
@@ -47,12 +51,27 @@ public record NodeReport(
             Optional<Details> details,
             Map<Store, Usage> stores,
             List<QueueProblem> queueProblems) {
-        this(nodeId, directories, details, stores, queueProblems, RemoteReport.NONE);
+        this(nodeId, directories, details, stores, queueProblems, RemoteReport.NONE, List.of());
     }
 
     /** A report without stores. */
     public NodeReport(int nodeId, List<Directory> directories, Optional<Details> details) {
         this(nodeId, directories, details, Map.of());
+    }
+
+    public NodeReport withQueueProblems(List<QueueProblem> problems) {
+        return new NodeReport(nodeId, directories, details, stores, problems, remote, findings);
+    }
+
+    public NodeReport withRemote(RemoteReport report) {
+        return new NodeReport(
+                nodeId, directories, details, stores, queueProblems, report, findings);
+    }
+
+    /** Keeps the findings that it has. */
+    public NodeReport withFindings(List<Finding> more) {
+        List<Finding> all = Stream.concat(findings.stream(), more.stream()).toList();
+        return new NodeReport(nodeId, directories, details, stores, queueProblems, remote, all);
     }
 
     /**

@@ -24,7 +24,7 @@ public record QueueProblem(String groupId, boolean stalled, long count, String r
             Comparator.comparing(QueueProblem::stalled).thenComparing(QueueProblem::groupId);
 
     /** One of each kind for each such group among the share partitions of a node. */
-    static List<QueueProblem> of(List<ShareReport> shares) {
+    public static List<QueueProblem> of(List<ShareReport> shares) {
         List<QueueProblem> found = new ArrayList<>();
         for (ShareReport one : shares) {
             long waiting = one.backlog().archiving();

@@ -27,7 +27,7 @@ public record RemoteReport(String failure, String blocker, long diskSeconds, Lis
         damaged = List.copyOf(damaged);
     }
 
-    static RemoteReport of(
+    public static RemoteReport of(
             TieredStorage storage, MetadataImage image, List<DirectoryReport> directories) {
         List<TierStatus> led = storage.led().get();
         Optional<String> outage = storage.store().outage().map(Outage::cause);

@@ -125,14 +125,14 @@ final class SampleNode implements HostedPartitions, Coordination {
                                 stores,
                                 List::of,
                                 List.of(),
-                                List::of,
-                                Optional.empty())
+                                List.of())
                         ::assess,
                 stores,
                 () -> outOfTouch,
-                SampleNode::shares,
-                Optional.of(SampleTiers.one(clock)),
-                () -> Duration.ZERO);
+                List.of(
+                        ShareMetrics.of(SampleNode::shares),
+                        RemoteMetrics.of(SampleTiers.one(clock)),
+                        RemoteMetrics.ofBackups(() -> Duration.ZERO)));
     }
 
     private static List<ShareReport> shares() {

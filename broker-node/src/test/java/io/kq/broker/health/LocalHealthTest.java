@@ -37,8 +37,7 @@ class LocalHealthTest {
                         new Stores(),
                         List::of,
                         List.of(),
-                        List::of,
-                        Optional.empty());
+                        List.of());
 
         assertThat(health.report().details())
                 .hasValue(

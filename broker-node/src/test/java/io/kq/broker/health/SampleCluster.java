@@ -144,7 +144,8 @@ final class SampleCluster {
                                 report.details(),
                                 report.stores(),
                                 report.queueProblems(),
-                                remote));
+                                remote,
+                                List.of()));
         return this;
     }
 

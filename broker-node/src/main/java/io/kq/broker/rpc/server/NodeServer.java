@@ -17,6 +17,7 @@ import io.kq.broker.net.ClientConnections;
 import io.kq.broker.net.KafkaDetection;
 import io.kq.broker.net.KafkaTraffic;
 import io.kq.broker.rpc.EventLoops;
+import io.kq.broker.rpc.GrpcServices;
 import io.kq.broker.rpc.access.AcceptingListener;
 import io.kq.broker.rpc.access.LoginPatience;
 import io.kq.broker.rpc.access.NodeGate;
@@ -133,13 +134,10 @@ public final class NodeServer implements AutoCloseable {
      *
      * @param gate what clients have to pass before a service hears of them
      */
-    public void serve(
-            List<? extends BindableService> publicServices,
-            List<? extends BindableService> internalServices,
-            ServerInterceptor gate) {
-        List<ServerServiceDefinition> open = bound(publicServices);
+    public void serve(GrpcServices services, ServerInterceptor gate) {
+        List<ServerServiceDefinition> open = bound(services.forClients());
         List<ServerServiceDefinition> all = new ArrayList<>(open);
-        all.addAll(bound(internalServices));
+        all.addAll(bound(services.forNodes()));
         addForNodes(all, true);
         clientServices.add(
                 open.stream().map(one -> ServerInterceptors.intercept(one, gate)).toList(), true);

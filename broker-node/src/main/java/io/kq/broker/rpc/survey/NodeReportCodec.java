@@ -1,6 +1,8 @@
 package io.kq.broker.rpc.survey;
 
 import io.kq.broker.capacity.Store;
+import io.kq.broker.health.Finding;
+import io.kq.broker.health.FindingKind;
 import io.kq.broker.health.NodeReport;
 import io.kq.broker.health.NodeReport.Directory;
 import io.kq.broker.health.QueueProblem;
@@ -9,6 +11,7 @@ import io.kq.broker.rpc.DiskUseCodec;
 import io.kq.internal.v1.DescribeNodeResponse;
 import io.kq.internal.v1.DescribeStorageResponse;
 import io.kq.internal.v1.HaltedReplica;
+import io.kq.internal.v1.NodeFinding;
 import io.kq.internal.v1.RaftGroupView;
 import io.kq.internal.v1.StalledMoveReport;
 import io.kq.internal.v1.StoreUsage;
@@ -27,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Node reports as they travel between nodes. */
 final class NodeReportCodec {
@@ -70,6 +74,14 @@ final class NodeReportCodec {
                     .setStalled(problem.stalled())
                     .setCount(problem.count())
                     .setReason(problem.reason());
+        }
+        for (Finding finding : report.findings()) {
+            proto.addFindingsBuilder()
+                    .setCode(finding.kind().code())
+                    .setCount(finding.count())
+                    .setProblem(finding.problem())
+                    .setImpact(finding.impact())
+                    .addAllNextSteps(finding.nextSteps());
         }
         return proto.setControllerId(details.controllerId())
                 .setRemoteStorage(RemoteReportCodec.toProto(report.remote()))
@@ -124,7 +136,22 @@ final class NodeReportCodec {
                                                 one.getCount(),
                                                 one.getReason()))
                         .toList(),
-                RemoteReportCodec.fromProto(proto.getRemoteStorage()));
+                RemoteReportCodec.fromProto(proto.getRemoteStorage()),
+                proto.getFindingsList().stream().flatMap(NodeReportCodec::finding).toList());
+    }
+
+    /** Empty for a kind that this version does not know. */
+    private static Stream<Finding> finding(NodeFinding proto) {
+        return Stream.of(FindingKind.values())
+                .filter(kind -> kind.code().equals(proto.getCode()))
+                .map(
+                        kind ->
+                                new Finding(
+                                        kind,
+                                        proto.getCount(),
+                                        proto.getProblem(),
+                                        proto.getImpact(),
+                                        proto.getNextStepsList()));
     }
 
     private static Map<Integer, Unreachable> unreachable(DescribeNodeResponse proto) {

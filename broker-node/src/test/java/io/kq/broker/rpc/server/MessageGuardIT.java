@@ -11,6 +11,7 @@ import io.grpc.stub.StreamObserver;
 import io.kq.broker.config.HostPort;
 import io.kq.broker.net.ClientConnections;
 import io.kq.broker.rpc.EventLoops;
+import io.kq.broker.rpc.GrpcServices;
 import io.kq.broker.rpc.access.NodeGate;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.rpc.RejectionCodec;
@@ -162,7 +163,9 @@ class MessageGuardIT {
         NodeServer server = new NodeServer(config, loops, Clock.system(), List.of());
         resources.push(server);
         server.serve(
-                List.of(new TopicServiceGrpc.TopicServiceImplBase() {}), List.of(), new NodeGate());
+                new GrpcServices(
+                        List.of(new TopicServiceGrpc.TopicServiceImplBase() {}), List.of()),
+                new NodeGate());
         int port = clientPort ? server.clientPort() : server.nodePort();
         var outcome = new Outcome<GetTopicResponse>();
 

@@ -17,6 +17,7 @@ import io.kq.broker.config.HostPort;
 import io.kq.broker.net.ClientConnections;
 import io.kq.broker.rpc.CallContext;
 import io.kq.broker.rpc.EventLoops;
+import io.kq.broker.rpc.GrpcServices;
 import io.kq.broker.rpc.access.NodeGate;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -114,7 +115,7 @@ class NodeServerIT {
     }
 
     private void serve() {
-        server.serve(List.of(new SimulatedService()), List.of(), new NodeGate());
+        server.serve(new GrpcServices(List.of(new SimulatedService()), List.of()), new NodeGate());
     }
 
     private StatusRuntimeException failure(String name) {
@@ -151,7 +152,7 @@ class NodeServerIT {
                         released.join();
                     }
                 };
-        server.serve(List.of(endless), List.of(), new NodeGate());
+        server.serve(new GrpcServices(List.of(endless), List.of()), new NodeGate());
         ManagedChannel toNode = loops.channel(new HostPort("127.0.0.1", server.nodePort())).build();
         try {
             var unused =

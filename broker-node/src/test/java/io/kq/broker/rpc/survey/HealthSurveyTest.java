@@ -64,8 +64,7 @@ class HealthSurveyTest {
                             new Stores(),
                             List::of,
                             List.of(),
-                            List::of,
-                            Optional.empty()),
+                            List.of()),
                     node -> Optional.of(new AnsweringChannel(request -> other.apply(request))),
                     new Scans(Runnable::run),
                     timers,
@@ -197,5 +196,16 @@ class HealthSurveyTest {
                         Map.of(Store.OFFSETS, new Usage(3, 4)));
 
         assertThat(NodeReportCodec.fromProto(1, NodeReportCodec.toProto(report))).isEqualTo(report);
+    }
+
+    @Test
+    void showsTheFindingsThatAnotherNodeMadeByItself() {
+        Finding own = new Finding(FindingKind.REPLICA_DAMAGED, 2, "what", "why", List.of("how"));
+        other =
+                request ->
+                        NodeReportCodec.toProto(
+                                NodeReportCodec.fromProto(1, report(0)).withFindings(List.of(own)));
+
+        assertThat(survey.assess(topic -> true, WAIT).join().findings()).contains(own);
     }
 }
