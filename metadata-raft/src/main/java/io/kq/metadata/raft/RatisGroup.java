@@ -3,6 +3,7 @@ package io.kq.metadata.raft;
 import io.kq.metadata.record.AppliedEntry;
 import io.kq.metadata.record.VoterSet;
 import io.kq.metadata.record.VoterSet.Voter;
+import io.kq.runtime.Clock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,6 +69,7 @@ public final class RatisGroup {
     private final ClientId clientId;
 
     private final AtomicLong nextCallId = new AtomicLong(1);
+private final CommitWatch commits = new CommitWatch(() -> writeRequest(Message.EMPTY), Clock.system());
 
     RatisGroup(RaftServer server, RaftPeers peers, RaftGroupId groupId, ClientId clientId) {
         this.server = server;
@@ -102,8 +104,18 @@ public final class RatisGroup {
         var unused = write(Message.EMPTY);
     }
 
-    private CompletableFuture<RaftClientReply> write(Message message) {
-        RaftClientRequest request =
+    /** Called every {@link CommitWatch#INTERVAL}, by one thread. */
+void checkCommits() {
+try { commits.check(server.getDivision(groupId)); }
+catch (IOException | IllegalStateException closed) { LOG.debug("Skipped a Raft group that is not open group={}", groupId, closed); }
+}
+
+/** {@link CommitWatch#stalledFor} */
+Optional<Duration> stalledFor() {
+try { return commits.stalledFor(info()); } catch (IOException closed) { return Optional.empty(); }
+}
+
+private RaftClientRequest writeRequest(Message message) { return 
                 RaftClientRequest.newBuilder()
                         .setClientId(clientId)
                         .setServerId(server.getId())
@@ -112,10 +124,13 @@ public final class RatisGroup {
                         .setMessage(message)
                         .setType(RaftClientRequest.writeRequestType())
                         .build();
+}
+
+private CompletableFuture<RaftClientReply> write(Message message) {
         try {
             // The server would hand the request to a pool thread, and block this one meanwhile.
             return ((RaftClientAsynchronousProtocol) server.getDivision(groupId))
-                    .submitClientRequestAsync(request);
+                    .submitClientRequestAsync(writeRequest(message));
         } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }

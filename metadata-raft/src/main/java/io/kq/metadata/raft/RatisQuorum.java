@@ -85,7 +85,10 @@ public final class RatisQuorum implements AutoCloseable {
     /** Apart from {@link #calls}, which can wait for seconds. */
     private final ScheduledExecutorService elections = Threads.scheduler("kq-raft-elections");
 
-    /** When {@link #callSilentVoters} last looked. Only its thread uses it. */
+    /** Apart from {@link #elections}, which must not wait for a group's lock. */
+private final ScheduledExecutorService commits = Threads.scheduler("kq-raft-commits");
+
+/** When {@link #callSilentVoters} last looked. Only its thread uses it. */
     private long silenceCheckedNanos = Clock.system().nanoTime();
 
     /** No shard is opened any more. Guarded by this. */
@@ -142,7 +145,13 @@ public final class RatisQuorum implements AutoCloseable {
         }
     }
 
-    private void startUpkeep(RaftConfig config, Optional<RaftPortTls> tls) {
+    private void checkCommits() {
+metadata.checkCommits();
+shards.values().forEach(shard -> shard.group().checkCommits());
+}
+
+private void startUpkeep(RaftConfig config, Optional<RaftPortTls> tls) {
+every(commits, CommitWatch.INTERVAL, this::checkCommits);
         every(elections, config.electionTimeoutMin(), () -> timeouts.adapt(server));
         every(calls, SILENCE_MAX, this::callSilentVoters);
         tls.ifPresent(port -> every(calls, CERTIFICATE_CHECK, () -> checkCertificates(port)));
@@ -405,6 +414,7 @@ public final class RatisQuorum implements AutoCloseable {
         announcements.shutdownNow();
         calls.shutdownNow();
         elections.shutdownNow();
+commits.shutdown();
         leaders.close();
         try {
             server.close();

@@ -1,5 +1,7 @@
 package io.kq.metadata.raft;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.kq.runtime.Threads;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -9,6 +11,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
@@ -16,8 +20,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
-/** The network in front of a voter's Raft port. It can delay bytes, and forget connections. */
+/** The network in front of a voter's Raft port. It can delay and lose bytes. */
 final class VoterProxy implements AutoCloseable {
 
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -31,7 +36,12 @@ final class VoterProxy implements AutoCloseable {
     /** Connections of an earlier generation are forgotten. */
     private final AtomicInteger generation = new AtomicInteger();
 
-    VoterProxy(int targetPort) throws IOException {
+    private volatile Predicate<String> trigger = request -> false;
+
+/** The callers' sockets that get no more responses. */
+private final Set<Socket> muted = ConcurrentHashMap.newKeySet();
+
+VoterProxy(int targetPort) throws IOException {
         this.targetPort = targetPort;
         threads.newThread(this::accept).start();
     }
@@ -50,7 +60,18 @@ final class VoterProxy implements AutoCloseable {
         generation.incrementAndGet();
     }
 
-    private void accept() {
+    /** The next connection that carries this text to the voter loses all responses from then on. */
+void loseResponsesAfter(String text) {
+trigger = request -> request.contains(text);
+}
+
+/** Closes the open connections, and lets new ones work. */
+void resetAll() throws IOException {
+trigger = request -> false;
+for (Socket socket : sockets) { socket.close(); }
+}
+
+private void accept() {
         try {
             while (true) {
                 connect(server.accept());
@@ -82,7 +103,11 @@ final class VoterProxy implements AutoCloseable {
         try {
             for (int n = 0; n >= 0; n = from.getInputStream().read(buffer)) {
                 byte[] bytes = Arrays.copyOf(buffer, n);
-                deliver(born, () -> to.getOutputStream().write(bytes));
+                if (to.getPort() == targetPort && trigger.test(new String(bytes, ISO_8859_1))) {
+trigger = request -> false;
+muted.add(from);
+}
+if (!muted.contains(to)) { deliver(born, () -> to.getOutputStream().write(bytes)); }
             }
         } catch (IOException reset) {
             // The other end learns of it like of an orderly close.
@@ -118,8 +143,6 @@ final class VoterProxy implements AutoCloseable {
     public void close() throws IOException {
         server.close();
         deliveries.shutdownNow();
-        for (Socket socket : sockets) {
-            socket.close();
-        }
+resetAll();
     }
 }
