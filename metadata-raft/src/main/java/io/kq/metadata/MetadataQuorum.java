@@ -7,6 +7,7 @@ import io.kq.metadata.decision.MetadataOperation;
 import io.kq.metadata.publish.MetadataFeed;
 import io.kq.metadata.raft.GroupMembership;
 import io.kq.metadata.record.VoterSet.Voter;
+import io.kq.runtime.work.WorkAge;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,6 +92,9 @@ public interface MetadataQuorum extends MetadataSource, AutoCloseable {
      * minutes; 0 if that is not known.
      */
     double syncSeconds();
+
+    /** The longest wait for a commit, among the Raft groups that this voter leads. */
+    Optional<WorkAge> oldestCommit();
 
     /**
      * The voters that Raft has agreed on; empty while they are being changed, and on one that joins

@@ -24,6 +24,7 @@ import io.kq.metadata.record.VoterSet.Voter;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.EventLoop;
+import io.kq.runtime.work.WorkAge;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -264,6 +265,11 @@ final class QuorumVoter implements MetadataQuorum {
                 view.voters().stream()
                         .map(v -> new VoterStatus(v.voter(), v.lag(), v.up()))
                         .toList());
+    }
+
+    @Override
+    public Optional<WorkAge> oldestCommit() {
+        return raft.oldestCommit();
     }
 
     @Override

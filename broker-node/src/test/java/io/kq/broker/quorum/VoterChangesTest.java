@@ -18,6 +18,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.runtime.ManualClock;
 import io.kq.runtime.ManualEventLoop;
+import io.kq.runtime.work.WorkAge;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -326,6 +327,11 @@ class VoterChangesTest {
                     agreed.orElse(List.of()).stream()
                             .map(v -> new VoterStatus(v, 0, true))
                             .toList());
+        }
+
+        @Override
+        public Optional<WorkAge> oldestCommit() {
+            return Optional.empty();
         }
 
         @Override

@@ -49,7 +49,8 @@ final class AppendReplies implements ClientInterceptor, AutoCloseable {
     private final Field createProxy = field(PeerProxyMap.class.getName(), "createProxy");
     private final Field stub =
             field("org.apache.ratis.grpc.server.GrpcServerProtocolClient", "asyncStub");
-private final Field heartbeatStub = field("org.apache.ratis.grpc.server.GrpcServerProtocolClient", "hbAsyncStub");
+    private final Field heartbeatStub =
+            field("org.apache.ratis.grpc.server.GrpcServerProtocolClient", "hbAsyncStub");
 
     /** A stream has at most one task in its queue. */
     private final ExecutorService pool =
@@ -84,9 +85,9 @@ private final Field heartbeatStub = field("org.apache.ratis.grpc.server.GrpcServ
         try {
             var plain = (RaftServerProtocolServiceStub) stub.get(client);
             stub.set(client, plain.withInterceptors(this));
-// Heartbeats keep their own stream, but share the entries' connection. On a second one
-// they would go on while the first is half-open, and nobody would reconnect.
-heartbeatStub.set(client, plain);
+            // Heartbeats keep their own stream, but share the entries' connection. On a second one
+            // they would go on while the first is half-open, and nobody would reconnect.
+            heartbeatStub.set(client, plain);
             return client;
         } catch (IllegalAccessException e) {
             throw new IllegalStateException("cannot intercept a Raft connection", e);

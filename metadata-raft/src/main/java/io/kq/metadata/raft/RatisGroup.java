@@ -69,7 +69,8 @@ public final class RatisGroup {
     private final ClientId clientId;
 
     private final AtomicLong nextCallId = new AtomicLong(1);
-private final CommitWatch commits = new CommitWatch(() -> writeRequest(Message.EMPTY), Clock.system());
+    private final CommitWatch commits =
+            new CommitWatch(() -> writeRequest(Message.EMPTY), Clock.system());
 
     RatisGroup(RaftServer server, RaftPeers peers, RaftGroupId groupId, ClientId clientId) {
         this.server = server;
@@ -105,28 +106,35 @@ private final CommitWatch commits = new CommitWatch(() -> writeRequest(Message.E
     }
 
     /** Called every {@link CommitWatch#INTERVAL}, by one thread. */
-void checkCommits() {
-try { commits.check(server.getDivision(groupId)); }
-catch (IOException | IllegalStateException closed) { LOG.debug("Skipped a Raft group that is not open group={}", groupId, closed); }
-}
+    void checkCommits() {
+        try {
+            commits.check(server.getDivision(groupId));
+        } catch (IOException | IllegalStateException closed) {
+            LOG.debug("Skipped a Raft group that is not open group={}", groupId, closed);
+        }
+    }
 
-/** {@link CommitWatch#stalledFor} */
-Optional<Duration> stalledFor() {
-try { return commits.stalledFor(info()); } catch (IOException closed) { return Optional.empty(); }
-}
+    /** {@link CommitWatch#stalledFor} */
+    Optional<Duration> stalledFor() {
+        try {
+            return commits.stalledFor(info());
+        } catch (IOException closed) {
+            return Optional.empty();
+        }
+    }
 
-private RaftClientRequest writeRequest(Message message) { return 
-                RaftClientRequest.newBuilder()
-                        .setClientId(clientId)
-                        .setServerId(server.getId())
-                        .setGroupId(groupId)
-                        .setCallId(nextCallId.getAndIncrement())
-                        .setMessage(message)
-                        .setType(RaftClientRequest.writeRequestType())
-                        .build();
-}
+    private RaftClientRequest writeRequest(Message message) {
+        return RaftClientRequest.newBuilder()
+                .setClientId(clientId)
+                .setServerId(server.getId())
+                .setGroupId(groupId)
+                .setCallId(nextCallId.getAndIncrement())
+                .setMessage(message)
+                .setType(RaftClientRequest.writeRequestType())
+                .build();
+    }
 
-private CompletableFuture<RaftClientReply> write(Message message) {
+    private CompletableFuture<RaftClientReply> write(Message message) {
         try {
             // The server would hand the request to a pool thread, and block this one meanwhile.
             return ((RaftClientAsynchronousProtocol) server.getDivision(groupId))

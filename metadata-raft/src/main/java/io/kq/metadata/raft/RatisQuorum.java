@@ -8,10 +8,12 @@ import io.kq.metadata.record.VoterSet.Voter;
 import io.kq.runtime.Clock;
 import io.kq.runtime.FaultHandler;
 import io.kq.runtime.Threads;
+import io.kq.runtime.work.WorkAge;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,9 +88,9 @@ public final class RatisQuorum implements AutoCloseable {
     private final ScheduledExecutorService elections = Threads.scheduler("kq-raft-elections");
 
     /** Apart from {@link #elections}, which must not wait for a group's lock. */
-private final ScheduledExecutorService commits = Threads.scheduler("kq-raft-commits");
+    private final ScheduledExecutorService commits = Threads.scheduler("kq-raft-commits");
 
-/** When {@link #callSilentVoters} last looked. Only its thread uses it. */
+    /** When {@link #callSilentVoters} last looked. Only its thread uses it. */
     private long silenceCheckedNanos = Clock.system().nanoTime();
 
     /** No shard is opened any more. Guarded by this. */
@@ -146,12 +148,12 @@ private final ScheduledExecutorService commits = Threads.scheduler("kq-raft-comm
     }
 
     private void checkCommits() {
-metadata.checkCommits();
-shards.values().forEach(shard -> shard.group().checkCommits());
-}
+        metadata.checkCommits();
+        shards.values().forEach(shard -> shard.group().checkCommits());
+    }
 
-private void startUpkeep(RaftConfig config, Optional<RaftPortTls> tls) {
-every(commits, CommitWatch.INTERVAL, this::checkCommits);
+    private void startUpkeep(RaftConfig config, Optional<RaftPortTls> tls) {
+        every(commits, CommitWatch.INTERVAL, this::checkCommits);
         every(elections, config.electionTimeoutMin(), () -> timeouts.adapt(server));
         every(calls, SILENCE_MAX, this::callSilentVoters);
         tls.ifPresent(port -> every(calls, CERTIFICATE_CHECK, () -> checkCertificates(port)));
@@ -318,6 +320,18 @@ every(commits, CommitWatch.INTERVAL, this::checkCommits);
         return electionBackoff() > ElectionBackoff.FACTOR_UNHEARD;
     }
 
+    /** The group that this node leads and that has been unable to apply an entry for longest. */
+    public Optional<WorkAge> oldestCommit() {
+        List<WorkAge> ages = new ArrayList<>();
+        metadata.stalledFor().ifPresent(age -> ages.add(new WorkAge("metadata", age)));
+        shards.forEach(
+                (number, shard) ->
+                        shard.group()
+                                .stalledFor()
+                                .ifPresent(age -> ages.add(new WorkAge("shard " + number, age))));
+        return ages.stream().reduce(WorkAge::older);
+    }
+
     /** Starts to give every shard that this node leads to one of these voters. */
     public void transferShards(Set<Integer> successors) {
         for (RatisShard shard : shards.values()) {
@@ -414,7 +428,7 @@ every(commits, CommitWatch.INTERVAL, this::checkCommits);
         announcements.shutdownNow();
         calls.shutdownNow();
         elections.shutdownNow();
-commits.shutdown();
+        commits.shutdown();
         leaders.close();
         try {
             server.close();

@@ -34,100 +34,129 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class LostAcknowledgementIT {
 
-private static final String CONTENT = "entry-under-test";
+    private static final String CONTENT = "entry-under-test";
 
-@TempDir private Path directory;
+    @TempDir private Path directory;
 
-private final List<Integer> ports = List.of(FreePorts.next(), FreePorts.next());
-private final List<VoterProxy> proxies = new ArrayList<>();
-private final List<Voter> addresses = new ArrayList<>();
-private final List<RatisQuorum> voters = new ArrayList<>();
-private final List<Throwable> faults = new CopyOnWriteArrayList<>();
+    private final List<Integer> ports = List.of(FreePorts.next(), FreePorts.next());
+    private final List<VoterProxy> proxies = new ArrayList<>();
+    private final List<Voter> addresses = new ArrayList<>();
+    private final List<RatisQuorum> voters = new ArrayList<>();
+    private final List<Throwable> faults = new CopyOnWriteArrayList<>();
 
-@BeforeEach
-void openNetwork() throws IOException {
-for (int id = 0; id < 2; id++) {
-proxies.add(new VoterProxy(ports.get(id)));
-addresses.add(new Voter(id, new UUID(1, id), "127.0.0.1", proxies.get(id).port()));
-}
-}
+    @BeforeEach
+    void openNetwork() throws IOException {
+        for (int id = 0; id < 2; id++) {
+            proxies.add(new VoterProxy(ports.get(id)));
+            addresses.add(new Voter(id, new UUID(1, id), "127.0.0.1", proxies.get(id).port()));
+        }
+    }
 
-@AfterEach
-void stop() throws IOException {
-for (VoterProxy proxy : proxies) { proxy.close(); }
-voters.forEach(RatisQuorum::abandon);
-assertThat(faults).isEmpty();
-}
+    @AfterEach
+    void stop() throws IOException {
+        for (VoterProxy proxy : proxies) {
+            proxy.close();
+        }
+        voters.forEach(RatisQuorum::abandon);
+        assertThat(faults).isEmpty();
+    }
 
-@Test
-void entryIsCommittedAfterAResetLostItsAcknowledgement() throws Exception {
-RatisQuorum leader = start();
-proxies.get(1).loseResponsesAfter(CONTENT);
-CompletableFuture<AppliedEntry> entry = append(leader);
-eventually("the follower has the entry", () -> followerLogContains(CONTENT));
-assertThat(entry).isNotDone();
+    @Test
+    void entryIsCommittedAfterAResetLostItsAcknowledgement() throws Exception {
+        RatisQuorum leader = start();
+        proxies.get(1).loseResponsesAfter(CONTENT);
+        CompletableFuture<AppliedEntry> entry = append(leader);
+        eventually("the follower has the entry", () -> followerLogContains(CONTENT));
+        eventually("the wait is reported", () -> leader.oldestCommit().isPresent());
+        assertThat(entry).isNotDone();
 
-proxies.get(1).resetAll();
+        proxies.get(1).resetAll();
 
-assertThat(entry.get(20, TimeUnit.SECONDS).ignored()).isFalse();
-}
+        assertThat(entry.get(20, TimeUnit.SECONDS).ignored()).isFalse();
+        eventually("no wait is reported", () -> leader.oldestCommit().isEmpty());
+    }
 
-@Test
-void leaderBecomesReadyAfterAResetLostItsFirstAcknowledgement() throws Exception {
-// Appends name the leader's address, and vote requests do not.
-String leaderAddress = "127.0.0.1:" + proxies.get(0).port();
-proxies.get(1).loseResponsesAfter(leaderAddress);
-RatisGroup leader = start().metadata();
-eventually("the follower has the first entry", () -> followerLogContains(leaderAddress));
-long term = leader.view().term();
+    @Test
+    void leaderBecomesReadyAfterAResetLostItsFirstAcknowledgement() throws Exception {
+        // Appends name the leader's address, and vote requests do not.
+        String leaderAddress = "127.0.0.1:" + proxies.get(0).port();
+        proxies.get(1).loseResponsesAfter(leaderAddress);
+        RatisGroup leader = start().metadata();
+        eventually("the follower has the first entry", () -> followerLogContains(leaderAddress));
+        long term = leader.view().term();
 
-proxies.get(1).resetAll();
+        proxies.get(1).resetAll();
 
-eventually("a ready leader", () -> leader.readyTerm().isPresent());
-assertThat(leader.readyTerm()).hasValue(term);
-}
+        eventually("a ready leader", () -> leader.readyTerm().isPresent());
+        assertThat(leader.readyTerm()).hasValue(term);
+    }
 
-@Test
-@Tag("slow")
-void entryIsCommittedAfterItsConnectionBecameHalfOpen() throws Exception {
-RatisQuorum leader = start();
-proxies.get(1).loseResponsesAfter(CONTENT);
+    @Test
+    @Tag("slow")
+    void entryIsCommittedAfterItsConnectionBecameHalfOpen() throws Exception {
+        RatisQuorum leader = start();
+        proxies.get(1).loseResponsesAfter(CONTENT);
 
-CompletableFuture<AppliedEntry> entry = append(leader);
+        CompletableFuture<AppliedEntry> entry = append(leader);
 
-eventually("the leader gives up", entry::isCompletedExceptionally);
-eventually("the next term commits it", () -> leader.image().cluster().lastBatchSequence() == 1);
-}
+        eventually("the leader gives up", entry::isCompletedExceptionally);
+        eventually(
+                "the next term commits it",
+                () -> leader.image().cluster().lastBatchSequence() == 1);
+    }
 
-/** Returns voter 0, which alone stands for election. */
-private RatisQuorum start() throws IOException {
-start(1, Duration.ofHours(1));
-return start(0, Duration.ofSeconds(1));
-}
+    /** Returns voter 0, which alone stands for election. */
+    private RatisQuorum start() throws IOException {
+        start(1, Duration.ofHours(1));
+        return start(0, Duration.ofSeconds(1));
+    }
 
-private RatisQuorum start(int id, Duration electionTimeout) throws IOException {
-RatisQuorum voter = RatisQuorum.start("cluster", id, new UUID(1, id),
-RaftConfig.of(addresses, directory.resolve("raft-" + id), "127.0.0.1", ports.get(id)).withElectionTimeout(electionTimeout),
-new RatisQuorumIT.NoEvents(),
-shard -> { throw new IllegalStateException("no shard"); },
-(where, cause) -> faults.add(cause));
-voters.add(voter);
-return voter;
-}
+    private RatisQuorum start(int id, Duration electionTimeout) throws IOException {
+        RatisQuorum voter =
+                RatisQuorum.start(
+                        "cluster",
+                        id,
+                        new UUID(1, id),
+                        RaftConfig.of(
+                                        addresses,
+                                        directory.resolve("raft-" + id),
+                                        "127.0.0.1",
+                                        ports.get(id))
+                                .withElectionTimeout(electionTimeout),
+                        new RatisQuorumIT.NoEvents(),
+                        shard -> {
+                            throw new IllegalStateException("no shard");
+                        },
+                        (where, cause) -> faults.add(cause));
+        voters.add(voter);
+        return voter;
+    }
 
-private static CompletableFuture<AppliedEntry> append(RatisQuorum leader) {
-eventually("a ready leader", () -> leader.metadata().readyTerm().isPresent());
-long term = leader.metadata().readyTerm().orElseThrow();
-return leader.append(new MetadataBatch(term, 1, 1, List.of(new BrokerConfigChanged(BrokerConfigChanged.ALL, "key", Optional.of(CONTENT)))));
-}
+    private static CompletableFuture<AppliedEntry> append(RatisQuorum leader) {
+        eventually("a ready leader", () -> leader.metadata().readyTerm().isPresent());
+        long term = leader.metadata().readyTerm().orElseThrow();
+        return leader.append(
+                new MetadataBatch(
+                        term,
+                        1,
+                        1,
+                        List.of(
+                                new BrokerConfigChanged(
+                                        BrokerConfigChanged.ALL, "key", Optional.of(CONTENT)))));
+    }
 
-private boolean followerLogContains(String text) {
-Path log = GroupDirectory.of(directory.resolve("raft-1"), RaftNames.groupId("cluster")).log();
-try (DirectoryStream<Path> segments = Files.newDirectoryStream(log, "log_*")) {
-for (Path segment : segments) {
-if (Files.readString(segment, ISO_8859_1).contains(text)) { return true; }
-}
-return false;
-} catch (IOException e) { throw new UncheckedIOException(e); }
-}
+    private boolean followerLogContains(String text) {
+        Path log =
+                GroupDirectory.of(directory.resolve("raft-1"), RaftNames.groupId("cluster")).log();
+        try (DirectoryStream<Path> segments = Files.newDirectoryStream(log, "log_*")) {
+            for (Path segment : segments) {
+                if (Files.readString(segment, ISO_8859_1).contains(text)) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 }

@@ -38,10 +38,10 @@ final class VoterProxy implements AutoCloseable {
 
     private volatile Predicate<String> trigger = request -> false;
 
-/** The callers' sockets that get no more responses. */
-private final Set<Socket> muted = ConcurrentHashMap.newKeySet();
+    /** The callers' sockets that get no more responses. */
+    private final Set<Socket> muted = ConcurrentHashMap.newKeySet();
 
-VoterProxy(int targetPort) throws IOException {
+    VoterProxy(int targetPort) throws IOException {
         this.targetPort = targetPort;
         threads.newThread(this::accept).start();
     }
@@ -61,17 +61,19 @@ VoterProxy(int targetPort) throws IOException {
     }
 
     /** The next connection that carries this text to the voter loses all responses from then on. */
-void loseResponsesAfter(String text) {
-trigger = request -> request.contains(text);
-}
+    void loseResponsesAfter(String text) {
+        trigger = request -> request.contains(text);
+    }
 
-/** Closes the open connections, and lets new ones work. */
-void resetAll() throws IOException {
-trigger = request -> false;
-for (Socket socket : sockets) { socket.close(); }
-}
+    /** Closes the open connections, and lets new ones work. */
+    void resetAll() throws IOException {
+        trigger = request -> false;
+        for (Socket socket : sockets) {
+            socket.close();
+        }
+    }
 
-private void accept() {
+    private void accept() {
         try {
             while (true) {
                 connect(server.accept());
@@ -104,10 +106,12 @@ private void accept() {
             for (int n = 0; n >= 0; n = from.getInputStream().read(buffer)) {
                 byte[] bytes = Arrays.copyOf(buffer, n);
                 if (to.getPort() == targetPort && trigger.test(new String(bytes, ISO_8859_1))) {
-trigger = request -> false;
-muted.add(from);
-}
-if (!muted.contains(to)) { deliver(born, () -> to.getOutputStream().write(bytes)); }
+                    trigger = request -> false;
+                    muted.add(from);
+                }
+                if (!muted.contains(to)) {
+                    deliver(born, () -> to.getOutputStream().write(bytes));
+                }
             }
         } catch (IOException reset) {
             // The other end learns of it like of an orderly close.
@@ -143,6 +147,6 @@ if (!muted.contains(to)) { deliver(born, () -> to.getOutputStream().write(bytes)
     public void close() throws IOException {
         server.close();
         deliveries.shutdownNow();
-resetAll();
+        resetAll();
     }
 }

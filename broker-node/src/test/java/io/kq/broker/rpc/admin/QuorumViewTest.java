@@ -11,6 +11,7 @@ import io.kq.metadata.decision.MetadataOperation;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.publish.MetadataFeed;
 import io.kq.metadata.record.VoterSet;
+import io.kq.runtime.work.WorkAge;
 import io.kq.v1.Quorum;
 import io.kq.v1.Voter;
 import java.util.List;
@@ -92,6 +93,11 @@ class QuorumViewTest {
 
         @Override
         public void locate(List<VoterSet.Voter> voters) {}
+
+        @Override
+        public Optional<WorkAge> oldestCommit() {
+            return Optional.empty();
+        }
 
         @Override
         public double syncSeconds() {
