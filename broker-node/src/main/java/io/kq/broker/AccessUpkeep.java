@@ -5,18 +5,15 @@ import io.kq.broker.access.TokenVerifier;
 import io.kq.broker.login.Login;
 import io.kq.broker.login.OpenLogins;
 import io.kq.broker.request.AccessRecord;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.Threads;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The periodic work of access control: ending logins, reloading keys, summing up the audit log. */
 final class AccessUpkeep implements AutoCloseable {
-
-    private static final Logger LOG = LoggerFactory.getLogger(AccessUpkeep.class);
 
     /** How long a stream or connection may outlive its token or password. */
     private static final Duration LOGIN_INTERVAL = Duration.ofSeconds(1);
@@ -65,9 +62,7 @@ final class AccessUpkeep implements AutoCloseable {
                             try {
                                 task.run();
                             } catch (RuntimeException bug) {
-                                LOG.error(
-                                        "A periodic access control task failed; it will run again",
-                                        bug);
+                                Bugs.report("Failed to run a periodic access control task", bug);
                             }
                         },
                         0,

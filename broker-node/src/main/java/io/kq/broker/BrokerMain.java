@@ -21,6 +21,7 @@ import io.kq.broker.restore.RestoreCommand;
 import io.kq.broker.restore.StoppedNode;
 import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.ObjectStores;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.Terminals;
 import io.kq.runtime.Threads;
 import io.kq.runtime.io.DiskFull;
@@ -44,6 +45,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,9 +76,7 @@ public final class BrokerMain {
         Locale.setDefault(Locale.US); // for the libraries: kq itself never uses the default
         Logging.configure(LoggingConfig.initial());
         // The JVM would print it on standard error, which need not be the log.
-        Thread.setDefaultUncaughtExceptionHandler(
-                (thread, failure) ->
-                        log.error("Uncaught exception thread={}", thread.getName(), failure));
+        Thread.setDefaultUncaughtExceptionHandler(BrokerMain::uncaught);
         // Names of nodes move to other addresses, and come to life after this process does.
         Security.setProperty("networkaddress.cache.ttl", NAME_TTL_SECONDS);
         System.setProperty("networkaddress.cache.ttl", NAME_TTL_SECONDS); // gRPC looks here
@@ -84,6 +84,17 @@ public final class BrokerMain {
         int exitCode = run(arguments, System.out, System.err);
         if (exitCode != 0) {
             System.exit(exitCode);
+        }
+    }
+
+    /** Ratis lets its own threads die of exceptions when it closes a server. */
+    private static void uncaught(Thread thread, Throwable failure) {
+        String what = "Uncaught exception thread=" + thread.getName();
+        boolean inKq =
+                Stream.of(failure.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().startsWith("io.kq."));
+        if (!inKq || !Bugs.reportIfBug(what, failure)) {
+            log.error(what, failure);
         }
     }
 

@@ -21,19 +21,16 @@ import io.kq.metadata.balancer.Balancer;
 import io.kq.metadata.balancer.BalancerPorts;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.Threads;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Composes a node's part in balancing: the balancer itself, disk reports and the throttle. */
 final class NodeBalancer {
-
-    private static final Logger LOG = LoggerFactory.getLogger(NodeBalancer.class);
 
     /** The balancer has one survey and one preview in flight, unless they time out. */
     private static final int LAG_REQUESTS_MAX = 4;
@@ -107,7 +104,7 @@ final class NodeBalancer {
                                                                 .router()
                                                                 .notController())),
                 // A cluster works without its balancer, so a bug in it does not stop the node.
-                bug -> LOG.error("A balancing step failed", bug));
+                bug -> Bugs.report("Failed to run a balancing step", bug));
     }
 
     /** The throttle of replicas that catch up from this node. */

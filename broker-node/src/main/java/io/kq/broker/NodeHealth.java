@@ -5,6 +5,7 @@ import io.kq.broker.membership.BrokerState;
 import io.kq.broker.rpc.server.HealthNames;
 import io.kq.metadata.MetadataSource.Controller;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.EventLoop;
 import java.time.Duration;
 import java.util.HashSet;
@@ -64,7 +65,8 @@ final class NodeHealth {
 
     private static boolean checkFailed(Throwable failure) {
         // A rejection only says that the scan threads are busy or shut down.
-        if (!(failure instanceof RejectedException)) {
+        if (!(failure instanceof RejectedException)
+                && !Bugs.reportIfBug("Failed to run the startup check", failure)) {
             log.error("The startup check failed; it will run again", failure);
         }
         return false;

@@ -5,7 +5,9 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.kq.broker.config.ConfigSources;
 import io.kq.broker.config.Host;
 import io.kq.broker.config.HostPort;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
+import io.kq.runtime.NoBugs;
 import io.kq.runtime.RandomSource;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +23,7 @@ final class InJvmNode implements AutoCloseable {
 
     private final StopSequence stop = new StopSequence();
     private final ConcurrentLinkedQueue<String> faults = new ConcurrentLinkedQueue<>();
+    private final Bugs.Watch bugs = new Bugs.Watch();
     private final Node node;
     private final ManagedChannel channel;
 
@@ -99,5 +102,6 @@ final class InJvmNode implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         stop.run();
+        NoBugs.since(bugs);
     }
 }

@@ -6,6 +6,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.kq.protocol.rpc.tls.TlsCredentials;
 import io.kq.protocol.rpc.tls.TlsFiles;
+import io.kq.runtime.NoBugs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -117,6 +118,7 @@ final class PackagedNode implements AutoCloseable {
                 process.destroyForcibly();
                 throw new AssertionError("the node does not end");
             }
+            NoBugs.loggedIn(home.resolve("logs"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

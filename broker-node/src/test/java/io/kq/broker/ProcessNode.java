@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import io.kq.runtime.NoBugs;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -146,6 +147,7 @@ final class ProcessNode implements AutoCloseable {
         if (process != null && process.isAlive()) {
             kill();
         }
+        NoBugs.loggedIn(home.resolve("logs"));
     }
 
     private Process running() {

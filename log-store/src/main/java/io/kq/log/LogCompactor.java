@@ -19,6 +19,7 @@ import io.kq.log.segment.LogContents;
 import io.kq.log.segment.Segment;
 import io.kq.log.segment.SegmentList;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.Invariant;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -130,7 +131,12 @@ final class LogCompactor {
             return Optional.empty();
         }
         CompactionPass pass = new CompactionPass(new Passed(cuts), policy, means, nowMillis);
-        CompactionReport report = pass.run(range.get());
+        CompactionReport report;
+        try {
+            report = pass.run(range.get());
+        } catch (RuntimeException e) {
+            throw writer.breaker().tripIfBug(e);
+        }
         tombstones = pass.tombstones().orElse(tombstones);
         if (report.toOffset() > report.fromOffset()) {
             syncer.exclusively(
@@ -172,6 +178,7 @@ final class LogCompactor {
         if (at < 0) {
             return false;
         }
+        checkCovers(replacement, at, replaced.size());
         syncer.sync();
         checkpointing.write();
         LogFiles files = services.openFiles().files();
@@ -190,6 +197,19 @@ final class LogCompactor {
                     .syncFailed(StorageFaultException.of("replace segments in", directory, e));
         }
         return true;
+    }
+
+    /** After a crash, recovery deletes the segments that the replacement's name covers. */
+    private void checkCovers(Replacement replacement, int first, int count) {
+        List<Segment> segments = contents.segments().all();
+        long from = segments.get(first).baseOffset();
+        long to = segments.get(first + count).baseOffset();
+        Invariant.check(
+                replacement.segment().baseOffset() == from && replacement.endOffset() == to,
+                "%s would replace the offsets from %d to %d",
+                replacement,
+                from,
+                to);
     }
 
     /** The log as the pass sees it that began after so many cuts. */

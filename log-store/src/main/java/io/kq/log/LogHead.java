@@ -10,6 +10,7 @@ import io.kq.log.segment.LogTail;
 import io.kq.log.segment.Segment;
 import io.kq.log.segment.SegmentList;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.Invariant;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -142,6 +143,11 @@ final class LogHead {
         count = withProducersKept(contents.segments(), count);
         if (count > 0) {
             long kept = contents.segments().all().get(count).baseOffset();
+            Invariant.check(
+                    kept <= upperBound,
+                    "retention would delete up to %d, beyond %d",
+                    kept,
+                    upperBound);
             moveTo(Math.max(kept, contents.logStartOffset()));
         }
     }
@@ -174,6 +180,13 @@ final class LogHead {
 
     private void moveTo(long logStartOffset) throws IOException {
         syncer.sync();
+        Invariant.check(
+                contents.logStartOffset() <= logStartOffset
+                        && logStartOffset <= syncer.durableEndOffset(),
+                "the log start would move from %d to %d in a log synced up to %d",
+                contents.logStartOffset(),
+                logStartOffset,
+                syncer.durableEndOffset());
         syncer.startsAt(logStartOffset);
         try {
             checkpointing.write();
@@ -200,6 +213,11 @@ final class LogHead {
 
     /** What fails here is done at the next opening: nothing of it can be read any more. */
     private void free(List<Segment> gone, long firstKept) {
+        Invariant.check(
+                firstKept <= contents.logStartOffset(),
+                "the segments before %d have records from the log start %d on",
+                firstKept,
+                contents.logStartOffset());
         writer.forgetIndexBelow(firstKept);
         try {
             for (Segment segment : gone) {

@@ -191,6 +191,7 @@ final class LogSyncer {
     }
 
     private void requireOpen() {
+        writer.breaker().requireInService();
         RejectedException why = ended;
         if (why != null) {
             throw why;
@@ -351,6 +352,8 @@ final class LogSyncer {
         try {
             requireOpen();
             work.run();
+        } catch (RuntimeException e) {
+            throw writer.breaker().tripIfBug(e);
         } finally {
             lock.unlock();
         }

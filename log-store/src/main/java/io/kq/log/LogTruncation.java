@@ -10,6 +10,7 @@ import io.kq.log.segment.Segment;
 import io.kq.log.segment.SegmentList;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.Invariant;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -36,6 +37,13 @@ record LogTruncation(
             kept++;
         }
         SegmentList remaining = segments.first(kept);
+        Invariant.check(
+                place.positionBytes() == 0
+                        || (place.segmentBaseOffset() == remaining.last().baseOffset()
+                                && place.positionBytes() < remaining.last().sizeBytes()),
+                "the truncation point %s is outside %s",
+                place,
+                remaining.last().path());
         LogRecovery replayer =
                 new LogRecovery(services.openFiles(), directory, services.clock().epochMillis());
         syncer.prepareCut(end);

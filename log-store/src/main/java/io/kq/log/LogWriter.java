@@ -79,6 +79,7 @@ final class LogWriter {
     private final ReentrantLock lock = new ReentrantLock();
 
     private final LogProducers producers;
+    private final LogBreaker breaker;
 
     /** Segments written to since the last sync, oldest first. Guarded by {@link #lock}. */
     private List<Segment> unsynced = new ArrayList<>();
@@ -104,6 +105,7 @@ final class LogWriter {
         this.contents = contents;
         this.index = index;
         this.listener = listener;
+        this.breaker = new LogBreaker(String.valueOf(directory.getFileName()));
         this.blocks = services.preallocation().forLog(lock);
 
         this.producers =
@@ -124,6 +126,10 @@ final class LogWriter {
 
     LogProducers producers() {
         return producers;
+    }
+
+    LogBreaker breaker() {
+        return breaker;
     }
 
     /** {@link PartitionLog#appendRun} */
@@ -213,6 +219,7 @@ final class LogWriter {
     }
 
     private void requireNotEnded() {
+        breaker.requireInService();
         RejectedException why = ended;
         if (why != null) {
             throw why;
@@ -250,6 +257,15 @@ final class LogWriter {
 
     /** Puts batches that follow each other into one segment by one write. */
     private void write(List<StampedBatch> run, LogConfig config, long nowMillis) {
+        try {
+            contents.checkContinues(run.get(0).header());
+            writeAndPublish(run, config, nowMillis);
+        } catch (RuntimeException e) {
+            throw breaker.tripIfBug(e);
+        }
+    }
+
+    private void writeAndPublish(List<StampedBatch> run, LogConfig config, long nowMillis) {
         int bytes = StampedBatch.sizeBytes(run);
         if (StampedBatch.areMarkers(run)) {
             services.space().requireRoomForMarkers(bytes);

@@ -60,6 +60,9 @@ public interface PartitionLog {
      */
     boolean isWritable();
 
+    /** Takes the replica out of service after a bug. */
+    LogBreaker breaker();
+
     /** Takes new settings; they hold from the next append on. */
     void configure(LogConfig config);
 

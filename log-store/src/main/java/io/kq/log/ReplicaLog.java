@@ -242,8 +242,14 @@ final class ReplicaLog implements PartitionLog {
     }
 
     @Override
+    public LogBreaker breaker() {
+        return writer.breaker();
+    }
+
+    @Override
     public boolean isWritable() {
         return ended == null
+                && !breaker().isTripped()
                 && services.disk().current() == DiskHealth.WRITABLE
                 && damage().isEmpty();
     }

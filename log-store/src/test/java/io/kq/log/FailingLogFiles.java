@@ -23,6 +23,7 @@ final class FailingLogFiles implements LogFiles {
     boolean forceFails;
     int forces;
     int writes;
+    Runnable beforeWriting = () -> {};
 
     @Override
     public LogFile create(Path file) throws IOException {
@@ -80,6 +81,7 @@ final class FailingLogFiles implements LogFiles {
         @Override
         public void write(ByteBuffer[] parts, long position) throws IOException {
             writes++;
+            beforeWriting.run();
             long at = position;
             for (ByteBuffer part : parts) {
                 int taken = (int) Math.min(part.remaining(), bytesLeft);

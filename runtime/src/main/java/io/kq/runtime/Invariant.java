@@ -10,15 +10,17 @@ public final class Invariant {
 
     /**
      * Throws {@link IllegalStateException} with the formatted message unless {@code condition}
-     * holds.
+     * holds. It reports the bug first, because a future or a library may discard the exception.
      *
      * @param format as in {@link String#format}
      */
     @FormatMethod
     public static void check(boolean condition, String format, Object... arguments) {
         if (!condition) {
-            throw new IllegalStateException(
-                    "invariant broken: " + String.format(Locale.ROOT, format, arguments));
+            BrokenInvariantException broken =
+                    new BrokenInvariantException(String.format(Locale.ROOT, format, arguments));
+            Bugs.record("Failed an invariant check", broken);
+            throw broken;
         }
     }
 }

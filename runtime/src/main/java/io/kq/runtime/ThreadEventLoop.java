@@ -87,6 +87,7 @@ final class ThreadEventLoop implements EventLoop {
             try {
                 task.run();
             } catch (Throwable bug) {
+                Bugs.reportIfBug("Failed to run a task loop=" + name, bug);
                 faults.onFault("event loop " + name, bug);
             }
         };

@@ -65,7 +65,7 @@ public final class Threads {
 
     /** Timers that run on one thread; cancelled timers are forgotten at once. */
     public static ScheduledExecutorService scheduler(String name) {
-        ScheduledThreadPoolExecutor scheduler = new ScheduledThreadPoolExecutor(1, named(name));
+        ScheduledThreadPoolExecutor scheduler = new ReportingScheduler(name);
         scheduler.setRemoveOnCancelPolicy(true);
         scheduler.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         return scheduler;

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.broker.config.ConfigSources;
 import io.kq.broker.config.Host;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
+import io.kq.runtime.NoBugs;
 import io.kq.runtime.RandomSource;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ public final class LoneNode implements AutoCloseable {
 
     private final StopSequence stop = new StopSequence();
     private final List<String> faults = new CopyOnWriteArrayList<>();
+    private final Bugs.Watch bugs = new Bugs.Watch();
     private final Node node;
 
     /** Starts the node and waits until it serves. */
@@ -62,5 +65,6 @@ public final class LoneNode implements AutoCloseable {
     public void close() {
         stop.run();
         assertThat(faults).isEmpty();
+        NoBugs.since(bugs);
     }
 }

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.broker.config.ConfigSources;
 import io.kq.broker.config.Host;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
 import io.kq.runtime.FreePorts;
+import io.kq.runtime.NoBugs;
 import io.kq.runtime.RandomSource;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +26,7 @@ public final class NodeInTest implements AutoCloseable {
     private static final Host HOST = new Host("localhost", "localhost", false);
 
     private final Queue<String> faults = new ConcurrentLinkedQueue<>();
+    private final Bugs.Watch bugs = new Bugs.Watch();
     private final int port = FreePorts.row(3);
     private final Path directory;
     private final List<String> moreSettings;
@@ -74,5 +77,6 @@ public final class NodeInTest implements AutoCloseable {
     public void close() {
         stop.run();
         assertThat(faults).isEmpty();
+        NoBugs.since(bugs);
     }
 }

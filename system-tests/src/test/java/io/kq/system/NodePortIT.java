@@ -37,6 +37,7 @@ import io.kq.internal.v1.VoterServiceGrpc;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.protocol.rpc.netty.TunedTransport;
+import io.kq.runtime.Bugs;
 import io.kq.system.harness.Cluster;
 import io.kq.system.harness.Shell;
 import io.netty.channel.EventLoopGroup;
@@ -94,7 +95,8 @@ class NodePortIT {
         channel.shutdownNow();
         var unused = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         assertThat(cluster.node(0).isAlive()).isTrue();
-        assertThat(cluster.node(0).errors()).doesNotContain("Exception").doesNotContain("INTERNAL");
+        assertThat(cluster.node(0).errors()).doesNotContain("Exception");
+        assertThat(cluster.node(0).log()).doesNotContain(Bugs.MARKER);
         cluster.close();
     }
 

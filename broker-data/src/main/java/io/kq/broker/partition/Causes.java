@@ -2,6 +2,7 @@ package io.kq.broker.partition;
 
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.Bugs;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ final class Causes {
                 failure instanceof CompletionException && failure.getCause() != null
                         ? failure.getCause()
                         : failure;
+        Bugs.reportIfBug("Failed to work on a log", cause);
         return cause instanceof RejectedException rejected
                 ? rejected
                 : new RejectedException(

@@ -68,6 +68,7 @@ final class HostedPartition {
     private volatile @Nullable PartitionFollower follower;
 
     private volatile boolean failed;
+    private volatile boolean stopped;
     private boolean beganAnew;
     private final FailureReport report;
 
@@ -227,7 +228,7 @@ final class HostedPartition {
             return ReplicaCondition.HALTED;
         }
         if (failed) {
-            return ReplicaCondition.FAILED;
+            return stopped ? ReplicaCondition.STOPPED : ReplicaCondition.FAILED;
         }
         return log().isPresent() ? ReplicaCondition.OPEN : ReplicaCondition.OPENING;
     }
@@ -243,7 +244,7 @@ final class HostedPartition {
      * @return whether it does
      */
     boolean mayBeginAnew() {
-        if (beganAnew) {
+        if (beganAnew || stopped) {
             return false;
         }
         beganAnew = true;
@@ -256,24 +257,30 @@ final class HostedPartition {
 
     /**
      * What was read turned out to be damaged: a replica that does not lead is as one that could not
-     * be opened. One that leads goes on with what is whole, until another one leads.
+     * be opened. One that leads goes on with what is whole, until another one leads. A replica
+     * whose breaker has tripped stops at once in any role, and keeps its files.
      */
     void checkDamage() {
         PartitionLog opened = log().orElse(null);
-        if (opened == null || leader != null) {
+        if (opened == null) {
             return;
         }
-        opened.damage()
-                .ifPresent(
-                        damage -> {
-                            if (!isChangingLog()) {
-                                close(damage.refusal());
-                                carried = state();
-                                follower = null;
-                                log = null;
-                                openFailed(damage.refusal());
-                            }
-                        });
+        if (opened.breaker().isTripped()) {
+            stopped = true;
+            opened.breaker().reason().ifPresent(this::fail);
+        } else if (leader == null) {
+            opened.damage()
+                    .filter(damage -> !isChangingLog())
+                    .ifPresent(damage -> fail(damage.refusal()));
+        }
+    }
+
+    private void fail(RejectedException reason) {
+        close(reason);
+        carried = state();
+        follower = null;
+        log = null;
+        openFailed(reason);
     }
 
     /** New settings of the topic, which hold from now on. */

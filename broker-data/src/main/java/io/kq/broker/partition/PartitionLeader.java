@@ -48,7 +48,7 @@ public final class PartitionLeader implements PartitionRoute {
     private final TopicPartition partition;
     private final int leaderEpoch;
     private final PartitionLog log;
-    private final LeaderCore core;
+    private final GuardedLeaderCore core;
     private final Clock clock;
     private final Alarm timer;
 
@@ -87,7 +87,7 @@ public final class PartitionLeader implements PartitionRoute {
             EventLoop timers) {
         this.partition = partition;
         this.log = log;
-        this.core = core;
+        this.core = new GuardedLeaderCore(core, log.breaker());
         this.proposals = proposals;
         this.clock = clock;
         this.state = elected;

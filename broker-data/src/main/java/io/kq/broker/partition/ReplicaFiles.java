@@ -3,6 +3,7 @@ package io.kq.broker.partition;
 import io.kq.broker.partition.follower.FollowerFiles;
 import io.kq.log.PartitionLog;
 import io.kq.log.producer.ProducerSnapshot;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.EventLoop;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -47,12 +48,20 @@ record ReplicaFiles(
                 .whenComplete(
                         (done, failure) -> {
                             if (failure != null) {
-                                LOGGER.error(
-                                        "File operation failed partition={}", here.name(), failure);
+                                failed(failure);
                             }
                             loop.submit(afterWork);
                         })
                 .exceptionally(failure -> null);
+    }
+
+    private void failed(Throwable failure) {
+        Optional<PartitionLog> log = here.log();
+        if (log.isPresent() && Bugs.isBug(failure)) {
+            log.get().breaker().trip(failure);
+        } else {
+            LOGGER.error("File operation failed partition={}", here.name(), failure);
+        }
     }
 
     @Override

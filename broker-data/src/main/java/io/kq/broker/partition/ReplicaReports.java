@@ -43,7 +43,7 @@ final class ReplicaReports {
         if (log == null) {
             return here.hasFailed() ? Optional.of(unreadable) : Optional.empty();
         }
-        if (log.damage().isPresent()) {
+        if (log.damage().isPresent() || log.breaker().isTripped()) {
             return Optional.of(unreadable);
         }
         try {

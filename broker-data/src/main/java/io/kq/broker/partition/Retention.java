@@ -3,6 +3,7 @@ package io.kq.broker.partition;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -56,7 +57,9 @@ final class Retention {
     }
 
     private static @Nullable Void failed(HostedPartition here, Throwable failure) {
-        LOGGER.warn("Could not delete old records partition={}", here.name(), failure);
+        if (!Bugs.reportIfBug("Failed to apply retention partition=" + here.name(), failure)) {
+            LOGGER.warn("Could not delete old records partition={}", here.name(), failure);
+        }
         return null;
     }
 }

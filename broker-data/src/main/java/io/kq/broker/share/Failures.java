@@ -2,14 +2,11 @@ package io.kq.broker.share;
 
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.Bugs;
 import java.util.concurrent.RejectedExecutionException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Turns the failure of a future into what a client is told. */
 public final class Failures {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
 
     private Failures() {}
 
@@ -24,7 +21,7 @@ public final class Failures {
                         ErrorCode.NOT_READY, "The node is overloaded or stopping.");
             }
         }
-        LOG.error("Failed to serve a share partition", failure);
+        Bugs.report("Failed to serve a share partition", failure);
         return new RejectedException(ErrorCode.INTERNAL, "a bug in kq; see the node's log")
                 .indefinite();
     }

@@ -1,6 +1,7 @@
 package io.kq.broker.doubles;
 
 import io.kq.log.BatchValidator;
+import io.kq.log.LogBreaker;
 import io.kq.log.LogConfig;
 import io.kq.log.LogConfig.Flush;
 import io.kq.log.LogTiering;
@@ -50,6 +51,7 @@ public final class MemoryLog implements PartitionLog {
     private final List<Waiter> waiters = new ArrayList<>();
     private final TransactionLog transactions = new NoTransactions(this);
     private final MemoryHistory history = new MemoryHistory(this);
+    private final LogBreaker breaker = new LogBreaker("in memory");
     private LogConfig config;
     private long start;
     private volatile long end;
@@ -63,6 +65,7 @@ public final class MemoryLog implements PartitionLog {
     private @Nullable ErrorCode appendFailure;
     private @Nullable ErrorCode cutFailure;
     private boolean tearsRun;
+    private volatile Runnable onAccess = () -> {};
 
     public MemoryLog(TopicIdPartition partition, LogConfig config, AtomicInteger openSlices) {
         this.partition = partition;
@@ -89,6 +92,14 @@ public final class MemoryLog implements PartitionLog {
     /** The next write of several batches fails halfway, and the disk with it. */
     public synchronized void tearNextRun() {
         tearsRun = true;
+    }
+
+    /** Appends and reads throw a programming error from now on. */
+    public void plantBug() {
+        onAccess =
+                () -> {
+                    throw new NullPointerException("planted");
+                };
     }
 
     /** Cuts are refused with this from now on; null: no more. */
@@ -189,6 +200,11 @@ public final class MemoryLog implements PartitionLog {
     }
 
     @Override
+    public LogBreaker breaker() {
+        return breaker;
+    }
+
+    @Override
     public synchronized boolean isWritable() {
         return appendFailure == null;
     }
@@ -225,6 +241,7 @@ public final class MemoryLog implements PartitionLog {
 
     @Override
     public synchronized AppendOutcome append(BatchBytes batch, int leaderEpoch, long nowMillis) {
+        onAccess.run();
         if (appendFailure != null) {
             throw new RejectedException(appendFailure, "appends are refused");
         }
@@ -284,6 +301,7 @@ public final class MemoryLog implements PartitionLog {
     }
 
     private void appendAsFollower(BatchBytes batch) {
+        onAccess.run();
         if (appendFailure != null) {
             throw new RejectedException(appendFailure, "appends are refused");
         }
@@ -309,6 +327,7 @@ public final class MemoryLog implements PartitionLog {
 
     @Override
     public synchronized LogSlice read(long fromOffset, long upperBound, int maxBytes) {
+        onAccess.run();
         if (fromOffset < start || fromOffset > end) {
             throw new RejectedException(ErrorCode.OFFSET_OUT_OF_RANGE, "offset " + fromOffset);
         }

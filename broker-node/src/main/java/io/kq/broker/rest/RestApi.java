@@ -8,6 +8,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.memory.HeapBudget;
 import io.kq.protocol.schema.RegistryError;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.Threads;
 import java.util.List;
 import java.util.Map;
@@ -167,7 +168,10 @@ public final class RestApi implements Consumer<HttpCall>, AutoCloseable {
                         ? error.status()
                         : cause instanceof RejectedException rejection ? code(rejection) : 500;
         if (code == 500) {
-            LOG.error("Schema registry request failed path={}", call.path(), cause);
+            String what = "Failed to serve a schema registry request path=" + call.path();
+            if (!Bugs.reportIfBug(what, cause)) {
+                LOG.error(what, cause);
+            }
         }
         Map<String, String> headers = RestResponse.headers(type);
         if (code == 40101) {

@@ -145,7 +145,8 @@ public final class EventLoops implements AutoCloseable {
     /** A channel to another node, on the threads of the node port. */
     public NettyChannelBuilder channel(HostPort address) {
         NettyChannelBuilder channel =
-                TunedTransport.channel(address.host(), address.port(), nodeWork);
+                TunedTransport.channel(address.host(), address.port(), nodeWork)
+                        .intercept(new ListenerGuard());
         return tls.map(t -> TunedTransport.secured(channel, t::toNodes)).orElse(channel);
     }
 

@@ -4,6 +4,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.record.TransactionMarker;
+import io.kq.runtime.Invariant;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -98,6 +99,19 @@ public final class ProducerTable {
      *     operator; INVALID_TXN_STATE, only for the tier
      */
     public Optional<TransactionMarker> judge(TransactionMarker marker, AppendOrigin origin) {
+        Optional<TransactionMarker> admitted = admit(marker, origin);
+        admitted.ifPresent(
+                written ->
+                        Invariant.check(
+                                written.producerId() == marker.producerId()
+                                        && (marker.commit() || !written.commit()),
+                                "%s would be written for %s",
+                                written,
+                                marker));
+        return admitted;
+    }
+
+    private Optional<TransactionMarker> admit(TransactionMarker marker, AppendOrigin origin) {
         TransactionRules rules = rulesFor(marker.producerId());
         if (origin instanceof AppendOrigin.Tier tier) {
             return Optional.of(rules.fromTier(marker, tier.endOffset()));

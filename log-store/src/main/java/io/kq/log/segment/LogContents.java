@@ -65,6 +65,12 @@ public final class LogContents {
 
     /** Publishes a batch that was written at the tail. */
     public void appended(RecordBatchHeader batch) {
+        checkContinues(batch);
+        tail = tail.plus(batch);
+    }
+
+    /** Asserts that a batch belongs at the tail. */
+    public void checkContinues(RecordBatchHeader batch) {
         LogTail before = tail;
         Invariant.check(
                 batch.baseOffset() == before.endOffset()
@@ -74,7 +80,6 @@ public final class LogContents {
                 batch,
                 before);
         Invariant.check(logStartOffset <= before.endOffset(), "the log starts after %s", before);
-        tail = before.plus(batch);
     }
 
     public void logStartOffset(long moved) {

@@ -118,7 +118,9 @@ public final class Cluster implements AutoCloseable {
 
     @Override
     public void close() {
-        nodes.forEach(NodeProcess::close);
+        // Closing a node can fail the test, which must leave nothing running.
+        nodes.stream().filter(NodeProcess::isAlive).forEach(NodeProcess::kill);
         proxies.forEach(TcpProxy::close);
+        nodes.forEach(NodeProcess::close);
     }
 }

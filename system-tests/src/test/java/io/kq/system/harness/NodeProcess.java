@@ -3,6 +3,7 @@ package io.kq.system.harness;
 import static io.kq.runtime.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kq.runtime.NoBugs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -237,11 +238,13 @@ public final class NodeProcess implements AutoCloseable {
         return process != null && process.isAlive();
     }
 
+    /** Kills it, and fails if it has ever logged a bug. */
     @Override
     public void close() {
         if (isAlive()) {
             kill();
         }
+        NoBugs.loggedIn(directory.resolve("logs"));
     }
 
     private Process running() {

@@ -15,6 +15,7 @@ import io.grpc.stub.StreamObserver;
 import io.kq.protocol.record.CompressionCodec;
 import io.kq.protocol.record.RecordBatchBuilder;
 import io.kq.protocol.rpc.netty.TunedTransport;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.FreePorts;
 import io.kq.system.harness.Cluster;
 import io.kq.system.harness.Shell;
@@ -112,10 +113,8 @@ class HostileClientsIT {
         bystander.close();
         var unused = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         assertThat(cluster.node(0).isAlive()).isTrue();
-        assertThat(cluster.node(0).errors())
-                .doesNotContain("OutOfMemory")
-                .doesNotContain("a bug")
-                .doesNotContain("INTERNAL");
+        assertThat(cluster.node(0).log() + cluster.node(0).errors())
+                .doesNotContain("OutOfMemory", Bugs.MARKER);
         cluster.close();
     }
 

@@ -2,6 +2,7 @@ package io.kq.broker.partition.files;
 
 import io.kq.log.LogStore;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.runtime.Bugs;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -78,7 +79,9 @@ public final class LogDeletions {
             try {
                 store.delete(round.keySet());
             } catch (RuntimeException e) {
-                LOGGER.error("Could not delete every log count={}", round.size(), e);
+                if (!Bugs.reportIfBug("Failed to delete logs", e)) {
+                    LOGGER.error("Could not delete every log count={}", round.size(), e);
+                }
             }
             round.forEach(underWay::remove);
             round.values().forEach(end -> end.complete(null));

@@ -52,6 +52,7 @@ public final class PartitionFollower implements Follower {
     private static final Duration RETRY_PAUSE_MAX = Duration.ofMillis(100);
 
     private static final FollowerCore CORE = new FollowerCore(RETRY_PAUSE_MAX.toNanos());
+    private static final GuardedFollowerCore GUARDED = new GuardedFollowerCore(CORE);
 
     private final TopicPartition partition;
     private final LeaderLinks leaders;
@@ -273,6 +274,8 @@ public final class PartitionFollower implements Follower {
                     refused.code(),
                     refused.getMessage());
             problem = PushedBatches.problemOf(refused.code(), leaderLogStart);
+        } catch (RuntimeException bug) {
+            log.breaker().trip(bug);
         }
         if (log.logEndOffset() > before) {
             stepLocked(
@@ -318,7 +321,7 @@ public final class PartitionFollower implements Follower {
     }
 
     private void stepLocked(FollowerInput input, List<FollowerEffect> effects) {
-        FollowerCore.Step step = CORE.step(state, input, clock.nanoTime());
+        FollowerCore.Step step = GUARDED.step(log.breaker(), state, input, clock.nanoTime());
         state = step.next();
         effects.addAll(step.effects());
     }

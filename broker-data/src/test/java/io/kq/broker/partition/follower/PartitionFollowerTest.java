@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kq.broker.doubles.Batches;
 import io.kq.broker.doubles.MemoryLog;
 import io.kq.broker.partition.core.follower.FollowedLeader;
+import io.kq.broker.partition.core.follower.FollowerCore;
 import io.kq.broker.partition.core.follower.FollowerEffect.Acknowledge;
 import io.kq.broker.partition.core.follower.FollowerEffect.Subscribe;
 import io.kq.broker.partition.core.follower.FollowerEffect.Unsubscribe;
+import io.kq.broker.partition.core.follower.FollowerInput;
 import io.kq.broker.partition.core.follower.FollowerState;
 import io.kq.broker.partition.core.follower.FollowerState.Phase;
 import io.kq.log.LogConfig;
@@ -18,6 +20,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.history.History;
 import io.kq.protocol.record.BatchBytes;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.ManualClock;
 import io.kq.runtime.ManualEventLoop;
 import java.time.Duration;
@@ -119,6 +122,21 @@ class PartitionFollowerTest {
         assertThat(take()).isEqualTo("acknowledge 8, unsubscribe 1");
         timePasses();
         assertThat(take()).isEqualTo("subscribe 1 generation 2 epoch 3 end 8 last 3");
+    }
+
+    @Test
+    void aBugInAnAppendTakesTheReplicaOutOfService() {
+        Bugs.Watch bugs = new Bugs.Watch();
+        hasFour(4);
+        log.plantBug();
+
+        follower.pushed(1, 3, 4, 0, batch(4, 3));
+        follower.lost(1);
+        timePasses();
+
+        assertThat(log.breaker().isTripped()).isTrue();
+        assertThat(bugs.count()).isOne();
+        assertThat(take()).as("it does not subscribe again").isEmpty();
     }
 
     @Test
@@ -407,5 +425,21 @@ class PartitionFollowerTest {
         files.work();
         assertThat(follower.log()).isSameAs(log);
         assertThat(follower.state().phase()).isEqualTo(Phase.IDLE);
+    }
+
+    @Test
+    void aBrokenInvariantOfTheCoreStopsAllFurtherSteps() {
+        hasFour(4);
+        GuardedFollowerCore core = new GuardedFollowerCore(new FollowerCore(1));
+        FollowerState state = follower.state();
+
+        FollowerCore.Step step =
+                core.step(log.breaker(), state, new FollowerInput.Appended(-1, 3), 0);
+        follower.pushed(1, 3, 4, 0, batch(4, 3));
+
+        assertThat(step).isEqualTo(new FollowerCore.Step(state, List.of()));
+        assertThat(log.logEndOffset()).isEqualTo(4);
+        follower.close();
+        assertThat(take()).isEqualTo("unsubscribe 1");
     }
 }

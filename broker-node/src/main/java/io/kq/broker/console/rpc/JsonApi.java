@@ -9,19 +9,16 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.memory.HeapBudget;
 import io.kq.protocol.memory.HeapBudget.Reservation;
 import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Answers requests for {@code /api/v1/}. Blocking, any thread. */
 public final class JsonApi {
-
-    private static final Logger LOG = LoggerFactory.getLogger(JsonApi.class);
 
     private static final Duration MEMORY_TIMEOUT = Duration.ofSeconds(5);
 
@@ -69,7 +66,7 @@ public final class JsonApi {
         } catch (RejectedException refusal) {
             return refused(refusal);
         } catch (RuntimeException bug) {
-            LOG.error("Console request failed path={}", call.path(), bug);
+            Bugs.report("Failed to serve a console request path=" + call.path(), bug);
             return refused(
                     500,
                     new RejectedException(ErrorCode.INTERNAL, "a bug in kq; see the node's log"));

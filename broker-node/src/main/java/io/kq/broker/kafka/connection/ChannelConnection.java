@@ -1,6 +1,7 @@
 package io.kq.broker.kafka.connection;
 
 import io.kq.broker.kafka.KafkaConnection;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.Invariant;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
@@ -13,13 +14,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A Netty channel as handlers see it, with the state that they keep for it. */
 final class ChannelConnection implements KafkaConnection {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ChannelConnection.class);
 
     private final Channel channel;
     private final String listenerName;
@@ -124,7 +121,7 @@ final class ChannelConnection implements KafkaConnection {
                     closeable.close();
                 }
             } catch (Exception bug) {
-                LOG.error("Failed to close the state of a Kafka connection", bug);
+                Bugs.report("Failed to close the state of a Kafka connection", bug);
             }
         }
         states.clear();

@@ -3,6 +3,7 @@ package io.kq.broker.kafka.connection;
 import io.kq.broker.kafka.connection.Dispatcher.Decoded;
 import io.kq.broker.kafka.connection.Exchange.Outcome;
 import io.kq.broker.kafka.connection.TimeoutPolicy.Wait;
+import io.kq.runtime.Bugs;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -14,8 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One Kafka connection. Every event leads to {@link #advance}, which sends what has completed,
@@ -23,8 +22,6 @@ import org.slf4j.LoggerFactory;
  * handler, a throttle or a client that does not read all end as TCP back-pressure. Event loop only.
  */
 final class ConnectionHandler extends ChannelInboundHandlerAdapter {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ConnectionHandler.class);
 
     /** After so many requests, the other connections of the event loop have their turn. */
     private static final int REQUESTS_PER_TURN = 64;
@@ -136,7 +133,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void failed(Throwable bug) {
-        LOG.error("A Kafka connection failed, and is closed", bug);
+        Bugs.report("Failed to serve a Kafka connection, closing it", bug);
         abort(CloseReason.INTERNAL, bug.toString());
     }
 

@@ -18,6 +18,7 @@ import io.kq.kafka.shaded.common.requests.AbstractRequest;
 import io.kq.kafka.shaded.common.requests.AbstractResponse;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.Invariant;
 import io.netty.buffer.ByteBufAllocator;
 import java.io.UncheckedIOException;
@@ -131,7 +132,7 @@ final class Exchange<Q extends ApiMessage> implements KafkaRequest<Q> {
                             ? failed(rejection(failure), allocator)
                             : encodedOrFailed(reply, allocator);
         } catch (RuntimeException | LinkageError | OutOfMemoryError bug) {
-            LOG.error("Failed to encode an error api={} version={}", apiName(), version(), bug);
+            Bugs.report("Failed to encode an error " + logFields(), bug);
             Reply disconnect = Reply.none().thenDisconnect(apiName() + " failed");
             outcome = new Outcome(disconnect, null, ErrorCode.INTERNAL);
         }
@@ -174,6 +175,10 @@ final class Exchange<Q extends ApiMessage> implements KafkaRequest<Q> {
         return new Outcome(reply, format.encode(allocator, body, reply.records()), failure);
     }
 
+    private String logFields() {
+        return "api=" + apiName() + " version=" + version();
+    }
+
     private RejectedException rejection(@Nullable Throwable failure) {
         RejectedException known =
                 failure == null ? null : ErrorMapping.rejectionIn(failure).orElse(null);
@@ -184,8 +189,11 @@ final class Exchange<Q extends ApiMessage> implements KafkaRequest<Q> {
             LOG.warn("Failed to read a log for a Kafka response: {}", unreadable.getMessage());
             return new RejectedException(ErrorCode.STORAGE_FAULT, "The log could not be read.");
         }
-        if (!cancelled) {
-            LOG.error("A Kafka request failed api={} version={}", apiName(), version(), failure);
+        String what = "Failed to serve a Kafka request " + logFields();
+        if (cancelled) {
+            Bugs.reportIfBug(what, failure);
+        } else {
+            Bugs.report(what, failure);
         }
         return new RejectedException(ErrorCode.INTERNAL, "Internal error; see the broker's log.")
                 .indefinite();

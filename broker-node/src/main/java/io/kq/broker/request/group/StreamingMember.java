@@ -13,6 +13,7 @@ import io.kq.metadata.heartbeat.MemberHeartbeat;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.runtime.Bugs;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -180,6 +181,7 @@ public final class StreamingMember {
 
     /** A member sends a release only once. On a new stream it is told again what to release. */
     private void endAfterLostRelease(Throwable failure) {
+        Bugs.reportIfBug("Failed to revoke a member's partitions", failure);
         stream.fenced(
                 Retries.rejection(failure)
                         .orElseGet(

@@ -12,13 +12,12 @@ import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.record.BatchViolation;
 import io.kq.protocol.record.CompressionCodec;
 import io.kq.protocol.record.RecordFields;
+import io.kq.runtime.Bugs;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Applies a topic's schema rules to a producer's batch, for both protocols. Known ids are checked
@@ -27,8 +26,6 @@ import org.slf4j.LoggerFactory;
  * batches. Any thread.
  */
 final class SchemaGate {
-
-    private static final Logger LOG = LoggerFactory.getLogger(SchemaGate.class);
 
     /** What an event loop may decompress for one batch. */
     private static final int INLINE_BYTES_MAX = 1 << 20;
@@ -153,7 +150,7 @@ final class SchemaGate {
         return Retries.rejection(failure)
                 .orElseGet(
                         () -> {
-                            LOG.error("Failed to validate and append a batch", failure);
+                            Bugs.report("Failed to validate and append a batch", failure);
                             return new RejectedException(
                                             ErrorCode.INTERNAL, "a bug in kq; see the node's log")
                                     .indefinite();

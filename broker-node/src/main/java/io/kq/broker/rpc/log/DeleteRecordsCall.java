@@ -6,6 +6,7 @@ import io.kq.broker.request.log.Routed;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.runtime.Bugs;
 import io.kq.v1.DeleteRecordsRequest;
 import io.kq.v1.DeleteRecordsResponse;
 import io.kq.v1.LogServiceGrpc;
@@ -88,6 +89,7 @@ final class DeleteRecordsCall {
     }
 
     private static RecordDeletionResult failed(RecordDeletion deletion, Throwable failure) {
+        Bugs.reportIfBug("Failed to delete records", failure);
         return named(deletion)
                 .setLogStartOffset(-1)
                 .setError(RejectionCodec.toProto(RejectionCodec.fromThrowable(failure)))

@@ -8,6 +8,7 @@ import io.kq.broker.partition.Watermarks;
 import io.kq.broker.request.log.RecordPoll;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.runtime.Bugs;
 import io.kq.v1.FetchData;
 import io.kq.v1.FetchOnceRequest;
 import io.kq.v1.FetchOnceResponse;
@@ -140,6 +141,7 @@ final class FetchOnceCall {
     }
 
     private static List<FetchData> failed(Elsewhere node, Throwable failure) {
+        Bugs.reportIfBug("Failed to forward a fetch", failure);
         RejectedException reason = RejectionCodec.fromThrowable(failure);
         return node.targets().stream()
                 .map(t -> FetchTargets.dataOf(t).setError(RejectionCodec.toProto(reason)).build())

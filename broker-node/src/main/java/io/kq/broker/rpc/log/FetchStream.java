@@ -22,6 +22,7 @@ import io.kq.protocol.record.BatchRecord;
 import io.kq.protocol.rpc.FrameBody;
 import io.kq.protocol.rpc.OutgoingFrame;
 import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.runtime.Bugs;
 import io.kq.v1.FetchData;
 import io.kq.v1.FetchRequest;
 import io.kq.v1.FetchSubscription;
@@ -30,16 +31,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One Fetch call: a session whose sink is the call. Requests come on the call's event loop; the
  * session serializes what is sent, so all of {@link FetchSink} is one thread's at a time.
  */
 final class FetchStream extends ServerCall.Listener<FetchRequest> implements FetchSink {
-
-    private static final Logger LOGGER = LoggerFactory.getLogger(FetchStream.class);
 
     private final ServerCall<FetchRequest, OutgoingFrame<FetchData>> call;
     private final LogRooms rooms;
@@ -303,7 +300,7 @@ final class FetchStream extends ServerCall.Listener<FetchRequest> implements Fet
 
     @Override
     public void failed(RuntimeException cause) {
-        LOGGER.error("Closing fetch stream because of a bug", cause);
+        Bugs.report("Failed to serve a fetch stream, closing it", cause);
         call.close(
                 Status.INTERNAL.withDescription("a bug in kq; see the node's log"), new Metadata());
     }

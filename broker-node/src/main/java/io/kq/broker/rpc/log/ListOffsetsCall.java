@@ -10,6 +10,7 @@ import io.kq.broker.request.log.PartitionRef;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.runtime.Bugs;
 import io.kq.v1.ListOffsetsRequest;
 import io.kq.v1.ListOffsetsResponse;
 import io.kq.v1.LogServiceGrpc;
@@ -156,6 +157,7 @@ final class ListOffsetsCall {
     }
 
     private static OffsetAnswer failed(OffsetQuery query, Throwable failure) {
+        Bugs.reportIfBug("Failed to look up an offset", failure);
         return OffsetAnswer.newBuilder()
                 .setTopic(query.getTopic())
                 .setPartition(query.getPartition())

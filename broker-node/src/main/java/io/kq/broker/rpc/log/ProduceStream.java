@@ -7,6 +7,7 @@ import io.kq.broker.request.InflightBudget;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.ProduceFrame;
+import io.kq.runtime.Bugs;
 import io.kq.v1.ProduceResponse;
 import io.kq.v1.ProduceResult;
 import java.util.List;
@@ -15,8 +16,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One Produce call. Requests are handled on the call's event loop. Outcomes come from any thread
@@ -28,8 +27,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ProduceStream extends ServerCall.Listener<ProduceFrame>
         implements PendingBatch.Completions {
-
-    private static final Logger LOGGER = LoggerFactory.getLogger(ProduceStream.class);
 
     /** What a batch costs in memory beside its bytes, about. */
     private static final int BATCH_OVERHEAD_BYTES = 512;
@@ -84,7 +81,7 @@ final class ProduceStream extends ServerCall.Listener<ProduceFrame>
                 take(frame.entries());
             }
         } catch (RuntimeException bug) {
-            LOGGER.error("Closing produce stream because of a bug", bug);
+            Bugs.report("Failed to serve a produce stream, closing it", bug);
             failure = Status.INTERNAL.withDescription("a bug in kq; see the node's log");
         }
         send();
@@ -170,7 +167,7 @@ final class ProduceStream extends ServerCall.Listener<ProduceFrame>
                 turn();
             } catch (RuntimeException bug) {
                 // Whoever drains has other work: this ends the stream and nothing else.
-                LOGGER.error("Could not respond on a produce stream", bug);
+                Bugs.report("Failed to respond on a produce stream", bug);
                 release();
             }
             seen = workInProgress.addAndGet(-seen);

@@ -23,18 +23,15 @@ import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.rpc.OutgoingFrame;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.protocol.rpc.TopicIds;
+import io.kq.runtime.Bugs;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One Replicate call, at the leaders' end: a session whose sink is the call. Requests come on the
  * call's event loop; the session serializes what is sent.
  */
 final class ReplicaStream extends ServerCall.Listener<ReplicateRequest> implements ReplicaSink {
-
-    private static final Logger LOGGER = LoggerFactory.getLogger(ReplicaStream.class);
 
     private final ServerCall<ReplicateRequest, OutgoingFrame<ReplicaData>> call;
     private final ReplicaSession session;
@@ -188,7 +185,7 @@ final class ReplicaStream extends ServerCall.Listener<ReplicateRequest> implemen
 
     @Override
     public void failed(RuntimeException cause) {
-        LOGGER.error("Closing replication stream because of a bug", cause);
+        Bugs.report("Failed to serve a replication stream, closing it", cause);
         messages.discard();
         call.close(
                 Status.INTERNAL.withDescription("a bug in kq; see the node's log"), new Metadata());

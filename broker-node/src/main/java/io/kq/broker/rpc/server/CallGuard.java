@@ -18,11 +18,10 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.CallHeaders;
 import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What all calls have in common: a refusal becomes its status; any other failure is a bug, logged
@@ -30,8 +29,6 @@ import org.slf4j.LoggerFactory;
  * is not begun; the request id is echoed; each is counted when it is over.
  */
 final class CallGuard implements ServerInterceptor {
-
-    private static final Logger log = LoggerFactory.getLogger(CallGuard.class);
 
     /** Why a call failed that its caller gave up, perhaps as its time was over. */
     private static final String CANCELLED = Status.Code.CANCELLED.name();
@@ -157,11 +154,13 @@ final class CallGuard implements ServerInterceptor {
             if (cause instanceof StatusException status) {
                 return new StatusRuntimeException(status.getStatus(), status.getTrailers());
             }
-            log.error(
-                    "Request failed with INTERNAL method={} requestId={} traceparent={}",
-                    getMethodDescriptor().getFullMethodName(),
-                    trace.requestId().orElse("-"),
-                    trace.parent().orElse("-"),
+            Bugs.report(
+                    "Failed to serve a request method="
+                            + getMethodDescriptor().getFullMethodName()
+                            + " requestId="
+                            + trace.requestId().orElse("-")
+                            + " traceparent="
+                            + trace.parent().orElse("-"),
                     cause);
             return RejectionCodec.toStatus(
                     new RejectedException(ErrorCode.INTERNAL, "a bug in kq; see the node's log")

@@ -24,6 +24,7 @@ import io.kq.kafka.shaded.common.protocol.Errors;
 import io.kq.kafka.shaded.common.record.internal.MemoryRecords;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.Bugs;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -211,6 +212,7 @@ class ConnectionTest {
 
     @Test
     void aBugInAHandlerIsARetriableError() {
+        Bugs.Watch bugs = new Bugs.Watch();
         server.onCall =
                 call -> {
                     throw new IllegalStateException("planted");
@@ -221,6 +223,7 @@ class ConnectionTest {
         assertThat(response.responses().iterator().next().partitionResponses().get(0).errorCode())
                 .isEqualTo(Errors.REQUEST_TIMED_OUT.code());
         assertThat(client.isOpen()).isTrue();
+        assertThat(bugs.count()).isOne();
     }
 
     @Test

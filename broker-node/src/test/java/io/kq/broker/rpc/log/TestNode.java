@@ -15,7 +15,9 @@ import io.kq.broker.rpc.NodeChannels;
 import io.kq.broker.rpc.access.NodeGate;
 import io.kq.log.LogStore;
 import io.kq.protocol.rpc.netty.TunedTransport;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
+import io.kq.runtime.NoBugs;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,6 +42,7 @@ final class TestNode implements AutoCloseable, NodeChannels {
     final LogService service;
     final LogOperations operations;
 
+    private final Bugs.Watch bugs = new Bugs.Watch();
     private final int id;
     private final EventLoopGroup loops;
     private final Server server;
@@ -136,5 +139,6 @@ final class TestNode implements AutoCloseable, NodeChannels {
         operations.close();
         store.close();
         var unused = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        NoBugs.since(bugs);
     }
 }

@@ -26,6 +26,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.rpc.TopicIds;
 import io.kq.protocol.rpc.netty.TunedTransport;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
@@ -164,6 +165,18 @@ class LyingFollowerIT {
     private void commits(ScriptedFollower follower, long id) {
         follower.send(says(progress(id, 1, 4)));
         eventually("commits", () -> highWatermark() == 4);
+    }
+
+    @Test
+    void aBugEndsTheStreamAndIsReported() {
+        Bugs.Watch bugs = new Bugs.Watch();
+        store.log(partition).plantBug();
+
+        ScriptedFollower follower = open();
+        follower.send(known().addSubscribe(subscription(1)).setCreditBytes(PLENTY));
+
+        assertThat(follower.awaitEnd().getCode()).isEqualTo(Status.Code.INTERNAL);
+        assertThat(bugs.count()).isOne();
     }
 
     @Test

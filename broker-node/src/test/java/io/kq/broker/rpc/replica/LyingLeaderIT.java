@@ -20,7 +20,9 @@ import io.kq.log.LogStoreConfig;
 import io.kq.log.PartitionLog;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.record.RecordBatchHeader;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
+import io.kq.runtime.NoBugs;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,6 +55,7 @@ class LyingLeaderIT {
     private final HandMadeMetadata metadata = new HandMadeMetadata();
     private final List<String> faults = new CopyOnWriteArrayList<>();
     private final ExecutorService callbacks = Executors.newSingleThreadExecutor();
+    private final Bugs.Watch bugs = new Bugs.Watch();
     private ScriptedLeader leader;
     private LeaderStreams streams;
     private LogStore store;
@@ -103,6 +106,7 @@ class LyingLeaderIT {
         leader.close();
         callbacks.shutdownNow();
         assertThat(faults).isEmpty();
+        NoBugs.since(bugs);
     }
 
     private PartitionLog log() {

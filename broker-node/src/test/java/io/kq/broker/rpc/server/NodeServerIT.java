@@ -23,6 +23,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.CallHeaders;
 import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
 import io.kq.v1.GetTopicRequest;
 import io.kq.v1.GetTopicResponse;
@@ -181,6 +182,7 @@ class NodeServerIT {
 
     @Test
     void bugsAreAnsweredWithoutAWordAboutThem() {
+        Bugs.Watch bugs = new Bugs.Watch();
         serve();
         for (String name : List.of("throws-bug", "answers-bug")) {
             RejectedException rejection = rejection(name);
@@ -188,6 +190,7 @@ class NodeServerIT {
             assertThat(rejection.definite()).isFalse();
             assertThat(failure(name).toString()).doesNotContain("1234").doesNotContain("secret");
         }
+        assertThat(bugs.count()).isEqualTo(4);
     }
 
     @Test

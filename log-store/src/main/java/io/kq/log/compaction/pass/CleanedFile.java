@@ -33,6 +33,9 @@ final class CleanedFile {
 
     private long newestTimestamp = -1;
 
+    /** How many offsets the written batches cover. */
+    private long offsetCount;
+
     /** Base offset of the batches that went since the last one that stayed; -1: none. */
     private long goneFrom = -1;
 
@@ -91,10 +94,9 @@ final class CleanedFile {
     }
 
     private void write(ByteBuffer batch) {
-        newestTimestamp =
-                Math.max(
-                        newestTimestamp,
-                        RecordBatchHeader.read(batch, batch.position()).maxTimestamp());
+        RecordBatchHeader header = RecordBatchHeader.read(batch, batch.position());
+        offsetCount += header.nextOffset() - header.baseOffset();
+        newestTimestamp = Math.max(newestTimestamp, header.maxTimestamp());
         if (batch.remaining() > buffer.remaining()) {
             flush();
         }
@@ -121,6 +123,10 @@ final class CleanedFile {
             throw log.writeFailed(file.path(), e);
         }
         position += size;
+    }
+
+    long offsetCount() {
+        return offsetCount;
     }
 
     /** What was appended so far. */

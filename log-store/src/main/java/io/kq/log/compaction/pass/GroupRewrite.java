@@ -14,6 +14,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchFilter;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.record.RecordReader;
+import io.kq.runtime.Invariant;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -94,6 +95,12 @@ final class GroupRewrite {
             }
             Segment compacted =
                     file.finish(replacement.segment(), group.get(0).segment().startedMillis());
+            Invariant.check(
+                    compacted.baseOffset() + file.offsetCount() == replacement.endOffset()
+                            || !log.isCurrent(),
+                    "%s has batches for only %d offsets",
+                    replacement,
+                    file.offsetCount());
             done = log.replace(replacement, segments(), compacted);
             if (!done) {
                 throw new PassAbandonedException();
