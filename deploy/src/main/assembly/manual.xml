@@ -18,13 +18,6 @@
     <property name="shipped"
               value="docs[/)]|deploy/monitoring(?:\)|/kq-alerts\.yml|/kq-dashboard\.json)|protocol/src/main/proto|benchmarks/results"/>
 
-    <!-- The table of contents is the README's. -->
-    <copy file="${checkout}/README.md" tofile="${stage}/docs/README.md" overwrite="true"/>
-    <replaceregexp file="${stage}/docs/README.md" encoding="UTF-8" flags="s"
-                   match=".*\n## Documentation(\r?\n.*?\n)\r?\n## .*" replace="# The kq manual\1"/>
-    <replaceregexp file="${stage}/docs/README.md" encoding="UTF-8" flags="g" match="\]\((?![a-z]+:|#)" replace="](../"/>
-    <replaceregexp file="${stage}/docs/README.md" encoding="UTF-8" flags="g" match="\]\(\.\./docs/" replace="]("/>
-
     <unlink pages="docs/*.md" up="\.\./"/>
     <unlink pages="docs/*/*.md" up="\.\./\.\./"/>
   </target>
