@@ -47,8 +47,13 @@ class ManualIT {
 
     @Test
     void tableOfContentsLinksToThePages() throws IOException {
-Path docs = Distribution.home().resolve("docs");
-List<String> guides = files(docs).stream().map(page -> docs.relativize(page).toString()).filter(name -> name.matches("(reference/)?(?!README)[^/]*\\.md")).map(name -> "](" + name + ")").toList();
+        Path docs = Distribution.home().resolve("docs");
+        List<String> guides =
+                files(docs).stream()
+                        .map(page -> docs.relativize(page).toString())
+                        .filter(name -> name.matches("(reference/)?(?!README)[^/]*\\.md"))
+                        .map(name -> "](" + name + ")")
+                        .toList();
 
         assertThat(Files.readString(Distribution.home().resolve("docs/README.md")))
                 .startsWith("# The kq manual")

@@ -2,9 +2,44 @@ package io.kq.broker.config;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Writes docs/reference/config.md. A test holds the file equal to this. */
 public final class ConfigReference {
+
+    /** A setting belongs to the last section whose pattern matches the start of its name. */
+    private enum Section {
+        NODE("Node and quorum", ""),
+        LISTENERS(
+                "Listeners", ".*listener|kafka|socket|connections|forward|reflection|num.network"),
+        SECURITY("Security", "tls|ssl|sasl|security|auth|allow|super|connections.max.reauth"),
+        LIMITS("Limits", "max|memory"),
+        TOPICS(
+                "Topics and logs",
+                "log\\.|flush|disk|compression|producer|num.partitions|max.message|.*topics?.enable"),
+        REPLICATION("Replication and balancing", ".*replica|unclean|balancer"),
+        GROUPS("Groups and transactions", "group|offsets|transaction"),
+        QUEUES("Queues", "group.share|share|errors"),
+        TIERS("Tiered storage", "remote|log.local|log.remote"),
+        HTTP(
+                "Console, registry and monitoring",
+                "admin|http|console|schema|metrics|logging|log.format");
+
+        private final String title;
+        private final Pattern names;
+
+        Section(String title, String names) {
+            this.title = title;
+            this.names = Pattern.compile(names);
+        }
+
+        static Section of(ConfigKey<?> key) {
+            return Stream.of(values())
+                    .filter(section -> section.names.matcher(key.name()).lookingAt())
+                    .reduce(NODE, (earlier, later) -> later);
+        }
+    }
 
     private ConfigReference() {}
 
@@ -36,9 +71,18 @@ public final class ConfigReference {
                 Sizes accept `B`, `KiB`, `MiB`, `GiB`, `TiB` (also `kB`, `MB`, `GB`); a plain number is bytes.
                 Durations accept `ms`, `s`, `m`, `h`, `d`; a plain number is milliseconds.
 
-                | key | type | default | range | meaning |
-                |---|---|---|---|---|
+                Most clusters set only `node.id`, `data.dirs`, `metadata.peers`, the listeners and their advertised
+                addresses, `rack.id`, `log.retention`, and the `tls.*` files.
                 """);
+        for (Section section : Section.values()) {
+            page.append("\n## ").append(section.title).append("\n\n");
+            appendTable(page, keys.stream().filter(key -> Section.of(key) == section).toList());
+        }
+        return page.toString();
+    }
+
+    private static void appendTable(StringBuilder page, List<ConfigKey<?>> keys) {
+        page.append("| key | type | default | range | meaning |\n|---|---|---|---|---|\n");
         for (ConfigKey<?> key : keys) {
             String byDefault =
                     key.defaultText().isEmpty() ? key.defaultNote() : "`" + key.defaultText() + "`";
@@ -53,7 +97,6 @@ public final class ConfigReference {
                             key.type().range(),
                             key.doc()));
         }
-        return page.toString();
     }
 
     private static String mark(ConfigKey<?> key) {
