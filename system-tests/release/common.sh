@@ -14,10 +14,12 @@ refuse() {
 
 # choose_release VERSION
 choose_release() {
+  without_tests=-Dmaven.test.skip
   case $1 in
-    0.1.0) release_commit=8bd07945 ;;
+    0.1.0) release_commit=8bd07945 without_tests=-DskipTests ;; # its modules need the test jar
     0.2.0) release_commit=69bc52e2 ;;
-    *) refuse "'$1' is not a release" "name 0.1.0 or 0.2.0" ;;
+    0.3.0) release_commit=183cc229 ;;
+    *) refuse "'$1' is not a release" "name 0.1.0, 0.2.0 or 0.3.0" ;;
   esac
 }
 
@@ -33,7 +35,7 @@ build_release() {
         "git fetch --unshallow, or set KQ_RELEASE_HOME to an unpacked distribution of the release"
     echo "building $1 of release $release_commit in $tree" >&2
     git -C "$root" archive "$release_commit" | tar -x -C "$tree"
-    (cd "$tree" && mvn -B -ntp -Dfast -DskipTests -pl "$1" -am package) >"$tree/build.log" 2>&1 ||
+    (cd "$tree" && mvn -B -ntp -Dfast "$without_tests" -pl "$1" -am package) >"$tree/build.log" 2>&1 ||
       refuse "release $release_commit does not build" "read $tree/build.log"
     touch "$tree/$1.built"
   ) 9>"$tree.lock" || return

@@ -54,8 +54,7 @@ kq reassign --execute --topic moving --partition 0 --replicas 1
   expect '{topic, partition, adding, removing}' reassign --list
 } >busy/expected.jsonl
 
-java -cp "$root/examples/target/lib/*:$(echo "$home"/lib/slf4j-api-*.jar)" \
-  "$root/system-tests/src/test/java/io/kq/system/release/KafkaClientState.java" "$KQ_BOOTSTRAP_SERVER"
+leave_kafka_client_state
 kq transactions list | grep -iE '^open .*ongoing' || refuse "the transaction is no longer open" "repeat this on an idle machine"
 stop KILL busy
 cp -r data-1 busy/data-1

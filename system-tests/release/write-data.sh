@@ -8,6 +8,7 @@
 #   */expected.jsonl              commands, each with the JSON that the release printed for it in that state
 #   killed/kq.backup              what `kq cluster backup` wrote just before the kill
 #   busy/data, busy/data-1        from 0.2.0: two killed nodes with work in progress (write-busy-data.sh)
+#   tiered/data, tiered/bucket    from 0.3.0: a killed node with tiers and a queue, and its bucket (write-tiered-data.sh)
 set -euo pipefail
 # shellcheck source=system-tests/release/common.sh
 . "$(dirname "${BASH_SOURCE[0]}")/common.sh"
@@ -52,6 +53,11 @@ stop() {
 produce() {
   seq "$2" "$3" | jq -c '{key: "key-\(. % 7)", value: "value \(.) \("ü" * (. % 40 + 1)) \(. * 7919 | tostring | @base64)",
     headers: [{key: "n", value: tostring}]}' | kq produce --topic "$1" --input-format jsonl --batch-size 1024 "${@:4}"
+}
+
+leave_kafka_client_state() {
+  java -cp "$root/examples/target/lib/*:$(echo "$home"/lib/slf4j-api-*.jar)" \
+    "$root/system-tests/src/test/java/io/kq/system/release/KafkaClientState.java" "$KQ_BOOTSTRAP_SERVER"
 }
 
 is_compacted() { (($(kq consume --topic compacted --from-beginning --until-end 2>/dev/null | wc -l) <= 9)); }
@@ -134,6 +140,11 @@ if [[ $1 != 0.1.0 ]]; then
   # shellcheck source=system-tests/release/write-busy-data.sh
   . "$root/system-tests/release/write-busy-data.sh"
   states+=(busy)
+fi
+if [[ $1 != 0.[12].0 ]]; then
+  # shellcheck source=system-tests/release/write-tiered-data.sh
+  . "$root/system-tests/release/write-tiered-data.sh"
+  states+=(tiered)
 fi
 
 if grep -rlF "$work" "${states[@]}"; then refuse "these files name the directory $work" "leave them out of the archive"; fi

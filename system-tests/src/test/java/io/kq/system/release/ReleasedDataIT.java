@@ -27,12 +27,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A node opens data that a release wrote, and every command prints at least what it printed with
@@ -45,6 +46,19 @@ class ReleasedDataIT {
     private Cluster cluster;
     private NodeProcess node;
     private EmbeddedCli kq;
+
+    static Stream<String> releases() {
+        return Stream.of("8bd07945", "69bc52e2", "183cc229");
+    }
+
+    static Stream<Arguments> states() {
+        return releases()
+                .flatMap(
+                        release ->
+                                Stream.of(
+                                        Arguments.of(release, "stopped"),
+                                        Arguments.of(release, "killed")));
+    }
 
     @BeforeEach
     void prepare() {
@@ -59,7 +73,7 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"8bd07945, stopped", "8bd07945, killed", "69bc52e2, stopped", "69bc52e2, killed"})
+    @MethodSource("states")
     void nodeServesEverythingThatTheReleaseStored(String release, String state) throws IOException {
         ReleasedState released = unpack(release, state);
         startAndAwaitHealthy();
@@ -70,7 +84,7 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"8bd07945", "69bc52e2"})
+    @MethodSource("releases")
     void backupOfTheReleaseRestoresLostMetadata(String release) throws IOException {
         ReleasedState released = unpack(release, "killed");
         FileTrees.delete(node.dataDirectory().resolve("raft"));
@@ -90,7 +104,7 @@ class ReleasedDataIT {
      * expire these producers, as it does all that were silent for a day.
      */
     @ParameterizedTest
-    @CsvSource({"8bd07945, stopped", "8bd07945, killed", "69bc52e2, stopped", "69bc52e2, killed"})
+    @MethodSource("states")
     void retriesOfTheReleasesProducersAreRecognizedAsDuplicates(String release, String state)
             throws IOException {
         unpack(release, state);

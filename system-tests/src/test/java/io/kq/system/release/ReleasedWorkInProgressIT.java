@@ -20,11 +20,12 @@ import org.apache.kafka.common.security.scram.ScramLoginModule;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Two nodes of version 0.2.0 were killed during a transaction and a reassignment, and this version
+ * Two nodes of a release were killed during a transaction and a reassignment, and this version
  * takes over. {@code system-tests/release/write-busy-data.sh} describes their state.
  */
 @Tag("slow")
@@ -46,10 +47,11 @@ class ReleasedWorkInProgressIT {
         cluster.close();
     }
 
-    @Test
-    void thisVersionFinishesWhatTheReleaseBegan() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"69bc52e2", "183cc229"})
+    void thisVersionFinishesWhatTheReleaseBegan(String release) throws Exception {
         NodeProcess first = cluster.node(0);
-        ReleasedState released = ReleasedState.unpack("69bc52e2", "busy", directory);
+        ReleasedState released = ReleasedState.unpack(release, "busy", directory);
         released.copyData("data", first);
         released.copyData("data-1", cluster.node(1));
 
