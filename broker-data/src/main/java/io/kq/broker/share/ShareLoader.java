@@ -15,6 +15,7 @@ import io.kq.log.PartitionLog.EpochEnd;
 import io.kq.metadata.group.ShareStart;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.Backoff;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -23,7 +24,7 @@ import java.util.concurrent.Executor;
 final class ShareLoader {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration RETRY = Duration.ofMillis(20);
+    private static final Backoff BACKOFF = Backoff.ofMillis(20, 100);
 
     private final ShareEnvironment environment;
     private final Executor disk;
@@ -58,11 +59,11 @@ final class ShareLoader {
 
     /** Retries while the state topic is created or its leader changes. */
     CompletableFuture<SharePartition.Claim> load() {
-        attempt();
+        attempt(0);
         return result;
     }
 
-    private void attempt() {
+    private void attempt(int failures) {
         long sentNanos = environment.clock().nanoTime();
         DownloadWait download = new DownloadWait(environment, disk, deadlineNanos);
         var unused =
@@ -76,18 +77,19 @@ final class ShareLoader {
                                     if (failure == null) {
                                         result.complete(claim);
                                     } else {
-                                        onFailed(Failures.rejection(failure));
+                                        onFailed(Failures.rejection(failure), failures);
                                     }
                                 });
     }
 
-    private void onFailed(RejectedException error) {
+    private void onFailed(RejectedException error, int earlierFailures) {
         boolean passes =
                 error.code() != ErrorCode.FENCED_STATE_EPOCH
                         && error.code() != ErrorCode.STORAGE_FAULT
                         && (error.code().isRetriable() || !error.definite());
         if (passes && leader.isLeading() && environment.clock().nanoTime() - deadlineNanos < 0) {
-            environment.timers().schedule(RETRY, this::attempt);
+            Duration delay = BACKOFF.delay(earlierFailures, environment.random());
+            environment.timers().schedule(delay, () -> attempt(earlierFailures + 1));
         } else if (passes || error.code() == ErrorCode.FENCED_STATE_EPOCH) {
             result.completeExceptionally(
                     new RejectedException(

@@ -10,6 +10,7 @@ import io.kq.broker.share.state.ShareKey;
 import io.kq.broker.share.state.StateCommand;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.Backoff;
 import io.kq.runtime.Invariant;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ final class StateWriter {
 
     static final Duration LEASE = Duration.ofMillis(200);
 
-    private static final Duration RETRY = Duration.ofMillis(50);
+    private static final Backoff BACKOFF = Backoff.ofMillis(50, 200);
     private static final Duration WAIT_MAX = Duration.ofSeconds(15);
 
     /** A snapshot with all changes up to a revision. */
@@ -52,6 +53,7 @@ final class StateWriter {
     private long wantedRevision;
     private long storedRevision;
     private long leaseEndNanos;
+    private int failures;
     private boolean writing;
     private boolean closed;
     private @Nullable RejectedException fenced;
@@ -151,6 +153,7 @@ final class StateWriter {
         synchronized (this) {
             Invariant.check(revision >= storedRevision, "an older snapshot replaced a newer one");
             writing = false;
+            failures = 0;
             storedRevision = revision;
             leaseEndNanos = sentNanos + LEASE.toNanos();
             done = remove(this::isSatisfied);
@@ -170,16 +173,18 @@ final class StateWriter {
         long overdue = environment.clock().nanoTime() - WAIT_MAX.toNanos();
         List<Waiter> failed;
         boolean again;
+        Duration delay;
         synchronized (this) {
             fenced = lost ? error : null;
             failed = remove(waiter -> lost || waiter.sinceNanos() - overdue < 0);
             again = !lost && !(closed && waiters.isEmpty());
             writing = again;
+            delay = BACKOFF.delay(failures++, environment.random());
         }
         if (lost) {
             onFenced.accept(new RejectedException(ErrorCode.NOT_READY, cause.getMessage()));
         } else if (again) {
-            environment.timers().schedule(RETRY, this::retry);
+            environment.timers().schedule(delay, this::retry);
         }
         failed.forEach(waiter -> waiter.stored().completeExceptionally(error));
     }

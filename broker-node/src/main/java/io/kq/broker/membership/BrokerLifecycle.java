@@ -7,6 +7,7 @@ import io.kq.metadata.MetadataSource.Controller;
 import io.kq.metadata.decision.Registration;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.Backoff;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.FaultHandler;
@@ -27,9 +28,8 @@ import org.slf4j.LoggerFactory;
 public final class BrokerLifecycle {
 
     private static final Logger log = LoggerFactory.getLogger(BrokerLifecycle.class);
-    private static final Duration RETRY_MIN = Duration.ofMillis(50);
+    private static final Backoff BACKOFF = Backoff.ofMillis(50, 1_000);
     private static final Duration IMPATIENT_INTERVAL = Duration.ofMillis(50);
-    private static final Duration RETRY_MAX = Duration.ofSeconds(1);
     private static final long NO_EPOCH = -1;
 
     /**
@@ -66,7 +66,7 @@ public final class BrokerLifecycle {
     /** When the session was opened or last answered, in nanoseconds. */
     private long heardNanos;
 
-    private Duration retry = RETRY_MIN;
+    private int failures;
 
     /** When a controller last answered and did not call this broker fenced, in nanoseconds. */
     private long answeredNanos;
@@ -231,7 +231,7 @@ public final class BrokerLifecycle {
         }
         controller = told;
         if (changed && told.nodeId() >= 0) {
-            retry = RETRY_MIN;
+            failures = 0;
             connect();
         }
     }
@@ -272,7 +272,7 @@ public final class BrokerLifecycle {
             answeredNanos = heardNanos;
             touch();
         }
-        retry = RETRY_MIN;
+        failures = 0;
         unreachableLogged = false;
         if (registeredNumber != number) {
             registeredNumber = number;
@@ -342,9 +342,7 @@ public final class BrokerLifecycle {
                     why.code(),
                     why.getMessage());
         }
-        loop.schedule(retry, () -> reconnect(number));
-        Duration next = retry.multipliedBy(2);
-        retry = next.compareTo(RETRY_MAX) > 0 ? RETRY_MAX : next;
+        loop.schedule(BACKOFF.delay(failures++), () -> reconnect(number));
     }
 
     private void reconnect(int number) {

@@ -2,13 +2,12 @@ package io.kq.client.batch;
 
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
-import java.time.Duration;
+import io.kq.runtime.Backoff;
 
 /** Which of a partition's errors are retried, and after what backoff. On the loop. */
 final class SendRetries {
 
-    private static final Duration BACKOFF_MIN = Duration.ofMillis(20);
-    private static final Duration BACKOFF_MAX = Duration.ofMillis(500);
+    private static final Backoff BACKOFF = Backoff.ofMillis(20, 500);
 
     private final boolean idempotent;
     private long notBeforeNanos;
@@ -46,9 +45,8 @@ final class SendRetries {
     /** The first redirect to another leader is followed at once: it costs one message. */
     void backOff(RejectedException error, long nowNanos) {
         boolean atOnce = failures == 0 && error.code().retry() == ErrorCode.Retry.REFRESH_METADATA;
-        long backoffNanos = BACKOFF_MIN.toNanos() << Math.min(failures, 5);
-        failures++;
-        notBeforeNanos = nowNanos + (atOnce ? 0 : Math.min(backoffNanos, BACKOFF_MAX.toNanos()));
+        long backoffNanos = BACKOFF.delay(failures++).toNanos();
+        notBeforeNanos = nowNanos + (atOnce ? 0 : backoffNanos);
     }
 
     boolean isBackingOff(long nowNanos) {

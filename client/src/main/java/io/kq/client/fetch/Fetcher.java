@@ -11,6 +11,7 @@ import io.kq.client.metadata.TopicView;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
+import io.kq.runtime.Backoff;
 import io.kq.runtime.EventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,8 +33,7 @@ final class Fetcher implements ClusterListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(Fetcher.class);
 
-    private static final Duration PAUSE_MIN = Duration.ofMillis(20);
-    private static final Duration PAUSE_MAX = Duration.ofMillis(500);
+    private static final Backoff BACKOFF = Backoff.ofMillis(20, 500);
 
     /** A subscription that was not refused for this long after others were is a good one. */
     private static final Duration CALM = Duration.ofSeconds(1);
@@ -206,10 +206,8 @@ final class Fetcher implements ClusterListener {
     }
 
     private void placeLater(PartitionFetch fetch) {
-        long nanos = PAUSE_MIN.toNanos() << Math.min(fetch.failed(), 5);
-        Duration pause = Duration.ofNanos(Math.min(nanos, PAUSE_MAX.toNanos()));
         loop.schedule(
-                pause,
+                BACKOFF.delay(fetch.failed()),
                 () -> {
                     if (isCurrent(fetch) && fetch.node() == null) {
                         place(fetch);

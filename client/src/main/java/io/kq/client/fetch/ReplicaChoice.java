@@ -1,6 +1,7 @@
 package io.kq.client.fetch;
 
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.Backoff;
 import java.time.Duration;
 
 /**
@@ -12,15 +13,15 @@ import java.time.Duration;
 final class ReplicaChoice {
 
     private static final int LEADER = -1;
-    private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
 
-    /** As Kafka's consumer, which looks again after {@code metadata.max.age.ms}. */
-    private static final Duration PAUSE_MAX = Duration.ofMinutes(5);
+    /** At most as long as Kafka's consumer, which looks again after {@code metadata.max.age.ms}. */
+    private static final Backoff BACKOFF =
+            new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(5));
 
     private final String rack;
     private int follower = LEADER;
     private boolean paused;
-    private Duration nextPause = PAUSE_MIN;
+    private int failures;
 
     /** With an empty rack, always the leader. */
     ReplicaChoice(String rack) {
@@ -58,7 +59,7 @@ final class ReplicaChoice {
     /** The follower works. */
     void onRecords() {
         if (isFollower()) {
-            nextPause = PAUSE_MIN;
+            failures = 0;
         }
     }
 
@@ -66,17 +67,14 @@ final class ReplicaChoice {
     void onLeaderChanged() {
         follower = LEADER;
         paused = false;
-        nextPause = PAUSE_MIN;
+        failures = 0;
     }
 
     /** Returns to the leader. Returns the time after which to call {@link #resume}. */
     Duration pause() {
         follower = LEADER;
         paused = true;
-        Duration pause = nextPause;
-        Duration doubled = pause.multipliedBy(2);
-        nextPause = doubled.compareTo(PAUSE_MAX) < 0 ? doubled : PAUSE_MAX;
-        return pause;
+        return BACKOFF.delay(failures++);
     }
 
     /** Whether it was still paused. */

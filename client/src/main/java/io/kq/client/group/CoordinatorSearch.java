@@ -2,14 +2,14 @@ package io.kq.client.group;
 
 import io.kq.client.metadata.ClusterView;
 import io.kq.client.metadata.NodeAddress;
+import io.kq.runtime.Backoff;
 import java.time.Duration;
 import java.util.List;
 
 /** Where a member looks for its coordinator, and how long it waits between tries. On the loop. */
 final class CoordinatorSearch {
 
-    static final Duration PAUSE_MIN = Duration.ofMillis(20);
-    static final Duration PAUSE_MAX = Duration.ofMillis(500);
+    static final Backoff BACKOFF = Backoff.ofMillis(20, 500);
 
     private final ClusterView view;
     private final String groupId;
@@ -43,7 +43,6 @@ final class CoordinatorSearch {
 
     /** Before the next try; longer each time. */
     Duration pause() {
-        long nanos = PAUSE_MIN.toNanos() << Math.min(failures++, 5);
-        return Duration.ofNanos(Math.min(nanos, PAUSE_MAX.toNanos()));
+        return BACKOFF.delay(failures++);
     }
 }

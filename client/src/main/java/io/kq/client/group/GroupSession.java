@@ -213,7 +213,7 @@ public final class GroupSession {
         if (search.isKnown() || clock.nanoTime() - sinceNanos >= VIEW_MAX.toNanos()) {
             connect();
         } else {
-            loop.schedule(CoordinatorSearch.PAUSE_MIN, () -> connectWhenKnown(sinceNanos));
+            loop.schedule(CoordinatorSearch.BACKOFF.first(), () -> connectWhenKnown(sinceNanos));
         }
     }
 
@@ -428,7 +428,7 @@ public final class GroupSession {
             if (why.code().isRetriable()) {
                 // Sent again by the next stream, or here a little later.
                 commits.putOff(id, why);
-                loop.schedule(CoordinatorSearch.PAUSE_MAX, () -> sendAgain(id));
+                loop.schedule(CoordinatorSearch.BACKOFF.max(), () -> sendAgain(id));
                 return;
             }
             commits.refused(id, why);

@@ -2,6 +2,7 @@ package io.kq.client.metadata;
 
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.Backoff;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import java.time.Duration;
@@ -46,8 +47,7 @@ public final class ClusterView {
      */
     static final Duration BEGIN_SOON = Duration.ofMillis(300);
 
-    private static final Duration PAUSE_MIN = Duration.ofMillis(50);
-    private static final Duration PAUSE_MAX = Duration.ofSeconds(1);
+    private static final Backoff BACKOFF = Backoff.ofMillis(50, 1_000);
 
     private final EventLoop loop;
     private final Clock clock;
@@ -255,10 +255,8 @@ public final class ClusterView {
             loop.submit(this::openNext);
             return;
         }
-        int rounds = Math.min(fruitlessTries / round, 10);
-        Duration pause = PAUSE_MIN.multipliedBy(1L << rounds);
         loop.schedule(
-                pause.compareTo(PAUSE_MAX) < 0 ? pause : PAUSE_MAX,
+                BACKOFF.delay(fruitlessTries / round),
                 () -> {
                     if (watch == null) {
                         openNext();
@@ -343,7 +341,7 @@ public final class ClusterView {
 
         /** Whether it was of use; one that begins and ends at once is not. */
         boolean lasted() {
-            return begun && heardNanos - openedNanos >= PAUSE_MAX.toNanos();
+            return begun && heardNanos - openedNanos >= BACKOFF.max().toNanos();
         }
 
         void end() {

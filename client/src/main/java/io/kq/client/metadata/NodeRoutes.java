@@ -1,5 +1,6 @@
 package io.kq.client.metadata;
 
+import io.kq.runtime.Backoff;
 import io.kq.runtime.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -19,11 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeRoutes {
 
-    private static final Duration AVOID_MIN = Duration.ofMillis(250);
-    private static final Duration AVOID_MAX = Duration.ofMinutes(2);
+    private static final Backoff AVOID = Backoff.ofMillis(250, 120_000);
 
     /** The same where there is nothing else to try. */
-    private static final Duration AVOID_MAX_ALONE = Duration.ofSeconds(1);
+    private static final Backoff AVOID_ALONE = Backoff.ofMillis(250, 1_000);
 
     /** A connection that takes longer is not waited for while another node certainly answers. */
     private static final Duration CONNECT_SOON = Duration.ofMillis(250);
@@ -62,8 +62,8 @@ public final class NodeRoutes {
         }
         addIfKnown(ways, answers);
         ways.addAll(view.candidates());
-        NodeAddress answering = first(ways, nowNanos, AVOID_MAX);
-        return answering != null ? answering : first(ways, nowNanos, AVOID_MAX_ALONE);
+        NodeAddress answering = first(ways, nowNanos, AVOID);
+        return answering != null ? answering : first(ways, nowNanos, AVOID_ALONE);
     }
 
     private static void addIfKnown(Set<NodeAddress> ways, @Nullable NodeAddress address) {
@@ -72,9 +72,9 @@ public final class NodeRoutes {
         }
     }
 
-    private @Nullable NodeAddress first(Set<NodeAddress> ways, long nowNanos, Duration avoidMax) {
+    private @Nullable NodeAddress first(Set<NodeAddress> ways, long nowNanos, Backoff avoid) {
         for (NodeAddress way : ways) {
-            if (!isAvoided(way, nowNanos, avoidMax)) {
+            if (!isAvoided(way, nowNanos, avoid)) {
                 return way;
             }
         }
@@ -109,13 +109,11 @@ public final class NodeRoutes {
         avoided.remove(address);
     }
 
-    private boolean isAvoided(NodeAddress address, long nowNanos, Duration avoidMax) {
+    private boolean isAvoided(NodeAddress address, long nowNanos, Backoff avoid) {
         Avoided mark = avoided.get(address);
         if (mark == null) {
             return false;
         }
-        Duration pause = AVOID_MIN.multipliedBy(1L << Math.min(mark.failures(), 12));
-        long pauseNanos = Math.min(pause.toNanos(), avoidMax.toNanos());
-        return nowNanos - mark.sinceNanos() < pauseNanos;
+        return nowNanos - mark.sinceNanos() < avoid.delay(mark.failures()).toNanos();
     }
 }

@@ -5,6 +5,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.runtime.Backoff;
 import io.kq.v1.DeleteRecordsRequest;
 import io.kq.v1.DeleteRecordsResponse;
 import io.kq.v1.LogServiceGrpc;
@@ -23,8 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeletionCalls {
 
-    private static final Duration PAUSE_MIN = Duration.ofMillis(20);
-    private static final Duration PAUSE_MAX = Duration.ofMillis(500);
+    private static final Backoff BACKOFF = Backoff.ofMillis(20, 500);
 
     private final UnaryCalls calls;
 
@@ -111,8 +111,7 @@ public final class DeletionCalls {
                     again.remove(partition);
                 }
             }
-            long pauseNanos =
-                    Math.min(PAUSE_MAX.toNanos(), PAUSE_MIN.toNanos() << Math.min(rounds++, 5));
+            long pauseNanos = BACKOFF.delay(rounds++).toNanos();
             if (calls.nanoTime() + pauseNanos - deadlineNanos >= 0) {
                 again.clear();
             }

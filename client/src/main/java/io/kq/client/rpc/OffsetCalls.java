@@ -6,6 +6,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.runtime.Backoff;
 import io.kq.v1.IsolationLevel;
 import io.kq.v1.ListOffsetsRequest;
 import io.kq.v1.ListOffsetsResponse;
@@ -23,8 +24,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class OffsetCalls implements OffsetLookup {
 
-    private static final Duration PAUSE_MIN = Duration.ofMillis(20);
-    private static final Duration PAUSE_MAX = Duration.ofMillis(500);
+    private static final Backoff BACKOFF = Backoff.ofMillis(20, 500);
 
     /** So often is asked again after what does not exist, within a tenth of a second or two. */
     private static final int UNKNOWN_ROUNDS = 3;
@@ -129,8 +129,7 @@ public final class OffsetCalls implements OffsetLookup {
             }
             List<OffsetQuery> again =
                     queries.stream().filter(query -> !found.contains(query.partition())).toList();
-            long pauseNanos =
-                    Math.min(PAUSE_MAX.toNanos(), PAUSE_MIN.toNanos() << Math.min(rounds++, 5));
+            long pauseNanos = BACKOFF.delay(rounds++).toNanos();
             if (again.isEmpty()) {
                 result.complete(null);
             } else if (calls.nanoTime() + pauseNanos - deadlineNanos >= 0) {

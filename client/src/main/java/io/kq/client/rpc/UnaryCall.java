@@ -12,6 +12,7 @@ import io.kq.client.metadata.NodeAddress;
 import io.kq.client.metadata.Patience;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,8 +41,7 @@ final class UnaryCall<Q, A> {
     /** Shared among hundreds of addresses, the search would leave none the time to connect. */
     private static final int SEARCH_SHARES_MAX = 10;
 
-    private static final Duration REFUSED_PAUSE_MIN = Duration.ofMillis(50);
-    private static final Duration REFUSED_PAUSE_MAX = Duration.ofSeconds(1);
+    private static final Backoff BACKOFF = Backoff.ofMillis(50, 1_000);
 
     private final UnaryCalls calls;
     private final MethodDescriptor<Q, A> method;
@@ -234,9 +234,7 @@ final class UnaryCall<Q, A> {
 
     /** After a refusal that another node, or the same one later, may not repeat. */
     private void again(RejectedException rejection) {
-        Duration pause = REFUSED_PAUSE_MIN.multipliedBy(1L << Math.min(refusals, 10));
-        pause = pause.compareTo(REFUSED_PAUSE_MAX) < 0 ? pause : REFUSED_PAUSE_MAX;
-        refusals++;
+        Duration pause = BACKOFF.delay(refusals++);
         if (pause.compareTo(left()) >= 0) {
             result.completeExceptionally(maybeDone ? rejection.indefinite() : rejection);
         } else {

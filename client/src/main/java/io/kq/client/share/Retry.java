@@ -2,15 +2,14 @@ package io.kq.client.share;
 
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.Backoff;
 import java.time.Duration;
 
 /** Which failures are retried, and after how long. Pure. */
 final class Retry {
 
-    private static final Duration PAUSE_MIN = Duration.ofMillis(20);
-
     /** Short, because the pause is added to every failover. */
-    private static final Duration PAUSE_MAX = Duration.ofMillis(320);
+    private static final Backoff BACKOFF = Backoff.ofMillis(20, 320);
 
     private Retry() {}
 
@@ -22,7 +21,6 @@ final class Retry {
     }
 
     static Duration pause(int earlierFailures) {
-        Duration pause = PAUSE_MIN.multipliedBy(1L << Math.min(earlierFailures, 10));
-        return pause.compareTo(PAUSE_MAX) < 0 ? pause : PAUSE_MAX;
+        return BACKOFF.delay(earlierFailures);
     }
 }
