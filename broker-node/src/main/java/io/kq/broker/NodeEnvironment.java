@@ -5,6 +5,8 @@ import io.kq.protocol.memory.HeapBudget;
 import io.kq.runtime.Clock;
 import io.kq.runtime.FaultHandler;
 import io.kq.runtime.RandomSource;
+import io.kq.runtime.heap.HeapLimit;
+import io.kq.runtime.heap.MemoryPlan;
 
 /**
  * What a node is given from outside.
@@ -15,7 +17,7 @@ import io.kq.runtime.RandomSource;
 record NodeEnvironment(Clock clock, RandomSource random, FaultHandler faults, Host host) {
 
     private static final HeapBudget PARSING =
-            HeapBudget.forParsing(Runtime.getRuntime().maxMemory());
+            HeapBudget.forRequests(MemoryPlan.PROCESS.limit(HeapLimit.PARSING_BYTES));
 
     /** Memory for parsing and validation. Nodes in one process share it, as they share the heap. */
     HeapBudget parsing() {

@@ -15,6 +15,8 @@ import io.kq.broker.membership.BrokerLifecycle;
 import io.kq.broker.rpc.server.NodeServer;
 import io.kq.metadata.MetadataSource;
 import io.kq.runtime.Clock;
+import io.kq.runtime.heap.HeapLimit;
+import io.kq.runtime.heap.MemoryPlan;
 import java.util.List;
 
 /** Wires up the Kafka protocol on the client listeners. */
@@ -48,7 +50,7 @@ record NodeKafka(NodeServer ports, LiveSettings settings, MetadataSource metadat
     private static ConnectionLimits limits(Settings settings) {
         return new ConnectionLimits(
                 ListenerKeys.requestBytesMax(settings),
-                ConnectionLimits.decodedBytesMax(Runtime.getRuntime().maxMemory()),
+                MemoryPlan.PROCESS.limit(HeapLimit.KAFKA_REQUEST_BYTES),
                 settings.get(NodeKeys.MAX_INFLIGHT_BYTES),
                 settings.get(ListenerKeys.CONNECTIONS_MAX_IDLE));
     }

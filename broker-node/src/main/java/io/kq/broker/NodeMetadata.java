@@ -36,6 +36,7 @@ import io.kq.metadata.decision.TopicDefaults;
 import io.kq.metadata.raft.RaftConfig;
 import io.kq.metadata.record.VoterSet;
 import io.kq.runtime.EventLoop;
+import io.kq.runtime.heap.MemoryPlan;
 import io.kq.runtime.io.DiskFull;
 import io.kq.runtime.io.SystemError;
 import java.io.IOException;
@@ -200,7 +201,7 @@ record NodeMetadata(
                                 born.raftListener().port())
                         .withElectionTimeout(config.quorum().electionTimeout())
                         .withMemory(
-                                Runtime.getRuntime().maxMemory(),
+                                MemoryPlan.PROCESS.heapBytes(),
                                 config.settings().get(NodeKeys.COORDINATION_SHARDS))
                         .withTls(born.sockets().ports().node().map(NodeTls::credentials));
         ControllerConfig controller =

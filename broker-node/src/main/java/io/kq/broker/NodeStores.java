@@ -10,12 +10,13 @@ import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.coordinator.ShardLimits;
 import io.kq.metadata.decision.BrokerCapacity;
 import io.kq.metadata.decision.GroupConfigDecisions;
-import io.kq.metadata.decision.access.AccessLimit;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionSummary;
 import io.kq.metadata.shard.ShardImage;
 import io.kq.runtime.Usage;
 import io.kq.runtime.heap.HeapCost;
+import io.kq.runtime.heap.HeapLimit;
+import io.kq.runtime.heap.MemoryPlan;
 import io.kq.runtime.heap.RequestHeap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -72,7 +73,7 @@ record NodeStores(NodeServices node, Stores stores) {
 
     /** Only a voter can become the controller, whose heap sets the limit. */
     private void inAccessRules(Store store, ToLongFunction<MetadataImage> count) {
-        long limit = AccessLimit.forHeap(Runtime.getRuntime().maxMemory()).countMax();
+        long limit = MemoryPlan.PROCESS.limit(HeapLimit.ACCESS_RULES);
         inMetadata(
                 store,
                 image ->

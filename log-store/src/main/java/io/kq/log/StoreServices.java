@@ -15,6 +15,8 @@ import io.kq.log.recovery.Quarantine;
 import io.kq.log.slice.SliceMemory;
 import io.kq.runtime.Clock;
 import io.kq.runtime.Durations;
+import io.kq.runtime.heap.HeapLimit;
+import io.kq.runtime.heap.MemoryPlan;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
 
@@ -45,9 +47,6 @@ record StoreServices(
         ProducerRoom producers,
         LookPace lookPace) {
 
-    /** Of the heap, what is read from the disk may have this part. */
-    private static final int SLICES_PART = 32;
-
     static StoreServices of(
             StoreLayout layout,
             DirectoryLogStore.Parts parts,
@@ -76,9 +75,9 @@ record StoreServices(
                 index,
                 housekeeping,
                 new AtomicLong(),
-                new SliceMemory(Runtime.getRuntime().maxMemory() / SLICES_PART, coldReads),
+                new SliceMemory(MemoryPlan.PROCESS.limit(HeapLimit.DISK_READ_BYTES), coldReads),
                 new Durations(),
-                ProducerRoom.forMemory(Runtime.getRuntime().maxMemory()),
+                ProducerRoom.forMemory(MemoryPlan.PROCESS.heapBytes()),
                 parts.lookPace());
     }
 

@@ -1,5 +1,7 @@
 package io.kq.schema;
 
+import io.kq.runtime.heap.HeapLimit;
+import io.kq.runtime.heap.MemoryPlan;
 import io.kq.schema.format.ParsedSchema;
 import java.lang.ref.SoftReference;
 import java.util.Iterator;
@@ -10,9 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The most recently used parsed schemas, by id, up to a limit on their memory. Any thread. */
 public final class ParsedSchemas {
-
-    /** The part of the heap that the cache may use. */
-    public static final int HEAP_FRACTION = 16;
 
     /** What even the smallest schema costs. */
     private static final int ENTRY_BYTES = 2_000;
@@ -31,7 +30,7 @@ public final class ParsedSchemas {
 
     /** A cache with its share of this process's heap. */
     public ParsedSchemas() {
-        this(Runtime.getRuntime().maxMemory() / HEAP_FRACTION);
+        this(MemoryPlan.PROCESS.limit(HeapLimit.PARSED_SCHEMA_BYTES));
     }
 
     ParsedSchemas(long bytesMax) {

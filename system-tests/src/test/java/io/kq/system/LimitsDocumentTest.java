@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kq.broker.config.ConfigKey;
 import io.kq.broker.config.KeyCatalog;
 import io.kq.metadata.decision.BrokerCapacity;
-import io.kq.metadata.decision.access.AccessLimit;
 import io.kq.protocol.ErrorCode;
 import io.kq.runtime.heap.HeapCost;
+import io.kq.runtime.heap.HeapLimit;
 import io.kq.runtime.heap.HeapShare;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Holds docs/reference/limits.md to the constants, settings and error codes of the code. */
@@ -141,35 +142,42 @@ class LimitsDocumentTest {
     }
 
     @Test
-    void defaultsFollowFromTheDefaultHeap() throws IOException {
-        BrokerCapacity capacity = BrokerCapacity.forHeap(DEFAULT_HEAP);
-        long entries = AccessLimit.forHeap(DEFAULT_HEAP).countMax();
-        assertThat(value("Partition replicas")).endsWith(byDefault(capacity.replicasMax()));
-        assertThat(value("Partitions in the cluster"))
-                .endsWith(byDefault(capacity.partitionsMax()));
-        assertThat(value("ACLs in the cluster")).endsWith(byDefault(entries));
-        assertThat(value("Users and client ids")).endsWith(byDefault(entries));
+    void heapTablesAreThoseOfTheMemoryPlan() throws IOException {
+        String page = Files.readString(PAGE);
+        String generated =
+                Pattern.compile("<!-- ([A-Z_]+) -->.*")
+                        .matcher(page)
+                        .replaceAll(row -> heapCells(row.group(1)));
+        if (Boolean.getBoolean("kq.write.reference")) {
+            Files.writeString(PAGE, generated);
+        }
+
+        assertThat(Files.readString(PAGE))
+                .as("run this test with -Dkq.write.reference=true to update the page")
+                .isEqualTo(generated)
+                .contains(
+                        Stream.concat(Stream.of(HeapShare.values()), Stream.of(HeapLimit.values()))
+                                .map(row -> "<!-- " + row + " -->")
+                                .toList());
+    }
+
+    /** The rest of the table row that is marked with the name of a share or limit. */
+    private static String heapCells(String name) {
+        boolean isShare = Stream.of(HeapShare.values()).map(Enum::name).anyMatch(name::equals);
+        StringBuilder cells = new StringBuilder("<!-- " + name + " --> |");
+        for (long heap : List.of(DEFAULT_HEAP, 2L << 30, 8L << 30)) {
+            long value =
+                    isShare ? HeapShare.valueOf(name).of(heap) : HeapLimit.valueOf(name).of(heap);
+            cells.append(
+                    isShare || name.endsWith("_BYTES")
+                            ? String.format(Locale.ROOT, " %,d MiB |", value >> 20)
+                            : String.format(Locale.ROOT, " %,d |", value));
+        }
+        return cells.toString();
     }
 
     @Test
-    void heapSharesAreThoseOfTheCodeAndHoldTheirLimits() throws Exception {
-        List<String> stated =
-                Files.readAllLines(PAGE).stream()
-                        .filter(line -> line.matches("\\|[^|]+\\| \\d+/64 \\|.*"))
-                        .map(line -> line.split("\\|", -1))
-                        .map(cells -> cells[2].strip() + " " + cells[3].strip())
-                        .toList();
-
-        assertThat(stated)
-                .isEqualTo(
-                        Arrays.stream(HeapShare.values())
-                                .map(
-                                        share ->
-                                                share.parts()
-                                                        + "/64 "
-                                                        + (share.of(DEFAULT_HEAP) >> 20)
-                                                        + " MiB")
-                                .toList());
+    void heapSharesHoldTheirLimits() throws Exception {
         assertThat(constant("broker.net.ClientConnections#TOTAL_DEFAULT") * HeapCost.CONNECTION)
                 .isLessThanOrEqualTo(HeapShare.CONNECTIONS.of(DEFAULT_HEAP));
         assertThat(
@@ -177,10 +185,6 @@ class LimitsDocumentTest {
                                 * (HeapCost.REPLICA + HeapCost.PARTITION))
                 .as("one broker can reach its replica limit")
                 .isLessThanOrEqualTo(HeapShare.STORES.of(DEFAULT_HEAP));
-    }
-
-    private static String byDefault(long count) {
-        return String.format(Locale.ROOT, ": %,d by default", count);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.kq.broker.capacity;
 import io.kq.runtime.Invariant;
 import io.kq.runtime.Usage;
 import io.kq.runtime.heap.HeapShare;
+import io.kq.runtime.heap.MemoryPlan;
 import io.kq.runtime.heap.StoreHeap;
 import java.util.EnumMap;
 import java.util.Map;
@@ -48,7 +49,7 @@ public final class Stores {
     /** The heap that the stores share, for their owners. */
     public StoreHeap sharedHeap() {
         // The other half of the reserve is for access rules and each store's guaranteed part.
-        long reserve = HeapShare.STORE_RESERVE.of(Runtime.getRuntime().maxMemory()) / 2;
+        long reserve = MemoryPlan.PROCESS.bytes(HeapShare.STORE_RESERVE) / 2;
         return new StoreHeap(this::sharedFreeBytes, reserve);
     }
 

@@ -42,7 +42,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
     private @Nullable PlainCursor cursor;
 
     /** Of the budget, for the cursor's copy of its slice. */
-    private int reservedCopy;
+    private UnpackBudget.Copy reservedCopy = () -> {};
 
     /** Starts with a large batch, and waits for the {@link #turn}. It holds no heap. */
     private @Nullable LogSlice deferred;
@@ -300,8 +300,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
             cursor.close();
             cursor = null;
         }
-        budget.releaseCopy(reservedCopy);
-        reservedCopy = 0;
+        reservedCopy.release();
     }
 
     private long sendPlain(PlainCursor open, long creditBytes) {

@@ -14,7 +14,8 @@ import io.kq.broker.stream.SubscriptionMemory;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.UnpackBudget;
-import io.kq.runtime.Threads;
+import io.kq.runtime.ThreadSource;
+import io.kq.runtime.heap.MemoryPlan;
 import io.kq.runtime.heap.RequestHeap;
 import java.time.Duration;
 import java.util.List;
@@ -50,13 +51,17 @@ public final class PartitionReads implements AutoCloseable {
     private final ExecutorService unpackers;
     private final SubscriptionMemory subscriptions = new SubscriptionMemory(RequestHeap.PROCESS);
     private final UnpackBudget budget =
-            UnpackBudget.forReading(Runtime.getRuntime().maxMemory(), PlainCursor.BATCH_BYTES_MAX);
+            UnpackBudget.forReading(MemoryPlan.PROCESS.heapBytes(), PlainCursor.BATCH_BYTES_MAX);
 
     public PartitionReads(PartitionRegistry registry) {
+        this(registry, ThreadSource.SYSTEM);
+    }
+
+    public PartitionReads(PartitionRegistry registry, ThreadSource threads) {
         this.registry = registry;
-        this.background = Threads.bounded("kq-cold-read", THREADS, QUEUE_MAX);
-        this.lookups = Threads.refusing("kq-lookup", LOOKUP_THREADS, QUEUE_MAX);
-        this.unpackers = Threads.refusing("kq-unpack", UNPACK_THREADS, QUEUE_MAX);
+        this.background = threads.bounded("kq-cold-read", THREADS, QUEUE_MAX);
+        this.lookups = threads.refusing("kq-lookup", LOOKUP_THREADS, QUEUE_MAX);
+        this.unpackers = threads.refusing("kq-unpack", UNPACK_THREADS, QUEUE_MAX);
     }
 
     /** Decides whether a subscription may be opened, and for how long it lasts. */

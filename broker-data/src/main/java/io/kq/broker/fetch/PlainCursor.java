@@ -3,6 +3,7 @@ package io.kq.broker.fetch;
 import io.kq.log.slice.LogSlice;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.memory.HeapBudget.Reservation;
 import io.kq.protocol.record.BatchRecord;
 import io.kq.protocol.record.RecordReader;
 import io.kq.protocol.record.UnpackBudget;
@@ -42,7 +43,7 @@ final class PlainCursor implements AutoCloseable {
     private @Nullable RecordReader reader;
 
     /** Of the budget. */
-    private int heldMebibytes;
+    private @Nullable Reservation memory;
 
     /** Read but not taken. */
     private @Nullable BatchRecord pending;
@@ -154,7 +155,7 @@ final class PlainCursor implements AutoCloseable {
                 unpacked -> {
                     reader = unpacked.reader();
                     batchEndOffset = unpacked.reader().header().nextOffset();
-                    heldMebibytes = unpacked.mebibytes();
+                    memory = unpacked.memory();
                 });
         return next.isPresent();
     }
@@ -175,8 +176,9 @@ final class PlainCursor implements AutoCloseable {
     /** Gives up its part of the budget. Idempotent. */
     @Override
     public void close() {
-        budget.give(heldMebibytes);
-        heldMebibytes = 0;
+        if (memory != null) {
+            memory.close();
+        }
     }
 
     /** Whether it holds so much that it must not be kept for a reader that does not read. */

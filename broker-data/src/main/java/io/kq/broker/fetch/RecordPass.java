@@ -104,7 +104,7 @@ record RecordPass(List<LocalRead> parts, long bytesMax, UnpackBudget budget)
     private PartitionRead copy(
             FetchTarget target, LogSlice slice, Watermarks marks, int partBytesMax)
             throws IOException {
-        int reservedCopy = budget.reserveCopy(slice.sizeBytes());
+        UnpackBudget.Copy reservedCopy = budget.reserveCopy(slice.sizeBytes());
         try {
             ByteBuffer bytes = ByteBuffer.allocate(slice.sizeBytes());
             slice.read(0, bytes);
@@ -118,7 +118,7 @@ record RecordPass(List<LocalRead> parts, long bytesMax, UnpackBudget budget)
                         target, records, cursor.takenBytes(), cursor.nextOffset(), marks);
             }
         } finally {
-            budget.releaseCopy(reservedCopy);
+            reservedCopy.release();
         }
     }
 }

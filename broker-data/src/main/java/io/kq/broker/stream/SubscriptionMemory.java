@@ -2,9 +2,9 @@ package io.kq.broker.stream;
 
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.memory.HeapBudget;
+import io.kq.protocol.memory.HeapBudget.Reservation;
 import io.kq.runtime.heap.RequestHeap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
@@ -22,10 +22,11 @@ public final class SubscriptionMemory {
     static final int REQUESTS_FRACTION = 4;
 
     private final RequestHeap heap;
-    private final AtomicLong usedBytes = new AtomicLong();
+    private final HeapBudget budget;
 
     public SubscriptionMemory(RequestHeap heap) {
         this.heap = heap;
+        this.budget = HeapBudget.within(heap);
     }
 
     /**
@@ -34,26 +35,19 @@ public final class SubscriptionMemory {
      * @throws RejectedException OVERLOADED, or what {@code opener} throws
      */
     public CreditedSource open(Supplier<CreditedSource> opener) {
-        if (usedBytes.addAndGet(SUBSCRIPTION_BYTES) > heap.limitBytes() / REQUESTS_FRACTION
-                || !heap.tryTake(SUBSCRIPTION_BYTES, RequestHeap.Priority.NORMAL)) {
-            usedBytes.addAndGet(-SUBSCRIPTION_BYTES);
+        Reservation memory = budget.open("The subscription");
+        if (!memory.tryAdd(SUBSCRIPTION_BYTES, RequestHeap.Priority.NORMAL)
+                || budget.usedBytes() > heap.limitBytes() / REQUESTS_FRACTION) {
+            memory.close();
             throw new RejectedException(
                     ErrorCode.OVERLOADED,
                     "The node has no memory for another fetch subscription. Try again, or give it"
                             + " more heap (KQ_HEAP_OPTS).");
         }
-        AtomicBoolean released = new AtomicBoolean();
-        Runnable release =
-                () -> {
-                    if (released.compareAndSet(false, true)) {
-                        usedBytes.addAndGet(-SUBSCRIPTION_BYTES);
-                        heap.give(SUBSCRIPTION_BYTES);
-                    }
-                };
         try {
-            return new GuardedSource(opener.get(), () -> {}, release);
+            return new GuardedSource(opener.get(), () -> {}, memory::close);
         } catch (RuntimeException failure) {
-            release.run();
+            memory.close();
             throw failure;
         }
     }

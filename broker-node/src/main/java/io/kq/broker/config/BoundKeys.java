@@ -1,6 +1,7 @@
 package io.kq.broker.config;
 
 import io.kq.metadata.decision.BrokerCapacity;
+import io.kq.runtime.heap.MemoryPlan;
 
 /** Settings of how much clients may take of a node; part of {@link KeyCatalog#ALL}. */
 public final class BoundKeys {
@@ -43,7 +44,7 @@ public final class BoundKeys {
             ConfigKey.absent(
                     "max.store.bytes",
                     ConfigType.bytesOrShare(
-                            Runtime.getRuntime().maxMemory(), "the heap", 1 << 20, "at least 1MiB"),
+                            MemoryPlan.PROCESS.heapBytes(), "the heap", 1 << 20, "at least 1MiB"),
                     "3/8 of the heap; no limit in a cluster that was bootstrapped before 0.3.0",
                     "The heap that partitions, groups, offsets, transactional ids, ACLs, schemas"
                         + " and the other stores may take together. Each also has a limit of its"
@@ -60,7 +61,7 @@ public final class BoundKeys {
 
     /** The partition limits of this node: as set, otherwise derived from its heap size. */
     public static BrokerCapacity capacity(Settings settings) {
-        BrokerCapacity byHeap = BrokerCapacity.forHeap(Runtime.getRuntime().maxMemory());
+        BrokerCapacity byHeap = BrokerCapacity.forHeap(MemoryPlan.PROCESS.heapBytes());
         return new BrokerCapacity(
                 settings.find(MAX_BROKER_PARTITIONS).orElse(byHeap.replicasMax()),
                 settings.find(MAX_PARTITIONS).orElse(byHeap.partitionsMax()));

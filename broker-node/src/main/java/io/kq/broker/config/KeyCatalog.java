@@ -1,6 +1,8 @@
 package io.kq.broker.config;
 
+import io.kq.runtime.heap.HeapLimit;
 import io.kq.runtime.heap.HeapShare;
+import io.kq.runtime.heap.MemoryPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -190,9 +192,9 @@ public final class KeyCatalog {
                     GroupKeys.CONSUMER_OFFSET_RESET,
                     "true",
                     BoundKeys.MAX_STORE_BYTES,
-                    Long.toString(HeapShare.STORES.of(Runtime.getRuntime().maxMemory())),
+                    Long.toString(MemoryPlan.PROCESS.bytes(HeapShare.STORES)),
                     SchemaKeys.MAX_BYTES,
-                    Long.toString(Runtime.getRuntime().maxMemory() / SchemaKeys.HEAP_FRACTION));
+                    Long.toString(MemoryPlan.PROCESS.limit(HeapLimit.SCHEMA_REGISTRY_BYTES)));
 
     private KeyCatalog() {}
 

@@ -1,5 +1,7 @@
 package io.kq.broker.config;
 
+import io.kq.runtime.heap.HeapLimit;
+import io.kq.runtime.heap.MemoryPlan;
 import java.time.Duration;
 import java.util.SortedMap;
 
@@ -49,7 +51,10 @@ public final class ListenerKeys {
 
     /** The largest Kafka request: as set, otherwise derived from the heap size. */
     public static int requestBytesMax(Settings settings) {
-        long byHeap = Math.min(REQUEST_BYTES_DEFAULT, Runtime.getRuntime().maxMemory() / 2);
+        long byHeap =
+                Math.min(
+                        REQUEST_BYTES_DEFAULT,
+                        MemoryPlan.PROCESS.limit(HeapLimit.KAFKA_FRAME_BYTES));
         return Math.toIntExact(settings.find(SOCKET_REQUEST_MAX_BYTES).orElse(byHeap));
     }
 

@@ -1,6 +1,7 @@
 package io.kq.broker.config;
 
 import io.kq.broker.config.HostPort.Peer;
+import io.kq.runtime.heap.MemoryPlan;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -328,7 +329,7 @@ public final class NodeKeys {
             ConfigKey.of(
                     "max.inflight.bytes",
                     ConfigType.bytesOrShare(
-                            Runtime.getRuntime().maxMemory(), "the heap", MIB, "at least 1MiB"),
+                            MemoryPlan.PROCESS.heapBytes(), "the heap", MIB, "at least 1MiB"),
                     "25%",
                     "The maximum bytes of requests and responses that this node holds in memory."
                             + " Above it, requests are rejected with OVERLOADED.");

@@ -5,6 +5,7 @@ import static io.kq.broker.config.StartRefusedException.config;
 import io.kq.log.remote.BucketAccess;
 import io.kq.log.remote.ObjectStores;
 import io.kq.log.remote.StoreUrl;
+import io.kq.runtime.heap.MemoryPlan;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -73,7 +74,7 @@ public final class RemoteKeys {
             ConfigKey.of(
                     "remote.storage.cache.bytes",
                     ConfigType.bytesOrShare(
-                            Runtime.getRuntime().maxMemory(), "the heap", 8 << 20, "at least 8MiB"),
+                            MemoryPlan.PROCESS.heapBytes(), "the heap", 8 << 20, "at least 8MiB"),
                     "15%",
                     "The heap for downloaded records and indexes. The cache shares the memory of"
                             + " requests, and is smaller while they need it.");

@@ -20,9 +20,6 @@ public final class SchemaKeys {
                             + " metrics. It uses TLS if the node does, with the settings of client"
                             + " listeners.");
 
-    /** Of the heap, for the default of {@link #MAX_BYTES}. The parsed schemas take as much. */
-    static final int HEAP_FRACTION = 16;
-
     /** The default in a cluster that was bootstrapped before 0.3.0. */
     public static final long MAX_BYTES_BEFORE_0_3 = 128L << 20;
 

@@ -19,13 +19,8 @@ public final class ReaderSlots {
     private final int max;
     private final AtomicInteger taken = new AtomicInteger();
 
-    ReaderSlots(int max) {
+    public ReaderSlots(int max) {
         this.max = max;
-    }
-
-    /** As many as half of the memory has room for. */
-    public static ReaderSlots forMemory(long bytes) {
-        return new ReaderSlots((int) Math.min(Integer.MAX_VALUE, bytes / 2 / WAITING_LEAST));
     }
 
     /**

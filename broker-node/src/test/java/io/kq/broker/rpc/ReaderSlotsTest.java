@@ -3,6 +3,7 @@ package io.kq.broker.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kq.runtime.heap.HeapLimit;
 import org.junit.jupiter.api.Test;
 
 class ReaderSlotsTest {
@@ -12,7 +13,7 @@ class ReaderSlotsTest {
     /** A6: whatever clients leave unread fits into the memory. */
     @Test
     void whatWaitsForAllTogetherFitsIntoTheMemory() {
-        ReaderSlots slots = ReaderSlots.forMemory(MEMORY);
+        ReaderSlots slots = new ReaderSlots((int) HeapLimit.FETCH_STREAMS.of(MEMORY));
         assertThat(slots.take()).isEqualTo(1 << 20);
         long waiting = 1 << 20;
         for (int i = 1; i < 2048; i++) {

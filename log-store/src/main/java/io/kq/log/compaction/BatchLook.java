@@ -6,6 +6,7 @@ import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.record.RecordReader;
 import io.kq.protocol.record.UnpackBudget;
 import io.kq.protocol.record.UnpackBudget.Unpacked;
+import io.kq.runtime.heap.MemoryPlan;
 import java.nio.ByteBuffer;
 import java.util.function.Function;
 
@@ -16,7 +17,7 @@ import java.util.function.Function;
 public final class BatchLook {
 
     private static final UnpackBudget BUDGET =
-            UnpackBudget.forMemory(Runtime.getRuntime().maxMemory(), RecordChoice.PLAIN_BYTES_MAX);
+            UnpackBudget.forMemory(MemoryPlan.PROCESS.heapBytes(), RecordChoice.PLAIN_BYTES_MAX);
 
     private BatchLook() {}
 
@@ -31,10 +32,8 @@ public final class BatchLook {
     }
 
     private static <T> T applied(Unpacked unpacked, Function<RecordReader, T> look) {
-        try {
+        try (unpacked) {
             return look.apply(unpacked.reader());
-        } finally {
-            BUDGET.give(unpacked.mebibytes());
         }
     }
 

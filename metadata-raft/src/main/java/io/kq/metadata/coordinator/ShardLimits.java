@@ -2,6 +2,8 @@ package io.kq.metadata.coordinator;
 
 import io.kq.metadata.shard.ShardImage;
 import io.kq.runtime.Usage;
+import io.kq.runtime.heap.HeapLimit;
+import io.kq.runtime.heap.MemoryPlan;
 import io.kq.runtime.heap.StoreHeap;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -18,14 +20,11 @@ import java.util.function.LongSupplier;
 public record ShardLimits(
         LongSupplier offsetBytesMax, StoreHeap heap, BooleanSupplier evictsGroups) {
 
-    /** Of the heap, the committed offsets of all shards may take this fraction. */
-    private static final int OFFSETS_FRACTION = 4;
-
     /** Divides this process's heap equally. A voter has all shards. */
     public static ShardLimits ofOneAmong(
             IntSupplier shardCount, StoreHeap heap, BooleanSupplier evictsGroups) {
         IntSupplier parts = () -> Math.max(1, shardCount.getAsInt());
-        long offsetBytes = Runtime.getRuntime().maxMemory() / OFFSETS_FRACTION;
+        long offsetBytes = MemoryPlan.PROCESS.limit(HeapLimit.OFFSET_BYTES);
         return new ShardLimits(
                 () -> offsetBytes / parts.getAsInt(), heap.dividedBy(parts), evictsGroups);
     }

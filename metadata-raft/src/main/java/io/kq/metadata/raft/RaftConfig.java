@@ -2,6 +2,7 @@ package io.kq.metadata.raft;
 
 import io.kq.metadata.record.VoterSet.Voter;
 import io.kq.protocol.rpc.tls.TlsCredentials;
+import io.kq.runtime.heap.MemoryPlan;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +60,7 @@ public record RaftConfig(
                 Duration.ofSeconds(1),
                 50_000,
                 1,
-                Runtime.getRuntime().maxMemory(),
+                MemoryPlan.PROCESS.heapBytes(),
                 Optional.empty());
     }
 

@@ -3,9 +3,11 @@ package io.kq.protocol.memory;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.heap.RequestHeap;
+import io.kq.runtime.heap.RequestHeap.Priority;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HeapBudget {
 
-    /** The part of the heap that parsing and validation may use. */
-    public static final int PARSING_HEAP_FRACTION = 8;
-
     private static final int KIB = 1 << 10;
 
     private final int capacityKib;
@@ -29,6 +28,8 @@ public final class HeapBudget {
 
     /** Fair, so that waiting work is served in order whatever its size. */
     private final Semaphore freeKib;
+
+    private final AtomicLong usedBytes = new AtomicLong();
 
     /** A budget of this size, rounded down to whole kibibytes. */
     public HeapBudget(long capacityBytes) {
@@ -41,9 +42,9 @@ public final class HeapBudget {
         this.freeKib = new Semaphore(capacityKib, true);
     }
 
-    /** The budget for parsing and validation in a process with this maximum heap size. */
-    public static HeapBudget forParsing(long heapBytes) {
-        return forRequests(heapBytes / PARSING_HEAP_FRACTION);
+    /** For work that has no limit but the heap that all requests share. */
+    public static HeapBudget within(RequestHeap shared) {
+        return new HeapBudget(Long.MAX_VALUE, shared);
     }
 
     /** A budget of a node, which also takes from the heap that all its requests share. */
@@ -61,7 +62,7 @@ public final class HeapBudget {
     }
 
     public long usedBytes() {
-        return (long) (capacityKib - freeKib.availablePermits()) * KIB;
+        return usedBytes.get();
     }
 
     /**
@@ -93,24 +94,6 @@ public final class HeapBudget {
     }
 
     private boolean acquire(int kib, Duration timeout) {
-        if (!acquireOwn(kib, timeout)) {
-            return false;
-        }
-        if (shared != null && !shared.tryTake((long) kib * KIB, RequestHeap.Priority.NORMAL)) {
-            freeKib.release(kib);
-            return false;
-        }
-        return true;
-    }
-
-    private void release(int kib) {
-        if (shared != null) {
-            shared.give((long) kib * KIB);
-        }
-        freeKib.release(kib);
-    }
-
-    private boolean acquireOwn(int kib, Duration timeout) {
         if (timeout.isZero()) {
             return freeKib.tryAcquire(kib);
         }
@@ -131,6 +114,9 @@ public final class HeapBudget {
         private final String work;
         private final Duration timeout;
         private long bytes;
+
+        /** What the shared heap has {@link RequestHeap#counted} of it. */
+        private long sharedBytes;
 
         private Reservation(String work, Duration timeout) {
             this.work = work;
@@ -156,8 +142,7 @@ public final class HeapBudget {
                                 + " bytes of memory that this node has for such work."
                                 + " Raise the node's heap with KQ_HEAP_OPTS.");
             }
-            int moreKib = kibFor(bytes + moreBytes) - kibFor(bytes);
-            if (moreKib > 0 && !acquire(moreKib, bytes == 0 ? timeout : Duration.ZERO)) {
+            if (!tryAdd(moreBytes, Priority.NORMAL)) {
                 throw new RejectedException(
                         ErrorCode.OVERLOADED,
                         work
@@ -167,13 +152,35 @@ public final class HeapBudget {
                                 + capacityBytes()
                                 + " bytes that this node has for such work. Try again.");
             }
+        }
+
+        /** The same for a caller with an error of its own. */
+        public synchronized boolean tryAdd(long moreBytes, Priority priority) {
+            int moreKib = kibFor(bytes + moreBytes) - kibFor(bytes);
+            if (moreKib > 0 && !acquire(moreKib, bytes == 0 ? timeout : Duration.ZERO)) {
+                return false;
+            }
+            if (shared != null && moreBytes > 0) {
+                if (!shared.tryTake(moreBytes, priority)) {
+                    freeKib.release(moreKib);
+                    return false;
+                }
+                sharedBytes += shared.counted(moreBytes);
+            }
             bytes += moreBytes;
+            usedBytes.addAndGet(moreBytes);
+            return true;
         }
 
         /** Releases all but {@code keptBytes}. */
         public synchronized void shrinkTo(long keptBytes) {
+            if (shared != null && keptBytes < sharedBytes) {
+                shared.adjust(keptBytes - sharedBytes);
+                sharedBytes = keptBytes;
+            }
             if (keptBytes < bytes) {
-                release(kibFor(bytes) - kibFor(keptBytes));
+                usedBytes.addAndGet(keptBytes - bytes);
+                freeKib.release(kibFor(bytes) - kibFor(keptBytes));
                 bytes = keptBytes;
             }
         }

@@ -3,6 +3,9 @@ package io.kq.protocol.record;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.MessageLimits;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.memory.HeapBudget;
+import io.kq.protocol.memory.HeapBudget.Reservation;
+import io.kq.runtime.heap.HeapLimit;
 import io.kq.runtime.heap.RequestHeap;
 import io.kq.runtime.heap.RequestHeap.Priority;
 import java.nio.ByteBuffer;
@@ -27,42 +30,47 @@ public final class UnpackBudget {
     /** While a batch is unpacked its memory grows by doubling. */
     private static final int GROWTH = 2;
 
+    private static final HeapBudget REQUESTS = HeapBudget.within(RequestHeap.PROCESS);
+
     /** The limit of a batch's records. */
     private final int largestMib;
 
-    private final Semaphore mebibytes;
+    private final HeapBudget budget;
 
     /** For stored batches above the usual message size, each of which may be copied twice. */
     private final Semaphore largeCopies;
 
-    private UnpackBudget(int mebibytes, int largestMib) {
-        this.largestMib = largestMib;
-        this.mebibytes = new Semaphore(mebibytes);
+    private UnpackBudget(long heapBytes, int batchBytesMax, int copies) {
+        this.largestMib = batchBytesMax / MIB;
+        int mebibytes =
+                Math.max(
+                        copies * largestMib,
+                        (int) (HeapLimit.DECOMPRESSION_BYTES.of(heapBytes) / MIB));
+        this.budget = HeapBudget.forRequests((long) mebibytes * MIB);
         this.largeCopies = new Semaphore(Math.max(1, mebibytes / (GROWTH * largestMib)));
     }
 
     /**
-     * A quarter of the memory, at least one batch.
+     * For a heap of this size, and at least one batch.
      *
      * @param batchBytesMax of a batch's records, unpacked; whole mebibytes
      */
     public static UnpackBudget forMemory(long bytes, int batchBytesMax) {
-        int largest = batchBytesMax / MIB;
-        return new UnpackBudget((int) Math.max((long) GROWTH * largest, bytes / 4 / MIB), largest);
+        return new UnpackBudget(bytes, batchBytesMax, GROWTH);
     }
 
     /** The same for callers of {@link #nextToRead} only, to whom one batch costs half as much. */
     public static UnpackBudget forReading(long bytes, int batchBytesMax) {
-        int largest = batchBytesMax / MIB;
-        return new UnpackBudget((int) Math.max(largest, bytes / 4 / MIB), largest);
+        return new UnpackBudget(bytes, batchBytesMax, 1);
     }
 
-    /**
-     * An unpacked batch.
-     *
-     * @param mebibytes to be given back when it is not needed any more
-     */
-    public record Unpacked(RecordReader reader, int mebibytes) {}
+    /** An unpacked batch, which holds its memory until it is closed. */
+    public record Unpacked(RecordReader reader, Reservation memory) implements AutoCloseable {
+        @Override
+        public void close() {
+            memory.close();
+        }
+    }
 
     /**
      * Unpacks the next batch and moves {@code batches} on. The reservation covers one more copy of
@@ -78,15 +86,15 @@ public final class UnpackBudget {
     public Unpacked nextToRead(ByteBuffer batches) {
         Unpacked unpacked = next(batches, 1);
         // The room to grow is not needed while the caller reads, which may take long.
-        int kept = Math.min(unpacked.mebibytes(), (unpacked.reader().heldBytes() + MIB - 1) / MIB);
-        give(unpacked.mebibytes() - kept);
-        return new Unpacked(unpacked.reader(), kept);
+        unpacked.memory().shrinkTo(unpacked.reader().heldBytes());
+        return unpacked;
     }
 
     /** The next batch if it needs no reservation. Otherwise {@code batches} does not move. */
     public static Optional<Unpacked> nextIfSmall(ByteBuffer batches) {
         try {
-            return Optional.of(new Unpacked(RecordReader.openNext(batches, FREE_BYTES), 0));
+            RecordReader reader = RecordReader.openNext(batches, FREE_BYTES);
+            return Optional.of(new Unpacked(reader, REQUESTS.open("The batch")));
         } catch (RejectedException rejection) {
             if (!BatchViolation.DECOMPRESSED_SIZE.caused(rejection)) {
                 throw rejection;
@@ -104,13 +112,13 @@ public final class UnpackBudget {
             // After the first attempt more than half of the size is needed, so nothing has to grow.
             boolean grows = sizeMib == USUAL_MIB;
             int storedMib = batches.hasArray() ? 0 : batches.remaining() / MIB;
-            int reserved = acquire(neededMib(sizeMib, grows ? GROWTH : copies, storedMib));
+            Reservation reserved = acquire(neededMib(sizeMib, grows ? GROWTH : copies, storedMib));
             try {
                 int bytes = sizeMib * MIB;
                 return new Unpacked(
                         RecordReader.openNext(batches, grows ? 0 : bytes, bytes), reserved);
             } catch (RejectedException rejection) {
-                give(reserved);
+                reserved.close();
                 requireLargerSize(sizeMib, rejection);
             }
         }
@@ -144,14 +152,15 @@ public final class UnpackBudget {
         }
         for (; ; sizeMib = doubled(sizeMib)) {
             boolean grows = sizeMib == USUAL_MIB || copies == GROWTH;
-            int reserved = acquire(neededMib(sizeMib, grows ? GROWTH : 1, batch.sizeBytes() / MIB));
+            Reservation reserved =
+                    acquire(neededMib(sizeMib, grows ? GROWTH : 1, batch.sizeBytes() / MIB));
             try {
                 int bytes = sizeMib * MIB;
                 return use.apply(codec.decompress(batch.records(), grows ? 0 : bytes, bytes));
             } catch (RejectedException rejection) {
                 requireLargerSize(sizeMib, rejection);
             } finally {
-                give(reserved);
+                reserved.close();
             }
         }
     }
@@ -168,8 +177,9 @@ public final class UnpackBudget {
         }
     }
 
-    private int acquire(int neededMib) {
-        if (!tryTake(mebibytes, neededMib, neededMib)) {
+    private Reservation acquire(int neededMib) {
+        Reservation memory = budget.open("The batch");
+        if (!memory.tryAdd((long) neededMib * MIB, Priority.NORMAL)) {
             throw new RejectedException(
                     ErrorCode.OVERLOADED,
                     "The node has no memory to decompress a batch, which needs "
@@ -179,51 +189,33 @@ public final class UnpackBudget {
                             + " MiB. Try again; if that stays too little, send smaller batches or"
                             + " give the node more heap (KQ_HEAP_OPTS).");
         }
-        return neededMib;
-    }
-
-    /** Takes from this budget and from the heap that it shares with all other requests. */
-    private static boolean tryTake(Semaphore own, int permits, int heapMib) {
-        if (!own.tryAcquire(permits)) {
-            return false;
-        }
-        boolean fits = RequestHeap.PROCESS.tryTake((long) heapMib * MIB, Priority.NORMAL);
-        if (!fits) {
-            own.release(permits);
-        }
-        return fits;
-    }
-
-    public void give(int unneeded) {
-        if (unneeded > 0) {
-            RequestHeap.PROCESS.give((long) unneeded * MIB);
-            mebibytes.release(unneeded);
-        }
+        return memory;
     }
 
     /**
      * Asks before stored batches of this size are copied to the heap.
      *
-     * @return for {@link #releaseCopy}
      * @throws RejectedException OVERLOADED: too many large ones are on the heap
      */
-    public int reserveCopy(int storedBytes) {
-        if (storedBytes <= MessageLimits.MESSAGE_BYTES_MAX) {
-            return 0;
-        }
-        int copyMib = storedBytes / MIB + 1;
-        if (!tryTake(largeCopies, 1, copyMib)) {
+    public Copy reserveCopy(int storedBytes) {
+        Reservation memory = REQUESTS.open("The copy");
+        if (storedBytes > MessageLimits.MESSAGE_BYTES_MAX
+                && !(memory.tryAdd(storedBytes, Priority.NORMAL) && largeCopies.tryAcquire())) {
+            memory.close();
             throw new RejectedException(
                     ErrorCode.OVERLOADED, "too many large batches are being read concurrently");
         }
-        return copyMib;
+        return () -> {
+            if (memory.bytes() > 0) {
+                memory.close();
+                largeCopies.release();
+            }
+        };
     }
 
-    /** The copy is not needed any more. */
-    public void releaseCopy(int reserved) {
-        if (reserved > 0) {
-            RequestHeap.PROCESS.give((long) reserved * MIB);
-            largeCopies.release();
-        }
+    /** The room for one copy. One thread at a time. */
+    public interface Copy {
+        /** Idempotent. */
+        void release();
     }
 }

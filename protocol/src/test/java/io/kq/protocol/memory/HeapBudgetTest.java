@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.memory.HeapBudget.Reservation;
+import io.kq.runtime.heap.RequestHeap;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -49,10 +50,23 @@ class HeapBudgetTest {
         for (int i = 0; i < 1_000; i++) {
             reservation.add(33);
         }
-        assertThat(budget.usedBytes()).isEqualTo(33 * KIB);
+        assertThat(budget.usedBytes()).isEqualTo(33_000);
         reservation.close();
         reservation.close();
         assertThat(budget.usedBytes()).isZero();
+    }
+
+    @Test
+    void theSharedHeapGetsBackExactlyWhatItCounted() {
+        RequestHeap heap = new RequestHeap(100 * KIB);
+        Reservation reservation = HeapBudget.within(heap).reserve("Work", 90 * KIB);
+        assertThat(heap.usedBytes()).isEqualTo(50 * KIB);
+        reservation.shrinkTo(40 * KIB);
+        assertThat(heap.usedBytes()).isEqualTo(40 * KIB);
+        reservation.close();
+        reservation.close();
+        assertThat(heap.usedBytes()).isZero();
+        assertThatThrownBy(() -> heap.adjust(-1)).hasMessageContaining("released twice");
     }
 
     @Test

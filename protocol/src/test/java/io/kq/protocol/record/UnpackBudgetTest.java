@@ -29,8 +29,8 @@ class UnpackBudgetTest {
                 .isInstanceOfSatisfying(
                         RejectedException.class,
                         refusal -> assertThat(refusal.code()).isEqualTo(ErrorCode.OVERLOADED));
-        assertThat(budget.next(zeros(1_000)).mebibytes()).isZero();
-        budget.give(large.mebibytes());
+        assertThat(budget.next(zeros(1_000)).memory().bytes()).isZero();
+        large.close();
         assertThat(budget.next(zeros(10 * MIB)).reader().advance()).isTrue();
     }
 
@@ -49,24 +49,21 @@ class UnpackBudgetTest {
     void readersOfASmallHeapHoldAQuarterOfIt() {
         UnpackBudget small = UnpackBudget.forReading(256 * MIB, 64 * MIB);
         ByteBuffer large = zeros(30 * MIB);
-        int held = small.nextToRead(large.duplicate()).mebibytes();
-        held += small.nextToRead(large.duplicate()).mebibytes();
-        try {
+        UnpackBudget.Unpacked first = small.nextToRead(large.duplicate());
+        UnpackBudget.Unpacked second = small.nextToRead(large.duplicate());
+        try (first;
+                second) {
             assertThatThrownBy(() -> small.nextToRead(large.duplicate()))
                     .hasMessageContaining("no memory to decompress");
-        } finally {
-            small.give(held);
         }
-        small.give(small.nextToRead(zeros(63 * MIB)).mebibytes());
+        small.nextToRead(zeros(63 * MIB)).close();
     }
 
     @Test
     void aReaderKeepsOnlyWhatItsBatchTakes() {
-        UnpackBudget.Unpacked read = budget.nextToRead(zeros(3 * MIB));
-        budget.give(read.mebibytes());
-
-        assertThat(read.mebibytes()).isBetween(4, 7);
-        assertThat(read.reader().heldBytes()).isLessThanOrEqualTo(read.mebibytes() * MIB);
+        try (UnpackBudget.Unpacked read = budget.nextToRead(zeros(3 * MIB))) {
+            assertThat(read.memory().bytes()).isBetween((long) read.reader().heldBytes(), 7L * MIB);
+        }
     }
 
     /** Requests always have 40 MiB of the default heap. */
@@ -79,10 +76,10 @@ class UnpackBudgetTest {
         try {
             BatchBytes batch = BatchBytes.of(zeros(9 * MIB));
             assertThat(usual.withRecords(batch, ByteBuffer::remaining)).isGreaterThan(9 * MIB);
-            usual.give(usual.next(zeros(9 * MIB)).mebibytes());
-            UnpackBudget.Unpacked read = usual.nextToRead(zeros(31 * MIB));
-            usual.give(read.mebibytes());
-            assertThat(read.reader().heldBytes()).isLessThanOrEqualTo(read.mebibytes() * MIB);
+            usual.next(zeros(9 * MIB)).close();
+            try (UnpackBudget.Unpacked read = usual.nextToRead(zeros(31 * MIB))) {
+                assertThat(read.memory().bytes()).isEqualTo(read.reader().heldBytes());
+            }
         } finally {
             heap.adjust(-others);
         }

@@ -1,5 +1,6 @@
 package io.kq.runtime.heap;
 
+import io.kq.runtime.Invariant;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -12,10 +13,7 @@ import java.util.function.LongSupplier;
 public final class RequestHeap {
 
     /** Nodes in one process share it, as they share the heap. */
-    public static final RequestHeap PROCESS = new RequestHeap(Runtime.getRuntime().maxMemory());
-
-    /** A decoded Kafka request may take this fraction of the heap. */
-    public static final int LARGEST_REQUEST_FRACTION = 8;
+    public static final RequestHeap PROCESS = new RequestHeap(MemoryPlan.PROCESS.heapBytes());
 
     /** Of the heap, this fraction is kept for {@link Priority#HIGH}. */
     private static final int HIGH_PRIORITY_FRACTION = 64;
@@ -70,7 +68,7 @@ public final class RequestHeap {
         return Math.max(HeapShare.REQUESTS.of(heapBytes), left);
     }
 
-    /** Takes {@code bytes}, or nothing. The caller gives them back. */
+    /** Takes {@code bytes}, or nothing. The caller later subtracts what was {@link #counted}. */
     public boolean tryTake(long bytes, Priority priority) {
         long after = usedBytes.addAndGet(counted(bytes));
         // The guaranteed share is checked first, because it needs no look at the stores.
@@ -78,18 +76,13 @@ public final class RequestHeap {
                 || after <= allowedNow(priority)) {
             return true;
         }
-        give(bytes);
+        adjust(-counted(bytes));
         return false;
-    }
-
-    /** Gives back the same amount as one {@link #tryTake}. */
-    public void give(long bytes) {
-        usedBytes.addAndGet(-counted(bytes));
     }
 
     /** Records a change of the memory that a budget with its own admission holds. */
     public void adjust(long deltaBytes) {
-        usedBytes.addAndGet(deltaBytes);
+        Invariant.check(usedBytes.addAndGet(deltaBytes) >= 0, "request memory was released twice");
     }
 
     /** As {@link #adjust}, for the budget that asks {@link #admitsWaiting}. */
@@ -102,7 +95,7 @@ public final class RequestHeap {
     private boolean hasRoom(long bytes, Priority priority) {
         boolean fits = tryTake(bytes, priority);
         if (fits) {
-            give(bytes);
+            adjust(-counted(bytes));
         }
         return fits;
     }
@@ -114,7 +107,7 @@ public final class RequestHeap {
      */
     public boolean admitsWaiting(long bytes) {
         boolean idle = usedBytes.get() <= idleBytesMax();
-        return (idle && bytes <= heapBytes / LARGEST_REQUEST_FRACTION)
+        return (idle && bytes <= HeapLimit.KAFKA_REQUEST_BYTES.of(heapBytes))
                 || hasRoom(bytes, Priority.NORMAL);
     }
 

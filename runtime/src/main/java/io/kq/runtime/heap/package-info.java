@@ -1,6 +1,6 @@
 /**
- * How a node divides its heap (ADR 86). Entry type: {@link io.kq.runtime.heap.HeapShare}, the table
- * of shares. Any thread; nothing blocks. Imports only its parent.
+ * How a node divides its heap (ADR 86). Entry type: {@link io.kq.runtime.heap.MemoryPlan}. Any
+ * thread; nothing blocks. Imports only its parent.
  */
 @NullMarked
 package io.kq.runtime.heap;

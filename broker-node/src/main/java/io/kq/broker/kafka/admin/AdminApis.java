@@ -3,6 +3,8 @@ package io.kq.broker.kafka.admin;
 import io.kq.broker.kafka.ApiHandler;
 import io.kq.broker.request.admin.AdminOperations;
 import io.kq.metadata.MetadataSource;
+import io.kq.runtime.heap.HeapLimit;
+import io.kq.runtime.heap.MemoryPlan;
 import java.util.List;
 
 /** Creates the handlers of this package. */
@@ -26,7 +28,9 @@ public final class AdminApis {
                 new DeleteTopicsHandler(admin),
                 new CreatePartitionsHandler(metadata, admin),
                 new DescribeConfigsHandler(
-                        admin.configs(), brokerConfigs, ResponseBudget.defaultBytesMax()),
+                        admin.configs(),
+                        brokerConfigs,
+                        MemoryPlan.PROCESS.limit(HeapLimit.KAFKA_RESPONSE_BYTES)),
                 new AlterConfigsHandler(alterations),
                 new IncrementalAlterConfigsHandler(alterations),
                 new ListConfigResourcesHandler(admin.configs()),

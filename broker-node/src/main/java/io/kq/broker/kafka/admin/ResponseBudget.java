@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResponseBudget {
 
-    private static final int HEAP_FRACTION = 8;
-
     /** An estimate of the heap for one element of a response, without its strings. */
     private static final int ELEMENT_BYTES = 96;
 
@@ -21,11 +19,6 @@ final class ResponseBudget {
 
     ResponseBudget(long bytesMax) {
         this.bytesMax = bytesMax;
-    }
-
-    /** The limit for this process. */
-    static long defaultBytesMax() {
-        return Runtime.getRuntime().maxMemory() / HEAP_FRACTION;
     }
 
     /**

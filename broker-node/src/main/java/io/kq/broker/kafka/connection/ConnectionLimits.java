@@ -1,6 +1,5 @@
 package io.kq.broker.kafka.connection;
 
-import io.kq.runtime.heap.RequestHeap;
 import java.time.Duration;
 
 /**
@@ -12,13 +11,4 @@ import java.time.Duration;
  * @param idleTimeout without a request, or without the client reading a response
  */
 public record ConnectionLimits(
-        int requestBytesMax, long decodedBytesMax, long inflightBytesMax, Duration idleTimeout) {
-
-    /**
-     * The limit of a decoded request with this heap. It is enough to name every partition that the
-     * broker may host, or every topic that the cluster may have.
-     */
-    public static long decodedBytesMax(long heapBytes) {
-        return heapBytes / RequestHeap.LARGEST_REQUEST_FRACTION;
-    }
-}
+        int requestBytesMax, long decodedBytesMax, long inflightBytesMax, Duration idleTimeout) {}

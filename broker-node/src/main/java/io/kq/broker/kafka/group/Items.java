@@ -4,12 +4,14 @@ import io.kq.broker.kafka.ErrorMapping;
 import io.kq.broker.request.admin.Batches;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.memory.HeapBudget;
+import io.kq.protocol.memory.HeapBudget.Reservation;
 import io.kq.runtime.heap.RequestHeap;
+import io.kq.runtime.heap.RequestHeap.Priority;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -50,7 +52,7 @@ public final class Items {
             Function<I, CompletableFuture<R>> action,
             ToLongFunction<R> heapBytes,
             BiFunction<I, RejectedException, R> rejected) {
-        AtomicLong charged = new AtomicLong();
+        Reservation charged = HeapBudget.within(RequestHeap.PROCESS).open("The response");
         return each(
                         items,
                         item ->
@@ -61,21 +63,16 @@ public final class Items {
                                                     return result;
                                                 }),
                         rejected)
-                .whenComplete((results, failure) -> RequestHeap.PROCESS.adjust(-charged.get()));
+                .whenComplete((results, failure) -> charged.close());
     }
 
-    private static void charge(long bytes, AtomicLong charged) {
-        RequestHeap heap = RequestHeap.PROCESS;
-        if (!heap.tryTake(
-                bytes,
-                charged.get() + bytes <= SMALL_BYTES
-                        ? RequestHeap.Priority.HIGH
-                        : RequestHeap.Priority.NORMAL)) {
+    private static void charge(long bytes, Reservation charged) {
+        boolean isSmall = charged.bytes() + bytes <= SMALL_BYTES;
+        if (!charged.tryAdd(bytes, isSmall ? Priority.HIGH : Priority.NORMAL)) {
             throw new RejectedException(
                     ErrorCode.OVERLOADED,
                     "The broker has no memory for this part of the response. Try again.");
         }
-        charged.addAndGet(heap.counted(bytes));
     }
 
     private static <I, R> CompletableFuture<List<R>> concurrently(

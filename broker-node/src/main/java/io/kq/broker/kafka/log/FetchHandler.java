@@ -1,5 +1,6 @@
 package io.kq.broker.kafka.log;
 
+import io.kq.broker.capacity.StoreBudget;
 import io.kq.broker.fetch.PollLimits;
 import io.kq.broker.fetch.ReadAhead;
 import io.kq.broker.fetch.SliceRead;
@@ -33,9 +34,9 @@ final class FetchHandler implements ApiHandler<FetchRequestData> {
     private static final int WAIT_MILLIS_MAX = 300_000;
 
     private final LogOperations operations;
-    private final SessionBudget sessions;
+    private final StoreBudget sessions;
 
-    FetchHandler(LogOperations operations, SessionBudget sessions) {
+    FetchHandler(LogOperations operations, StoreBudget sessions) {
         this.operations = operations;
         this.sessions = sessions;
     }

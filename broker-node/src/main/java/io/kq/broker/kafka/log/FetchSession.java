@@ -1,7 +1,9 @@
 package io.kq.broker.kafka.log;
 
+import io.kq.broker.capacity.StoreBudget;
 import io.kq.kafka.shaded.common.message.FetchRequestData;
 import io.kq.kafka.shaded.common.protocol.Errors;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,7 @@ final class FetchSession implements AutoCloseable {
     private static final int NO_SESSION = 0;
     private static final int FIRST_EPOCH = 0;
     private static final int FINAL_EPOCH = -1;
+    private static final AtomicInteger LAST_ID = new AtomicInteger();
 
     /**
      * How to serve one request.
@@ -24,7 +27,7 @@ final class FetchSession implements AutoCloseable {
      */
     record Plan(Errors error, int sessionId, FetchSet partitions, boolean incremental) {}
 
-    private final SessionBudget budget;
+    private final StoreBudget budget;
 
     /** Null: there is no session. */
     private @Nullable FetchSet partitions;
@@ -33,7 +36,7 @@ final class FetchSession implements AutoCloseable {
     private int expectedEpoch;
     private int chargedCount;
 
-    FetchSession(SessionBudget budget) {
+    FetchSession(StoreBudget budget) {
         this.budget = budget;
     }
 
@@ -72,13 +75,13 @@ final class FetchSession implements AutoCloseable {
             return new Plan(Errors.NONE, NO_SESSION, wanted, false);
         }
         partitions = wanted;
-        id = budget.nextId();
+        id = LAST_ID.updateAndGet(last -> last == Integer.MAX_VALUE ? 1 : last + 1);
         expectedEpoch = 1;
         return new Plan(Errors.NONE, id, wanted, false);
     }
 
     private boolean keep(FetchSet set) {
-        if (!set.isCacheable() || !budget.resize(chargedCount, set.size())) {
+        if (!set.isCacheable() || !budget.tryAdd(set.size() - chargedCount)) {
             return false;
         }
         chargedCount = set.size();
@@ -92,7 +95,7 @@ final class FetchSession implements AutoCloseable {
     /** Ends the session, if there is one. */
     @Override
     public void close() {
-        budget.resize(chargedCount, 0);
+        budget.add(-chargedCount);
         chargedCount = 0;
         partitions = null;
         id = NO_SESSION;

@@ -1,9 +1,12 @@
 package io.kq.broker.kafka.log;
 
 import io.kq.broker.capacity.Store;
+import io.kq.broker.capacity.StoreBudget;
 import io.kq.broker.capacity.Stores;
 import io.kq.broker.kafka.ApiHandler;
 import io.kq.broker.request.log.LogOperations;
+import io.kq.runtime.heap.HeapLimit;
+import io.kq.runtime.heap.MemoryPlan;
 import java.util.List;
 
 /** The handlers of this package. */
@@ -13,8 +16,10 @@ public final class LogApis {
 
     /** One handler for each API. */
     public static List<ApiHandler<?>> handlers(LogOperations operations, Stores stores) {
-        SessionBudget sessions =
-                SessionBudget.forHeap(Runtime.getRuntime().maxMemory(), stores.sharedHeap());
+        long limit = MemoryPlan.PROCESS.limit(HeapLimit.FETCH_SESSION_PARTITIONS);
+        StoreBudget sessions =
+                new StoreBudget(
+                        Store.FETCH_SESSIONS, limit, stores.sharedHeap(), operations.clock());
         stores.register(Store.FETCH_SESSIONS, sessions::usage);
         return List.of(
                 new ProduceHandler(operations),

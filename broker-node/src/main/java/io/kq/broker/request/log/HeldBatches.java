@@ -3,6 +3,8 @@ package io.kq.broker.request.log;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.memory.HeapBudget;
+import io.kq.protocol.memory.HeapBudget.Reservation;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.runtime.heap.RequestHeap;
 import java.util.ArrayDeque;
@@ -25,11 +27,11 @@ final class HeldBatches {
     /** What a batch takes besides its bytes, with its listener. */
     private static final int BATCH_OVERHEAD_BYTES = 512;
 
-    private record Held(PartitionLeader leader, Append append, boolean slow, int chargedBytes) {}
+    private record Held(PartitionLeader leader, Append append, boolean slow, Reservation memory) {}
 
     private final LogResources resources;
     private final TransactionGate transactions;
-    private final RequestHeap heap;
+    private final HeapBudget budget;
 
     /** Guarded by this. The first is being checked, and leaves once it has been appended. */
     private final Deque<Held> queue = new ArrayDeque<>();
@@ -37,7 +39,7 @@ final class HeldBatches {
     HeldBatches(LogResources resources, TransactionGate transactions, RequestHeap heap) {
         this.resources = resources;
         this.transactions = transactions;
-        this.heap = heap;
+        this.budget = HeapBudget.within(heap);
     }
 
     synchronized boolean isEmpty() {
@@ -52,7 +54,8 @@ final class HeldBatches {
      */
     void add(PartitionLeader leader, Append append, boolean slow) {
         int bytes = append.batch().sizeBytes() + BATCH_OVERHEAD_BYTES;
-        if (!heap.tryTake(bytes, RequestHeap.Priority.NORMAL)) {
+        Reservation memory = budget.open("The batch");
+        if (!memory.tryAdd(bytes, RequestHeap.Priority.NORMAL)) {
             throw new RejectedException(
                     ErrorCode.OVERLOADED,
                     "the node has no memory for a batch that waits to be validated");
@@ -67,7 +70,7 @@ final class HeldBatches {
                                 append.listener(),
                                 append.transaction()),
                         slow,
-                        bytes);
+                        memory);
         synchronized (this) {
             queue.add(held);
             if (queue.size() > 1) {
@@ -119,7 +122,7 @@ final class HeldBatches {
             } while (rejection != null && rejection.code().isRetriable() && !queue.isEmpty());
             next = queue.peek();
         }
-        finished.forEach(held -> heap.give(held.chargedBytes()));
+        finished.forEach(held -> held.memory().close());
         if (rejection != null) {
             finished.forEach(held -> held.append().listener().onRejected(rejection));
         }

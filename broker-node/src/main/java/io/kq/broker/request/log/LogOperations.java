@@ -35,9 +35,6 @@ public final class LogOperations implements AutoCloseable {
     /** Each connection has at most one batch in the queue. */
     private static final int VALIDATIONS_WAITING_MAX = 10_000;
 
-    /** Batches that wait for the transaction coordinator may take this fraction of the heap. */
-    private static final int HELD_HEAP_FRACTION = 16;
-
     private final LogResources resources;
     private final Producers producers;
     private final Markers markers;
@@ -76,11 +73,11 @@ public final class LogOperations implements AutoCloseable {
                         new SchemaGate(metadata, validators, costlyValidators));
         this.markers = new Markers(resources);
         this.producers = new Producers(resources, producerIds, markers);
-        this.gate =
-                new TransactionGate(
-                        enlister,
-                        this::appender,
-                        Runtime.getRuntime().maxMemory() / HELD_HEAP_FRACTION);
+        this.gate = new TransactionGate(enlister, this::appender);
+    }
+
+    public Clock clock() {
+        return resources.clock();
     }
 
     /**

@@ -6,8 +6,12 @@ import io.kq.log.producer.AppendOrigin;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.memory.HeapBudget;
+import io.kq.protocol.memory.HeapBudget.Reservation;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.record.RecordBatchHeader;
+import io.kq.runtime.heap.HeapLimit;
+import io.kq.runtime.heap.MemoryPlan;
 import io.kq.runtime.heap.RequestHeap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -38,19 +42,18 @@ final class TransactionGate {
 
     private final TransactionEnlister enlister;
     private final Supplier<BatchAppender> appenders;
-    private final long heldBytesMax;
+    private final long heldBytesMax = MemoryPlan.PROCESS.limit(HeapLimit.UNCONFIRMED_BATCH_BYTES);
+    private final HeapBudget budget = HeapBudget.within(RequestHeap.PROCESS);
     private final FirstSequences firstSequences = new FirstSequences();
 
     /** A lane exists until all its batches are in the log or rejected. Changed under this. */
     private final Map<Lane, Deque<Held>> lanes = new ConcurrentHashMap<>();
 
-    /** Guarded by this. */
-    private long heldBytes;
-
     private record Lane(PartitionLeader leader, long producerId) {}
 
     /** A batch with its own copy of its bytes. */
-    private record Held(Offer offer, Append.Listener listener, TransactionClaim claim) {
+    private record Held(
+            Offer offer, Append.Listener listener, TransactionClaim claim, Reservation memory) {
         RecordBatchHeader header() {
             return offer.batch().header();
         }
@@ -61,11 +64,9 @@ final class TransactionGate {
         }
     }
 
-    TransactionGate(
-            TransactionEnlister enlister, Supplier<BatchAppender> appenders, long heldBytesMax) {
+    TransactionGate(TransactionEnlister enlister, Supplier<BatchAppender> appenders) {
         this.enlister = enlister;
         this.appenders = appenders;
-        this.heldBytesMax = heldBytesMax;
     }
 
     /** Whether a transactional batch must be passed to {@link #hold}. */
@@ -92,7 +93,7 @@ final class TransactionGate {
                         offer.needsMinIsr(),
                         offer.origin());
         Lane lane = new Lane(leader, copy.header().producerId());
-        if (enqueue(lane, new Held(owned, once, claim))) {
+        if (enqueue(lane, new Held(owned, once, claim, budget.open("The batch")))) {
             advance(lane);
         }
     }
@@ -100,15 +101,15 @@ final class TransactionGate {
     /** Returns whether the lane is new. */
     private synchronized boolean enqueue(Lane lane, Held batch) {
         Deque<Held> waiting = lanes.get(lane);
+        long heldBytes = budget.usedBytes();
         boolean full = heldBytes > 0 && heldBytes + cost(batch) > heldBytesMax;
         if (full
                 || (waiting != null && waiting.size() >= LANE_BATCHES_MAX)
-                || !RequestHeap.PROCESS.tryTake(cost(batch), RequestHeap.Priority.NORMAL)) {
+                || !batch.memory().tryAdd(cost(batch), RequestHeap.Priority.NORMAL)) {
             throw new RejectedException(
                     ErrorCode.OVERLOADED,
                     "too many batches are waiting for the transaction coordinator");
         }
-        heldBytes += cost(batch);
         lanes.computeIfAbsent(lane, created -> new ArrayDeque<>()).add(batch);
         return waiting == null;
     }
@@ -131,13 +132,6 @@ final class TransactionGate {
             lanes.remove(lane);
         }
         return run;
-    }
-
-    private synchronized void release(List<Held> run) {
-        for (Held batch : run) {
-            heldBytes -= cost(batch);
-            RequestHeap.PROCESS.give(cost(batch));
-        }
     }
 
     /** Works through a lane until it is empty or waits. One thread at a time does so. */
@@ -202,7 +196,7 @@ final class TransactionGate {
             run.forEach(batch -> batch.listener().onRejected(internalError().indefinite()));
             run.forEach(batch -> batch.listener().onTurnEnd());
         } finally {
-            release(run);
+            run.forEach(batch -> batch.memory().close());
         }
         return true;
     }

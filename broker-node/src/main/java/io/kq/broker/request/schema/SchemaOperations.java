@@ -23,6 +23,8 @@ import io.kq.protocol.schema.RegistryMode;
 import io.kq.protocol.schema.SchemaVersion;
 import io.kq.protocol.schema.SubjectConfigChange;
 import io.kq.protocol.schema.SubjectVersion;
+import io.kq.runtime.heap.HeapLimit;
+import io.kq.runtime.heap.MemoryPlan;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -39,17 +41,8 @@ public final class SchemaOperations implements AutoCloseable {
     /** How long a lookup by id waits for the leader if this node already has the schema. */
     private static final Duration KNOWN_ID_TIMEOUT = Duration.ofMillis(500);
 
-    /** Of the heap, for the schemas in requests that wait for their turn. */
-    private static final int WAITING_HEAP_FRACTION = 32;
-
-    /** Enough for one schema of the maximum length. */
-    private static final long WAITING_BYTES_MIN = 8 << 20;
-
     private final HeapBudget waiting =
-            HeapBudget.forRequests(
-                    Math.max(
-                            WAITING_BYTES_MIN,
-                            Runtime.getRuntime().maxMemory() / WAITING_HEAP_FRACTION));
+            HeapBudget.forRequests(MemoryPlan.PROCESS.limit(HeapLimit.WAITING_SCHEMA_BYTES));
     private final RegistryRouter router;
     private final SchemaValidation validation;
     private final MetadataSource metadata;

@@ -48,7 +48,7 @@ public record AcquiredRecords(
      */
     static AcquiredRecords of(
             ShareRead read, long bytesMax, boolean atLeastOne, UnpackBudget budget) {
-        int reserved = budget.reserveCopy(read.slice().sizeBytes());
+        UnpackBudget.Copy reserved = budget.reserveCopy(read.slice().sizeBytes());
         try {
             ByteBuffer batches = ByteBuffer.allocate(read.slice().sizeBytes());
             if (batches.hasRemaining()) {
@@ -65,7 +65,7 @@ public record AcquiredRecords(
             throw new RejectedException(
                     ErrorCode.STORAGE_FAULT, "The log cannot be read: " + e.getMessage());
         } finally {
-            budget.releaseCopy(reserved);
+            reserved.release();
         }
     }
 
@@ -78,14 +78,11 @@ public record AcquiredRecords(
             UnpackBudget budget) {
         Sorter sorter = new Sorter(acquired, bytesMax, atLeastOne);
         while (batches.hasRemaining() && sorter.wantsMore()) {
-            UnpackBudget.Unpacked batch = budget.nextToRead(batches);
-            try {
+            try (UnpackBudget.Unpacked batch = budget.nextToRead(batches)) {
                 RecordReader reader = batch.reader();
                 while (!reader.isControl() && sorter.wantsMore() && reader.advance()) {
                     sorter.offer(reader);
                 }
-            } finally {
-                budget.give(batch.mebibytes());
             }
         }
         List<AcquiredRange> left = List.copyOf(sorter.open);

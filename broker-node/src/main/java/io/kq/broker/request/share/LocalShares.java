@@ -22,6 +22,8 @@ import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.runtime.Threads;
+import io.kq.runtime.heap.HeapLimit;
+import io.kq.runtime.heap.MemoryPlan;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,9 +34,6 @@ import java.util.concurrent.ExecutorService;
 
 /** This node's part in share groups: the share partitions and the states that it leads. */
 final class LocalShares implements ShareNode, AutoCloseable {
-
-    /** Each of the stores of share groups may take this fraction of the heap. */
-    private static final int HEAP_FRACTION = 32;
 
     private static final int WAITING_MAX = 100_000;
 
@@ -71,7 +70,8 @@ final class LocalShares implements ShareNode, AutoCloseable {
 
     /** Registers a store, whose limit is also bounded by the heap. */
     StoreBudget budget(Store store, long limit) {
-        long fitting = Runtime.getRuntime().maxMemory() / HEAP_FRACTION / store.heapBytesEach();
+        long fitting =
+                MemoryPlan.PROCESS.limit(HeapLimit.SHARE_STORE_BYTES) / store.heapBytesEach();
         StoreBudget budget =
                 new StoreBudget(
                         store, Math.min(limit, fitting), host.stores().sharedHeap(), host.clock());

@@ -2,6 +2,8 @@ package io.kq.broker.rpc.group;
 
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.memory.HeapBudget;
+import io.kq.protocol.memory.HeapBudget.Reservation;
 import io.kq.runtime.heap.RequestHeap;
 import io.kq.v1.JoinGroup;
 
@@ -18,11 +20,10 @@ final class JoinMemory {
     /** A string without its characters, and its entry in the subscription. */
     private static final int TOPIC_BYTES = 88;
 
-    private final RequestHeap heap;
-    private long chargedBytes;
+    private final Reservation memory;
 
     JoinMemory(RequestHeap heap) {
-        this.heap = heap;
+        this.memory = HeapBudget.within(heap).open("The subscription");
     }
 
     /**
@@ -33,20 +34,15 @@ final class JoinMemory {
     void replace(JoinGroup join) {
         release();
         long bytes = join.getSerializedSize() + (long) TOPIC_BYTES * join.getTopicsCount();
-        if (bytes <= UNCHARGED_BYTES) {
-            return;
-        }
-        if (!heap.tryTake(bytes, RequestHeap.Priority.LOW)) {
+        if (bytes > UNCHARGED_BYTES && !memory.tryAdd(bytes, RequestHeap.Priority.LOW)) {
             throw new RejectedException(
                     ErrorCode.OVERLOADED,
                     "The node has no memory for a subscription of " + bytes + " bytes. Try again.");
         }
-        chargedBytes = bytes;
     }
 
     /** Idempotent. */
     void release() {
-        heap.give(chargedBytes);
-        chargedBytes = 0;
+        memory.close();
     }
 }

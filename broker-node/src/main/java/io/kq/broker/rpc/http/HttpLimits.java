@@ -3,6 +3,7 @@ package io.kq.broker.rpc.http;
 import io.kq.broker.rpc.server.IncomingMessages;
 import io.kq.protocol.memory.HeapBudget;
 import io.kq.runtime.Clock;
+import io.kq.runtime.heap.HeapLimit;
 import java.time.Duration;
 
 /**
@@ -30,13 +31,10 @@ public record HttpLimits(
     /** Of {@code max.connections}, whose default leaves half of the open file limit unused. */
     private static final int CONNECTIONS_FRACTION = 4;
 
-    private static final int HEAP_FRACTION = 32;
-    private static final int BUDGET_BYTES_MIN = 4 << 20;
-
     /** The limits of a node with this {@code max.connections} and this heap. */
     public static HttpLimits of(
             int connectionsMax, Duration idleTimeout, long heapBytes, Clock clock) {
-        long bytes = Math.max(BUDGET_BYTES_MIN, heapBytes / HEAP_FRACTION);
+        long bytes = HeapLimit.HTTP_BYTES.of(heapBytes);
         return new HttpLimits(
                 connectionsMax / CONNECTIONS_FRACTION,
                 idleTimeout,

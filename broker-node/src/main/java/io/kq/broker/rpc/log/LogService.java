@@ -15,6 +15,8 @@ import io.kq.protocol.rpc.OutgoingFrame;
 import io.kq.protocol.rpc.ProduceFrame;
 import io.kq.runtime.Clock;
 import io.kq.runtime.Usage;
+import io.kq.runtime.heap.HeapLimit;
+import io.kq.runtime.heap.MemoryPlan;
 import io.kq.v1.FetchData;
 import io.kq.v1.FetchRequest;
 import io.kq.v1.ProduceResponse;
@@ -43,7 +45,7 @@ public final class LogService implements BindableService {
                         channels,
                         new InflightBudget(
                                 config.inflightBytesMax(), config.inflightBytesPerConnectionMax()),
-                        ReaderSlots.forMemory(Runtime.getRuntime().maxMemory()),
+                        new ReaderSlots(MemoryPlan.PROCESS.count(HeapLimit.FETCH_STREAMS)),
                         config,
                         clock);
         UnaryMethods unary = new UnaryMethods(rooms);

@@ -15,7 +15,10 @@ import io.grpc.Status;
 import io.kq.broker.rpc.CallWork;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.memory.HeapBudget;
+import io.kq.protocol.memory.HeapBudget.Reservation;
 import io.kq.protocol.rpc.RequestSizeLimit;
+import io.kq.runtime.heap.HeapLimit;
 import io.kq.runtime.heap.RequestHeap;
 import io.kq.runtime.heap.RequestHeap.Priority;
 import java.net.SocketAddress;
@@ -42,14 +45,13 @@ final class CallMemory {
     /** A stream's request of up to this size is not charged while the client reads responses. */
     private static final int STREAM_UNCHARGED_BYTES = 256 << 10;
 
-    /** Of the heap, what one decoded request may take. */
-    private static final int REQUEST_FRACTION = 4;
-
     private final RequestHeap heap;
+    private final HeapBudget budget;
     private final Map<Optional<SocketAddress>, Integer> callCounts = new ConcurrentHashMap<>();
 
     CallMemory(RequestHeap heap) {
         this.heap = heap;
+        this.budget = HeapBudget.within(heap);
     }
 
     /** The same method, to be wrapped by {@link RequestSizeLimit#apply}. */
@@ -109,7 +111,7 @@ final class CallMemory {
         private volatile boolean isAborted;
 
         // Guarded by this.
-        private long heldBytes;
+        private final Reservation memory = budget.open("The call");
         private long keptBytes = CALL_BYTES;
         private boolean closed;
         private int workCount;
@@ -122,28 +124,22 @@ final class CallMemory {
 
         /** A call that is over holds nothing, and what it still sends is dropped. */
         synchronized boolean tryTake(long bytes, Priority priority) {
-            if (closed) {
-                return true;
-            }
-            boolean fits = heap.tryTake(bytes, priority);
-            heldBytes += fits ? heap.counted(bytes) : 0;
-            return fits;
+            return closed || memory.tryAdd(bytes, priority);
         }
 
         synchronized Priority priorityOf(long bytes) {
-            return isUsual && heldBytes + bytes <= SMALL_BYTES ? Priority.HIGH : Priority.NORMAL;
+            return isUsual && memory.bytes() + bytes <= SMALL_BYTES
+                    ? Priority.HIGH
+                    : Priority.NORMAL;
         }
 
         /** What it holds now stays until the call is over. */
         synchronized void keep() {
-            keptBytes = heldBytes;
+            keptBytes = memory.bytes();
         }
 
         synchronized void releaseAnswered() {
-            if (heldBytes > keptBytes) {
-                heap.adjust(keptBytes - heldBytes);
-                heldBytes = keptBytes;
-            }
+            memory.shrinkTo(keptBytes);
         }
 
         synchronized void close() {
@@ -197,7 +193,7 @@ final class CallMemory {
             if (isStream && bytes <= STREAM_UNCHARGED_BYTES && call.isReady()) {
                 return;
             }
-            long bytesMax = heap.heapBytes() / REQUEST_FRACTION;
+            long bytesMax = HeapLimit.GRPC_REQUEST_BYTES.of(heap.heapBytes());
             if (bytes > bytesMax) {
                 throw new RejectedException(
                         ErrorCode.MESSAGE_TOO_LARGE,

@@ -22,6 +22,8 @@ import io.kq.broker.rpc.access.AcceptingListener;
 import io.kq.broker.rpc.access.LoginPatience;
 import io.kq.broker.rpc.access.NodeGate;
 import io.kq.runtime.Clock;
+import io.kq.runtime.heap.HeapLimit;
+import io.kq.runtime.heap.MemoryPlan;
 import io.kq.runtime.heap.RequestHeap;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,9 +42,6 @@ import org.slf4j.LoggerFactory;
 public final class NodeServer implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(NodeServer.class);
-
-    /** Of the heap, which also bounds the direct memory that incomplete messages are in. */
-    private static final int INCOMING_FRACTION = 4;
 
     private final HealthStatusManager health = new HealthStatusManager();
     private final CallCounts clientCalls = new CallCounts();
@@ -88,7 +87,8 @@ public final class NodeServer implements AutoCloseable {
         addForNodes(onNode, false);
         connections = config.connections();
         incoming =
-                new IncomingMessages(Runtime.getRuntime().maxMemory() / INCOMING_FRACTION, clock);
+                new IncomingMessages(
+                        MemoryPlan.PROCESS.limit(HeapLimit.GRPC_INCOMING_BYTES), clock);
         kafka = new KafkaDetection(config.kafka());
         Listener forClients = new Listener("listeners", config.client());
         client = startForClients(config.clientName(), forClients, loops, clock);

@@ -41,7 +41,7 @@ class JsonApiTest {
 
     private static final Asker ASKER = new Asker(Optional.of("Bearer x.y.z"), "10.0.0.7");
 
-    private final HeapBudget parsing = HeapBudget.forParsing(512 << 20);
+    private final HeapBudget parsing = HeapBudget.forRequests(64 << 20);
     private final List<Object> asked = new ArrayList<>();
     private final List<Metadata> headers = new ArrayList<>();
 

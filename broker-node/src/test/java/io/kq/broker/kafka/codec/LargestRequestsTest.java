@@ -3,7 +3,6 @@ package io.kq.broker.kafka.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kq.broker.kafka.connection.ConnectionLimits;
 import io.kq.broker.kafka.testing.Frames;
 import io.kq.kafka.shaded.common.message.DescribeGroupsRequestData;
 import io.kq.kafka.shaded.common.message.FetchRequestData;
@@ -20,6 +19,7 @@ import io.kq.kafka.shaded.common.message.ProduceRequestData.TopicProduceData;
 import io.kq.kafka.shaded.common.protocol.ApiKeys;
 import io.kq.kafka.shaded.common.protocol.ApiMessage;
 import io.kq.runtime.ManualClock;
+import io.kq.runtime.heap.HeapLimit;
 import io.netty.buffer.Unpooled;
 import java.util.Collections;
 import java.util.List;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A request may name all that the default heap allows to exist, with the longest names. */
 class LargestRequestsTest {
 
-    private static final long DECODED_BYTES_MAX = ConnectionLimits.decodedBytesMax(512 << 20);
+    private static final long DECODED_BYTES_MAX = HeapLimit.KAFKA_REQUEST_BYTES.of(512 << 20);
     private static final int BROKER_PARTITIONS_MAX = 32_768;
     private static final int CLUSTER_PARTITIONS_MAX = 131_072;
     private static final int GROUPS_MAX = 100_000;

@@ -3,7 +3,6 @@ package io.kq.broker.kafka.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kq.broker.kafka.connection.ConnectionLimits;
 import io.kq.broker.kafka.testing.Frames;
 import io.kq.kafka.shaded.common.message.AlterPartitionReassignmentsRequestData;
 import io.kq.kafka.shaded.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
@@ -28,6 +27,7 @@ import io.kq.kafka.shaded.common.message.OffsetDeleteRequestData.OffsetDeleteReq
 import io.kq.kafka.shaded.common.protocol.ApiKeys;
 import io.kq.kafka.shaded.common.protocol.ApiMessage;
 import io.kq.runtime.Clock;
+import io.kq.runtime.heap.HeapLimit;
 import io.netty.buffer.Unpooled;
 import java.time.Duration;
 import java.util.Collections;
@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RequestDecoderTest {
 
     /** The limit with the default heap. */
-    private static final long HEAP_BYTES_MAX = ConnectionLimits.decodedBytesMax(512 << 20);
+    private static final long HEAP_BYTES_MAX = HeapLimit.KAFKA_REQUEST_BYTES.of(512 << 20);
 
     /** As many partitions as a broker with that heap may host. */
     private static final int BROKER_PARTITIONS_MAX = 32_768;

@@ -5,6 +5,8 @@ import static io.kq.broker.kafka.log.Requests.partitions;
 import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.broker.capacity.Store;
+import io.kq.broker.capacity.StoreBudget;
 import io.kq.broker.doubles.MemoryLog;
 import io.kq.broker.doubles.MemoryLogStore;
 import io.kq.broker.kafka.testing.HandlerDriver;
@@ -15,6 +17,8 @@ import io.kq.kafka.shaded.common.message.FetchResponseData;
 import io.kq.kafka.shaded.common.message.FetchResponseData.PartitionData;
 import io.kq.kafka.shaded.common.protocol.ApiKeys;
 import io.kq.kafka.shaded.common.protocol.Errors;
+import io.kq.runtime.Clock;
+import io.kq.runtime.heap.StoreHeap;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -65,7 +69,11 @@ class FetchSessionTest {
         }
     }
 
-    private Client client(SessionBudget budget) {
+    private static StoreBudget budget(int limit) {
+        return new StoreBudget(Store.FETCH_SESSIONS, limit, StoreHeap.UNLIMITED, Clock.system());
+    }
+
+    private Client client(StoreBudget budget) {
         return new Client(
                 new HandlerDriver(
                         new FetchHandler(node.operations, budget),
@@ -114,7 +122,7 @@ class FetchSessionTest {
     void partitionsTakeTurnsWhenTheResponseIsFull() {
         Requests topic = node.topic(3);
         node.write(topic, batch("a"), batch("b"), batch("c"));
-        Client client = client(new SessionBudget(10));
+        Client client = client(budget(10));
         client.send(topic.fetch(0, 0, 0).setMaxBytes(1));
 
         assertThat(
@@ -127,7 +135,7 @@ class FetchSessionTest {
     @Test
     void errorIsRepeatedUntilItEndsAndThenTheWatermarksAreSent() {
         Requests topic = node.topic(1);
-        Client client = client(new SessionBudget(10));
+        Client client = client(budget(10));
         client.send(topic.fetch(0));
 
         assertThat(client.indexes(topic.fetch(9))).containsExactly(0);
@@ -164,7 +172,7 @@ class FetchSessionTest {
     @Test
     void consumerBeyondTheBudgetIsServedWithoutASession() {
         Requests topic = node.topic(4);
-        SessionBudget budget = new SessionBudget(3);
+        StoreBudget budget = budget(3);
         Client first = client(budget);
         Client second = client(budget);
         assertThat(first.send(topic.fetch(0, 0)).sessionId()).isPositive();
@@ -178,7 +186,7 @@ class FetchSessionTest {
 
     @Test
     void closedConnectionReturnsItsShare() {
-        SessionBudget budget = new SessionBudget(1);
+        StoreBudget budget = budget(1);
         FetchRequestData request = node.topic(1).fetch(0).setSessionEpoch(0);
         for (int i = 0; i < 2; i++) {
             try (FetchSession session = new FetchSession(budget)) {

@@ -11,9 +11,6 @@ import io.kq.runtime.heap.StoreHeap;
  */
 public record AccessLimit(long countMax, StoreHeap heap) {
 
-    /** An entry takes some hundred bytes, and about 2 KB with the longest names. */
-    private static final int HEAP_BYTES_PER_ENTRY = 16 << 10;
-
     /** A limit that no other store affects. */
     public AccessLimit(long countMax) {
         this(countMax, StoreHeap.UNLIMITED);
@@ -22,11 +19,6 @@ public record AccessLimit(long countMax, StoreHeap heap) {
     /** The same limit, or less while {@code shared} is short. */
     public AccessLimit within(StoreHeap shared) {
         return new AccessLimit(countMax, shared.forAccessRules());
-    }
-
-    /** The limit of a controller with this maximum heap size. */
-    public static AccessLimit forHeap(long heapBytes) {
-        return new AccessLimit(heapBytes / HEAP_BYTES_PER_ENTRY);
     }
 
     /**
