@@ -4,6 +4,7 @@ import io.kq.broker.partition.core.leader.LeaderCore;
 import io.kq.broker.partition.files.MemoryStore;
 import io.kq.broker.partition.follower.LeaderLinks;
 import io.kq.broker.partition.isr.IsrProposals;
+import io.kq.runtime.ThreadSource;
 
 /**
  * The other nodes, and the next process on this one, as partitions need them.
@@ -13,13 +14,25 @@ import io.kq.broker.partition.isr.IsrProposals;
  * @param core how leaders here judge their followers
  * @param memories where high watermarks outlive the process
  * @param tiers for the replicas of tiered topics
+ * @param threads for the registry's loop and its work on files
  */
 public record Outside(
         LeaderLinks leaders,
         IsrProposals controller,
         LeaderCore core,
         MemoryStore memories,
-        TierLinks tiers) {
+        TierLinks tiers,
+        ThreadSource threads) {
+
+    /** On real threads. */
+    public Outside(
+            LeaderLinks leaders,
+            IsrProposals controller,
+            LeaderCore core,
+            MemoryStore memories,
+            TierLinks tiers) {
+        this(leaders, controller, core, memories, tiers, ThreadSource.SYSTEM);
+    }
 
     /** Without tiered storage. */
     public Outside(

@@ -62,7 +62,7 @@ public final class PartitionRegistry implements AutoCloseable {
     private final Routing routing;
     private final ReadRouting readRouting;
     private final EventLoop loop;
-    private final FileThreads fileThreads = new FileThreads();
+    private final FileThreads fileThreads;
     private final AutoCloseable subscription;
 
     /** Written by the loop only. */
@@ -108,6 +108,7 @@ public final class PartitionRegistry implements AutoCloseable {
             TopicSettings defaults,
             Outside outside) {
         this.store = store;
+        this.fileThreads = new FileThreads(outside.threads());
         this.found = store.partitions();
         this.deletions = new LogDeletions(store, fileThreads);
         this.memories =
@@ -121,7 +122,7 @@ public final class PartitionRegistry implements AutoCloseable {
         this.defaults = defaults;
         this.routing = new Routing(metadata, nodeId, hosted);
         this.readRouting = new ReadRouting(metadata, nodeId, routing, hosted);
-        this.loop = EventLoop.start("kq-partitions", faults);
+        this.loop = outside.threads().loop("kq-partitions", faults);
         Proposals proposals = new ProposalQueue(outside.controller(), () -> brokerEpoch, loop);
         this.tiers =
                 id ->

@@ -24,7 +24,7 @@ import io.kq.protocol.tier.TierPointer;
 import io.kq.runtime.Clock;
 import io.kq.runtime.FaultHandler;
 import io.kq.runtime.RandomSource;
-import io.kq.runtime.Threads;
+import io.kq.runtime.ThreadSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +59,7 @@ public final class Tiering implements TierLinks, AutoCloseable {
     private final TierServices services;
     private final StoreOwnership ownership;
     private final TierRemoval removal;
-    private final ScheduledExecutorService scheduler = Threads.scheduler("kq-tiering");
+    private final ScheduledExecutorService scheduler;
     private final ExecutorService workers;
 
     private final Set<UUID> tieredTopics = ConcurrentHashMap.newKeySet();
@@ -78,7 +78,19 @@ public final class Tiering implements TierLinks, AutoCloseable {
             MetadataSource metadata,
             Clock clock,
             RandomSource random,
-            FaultHandler faults) {}
+            FaultHandler faults,
+            ThreadSource threads) {
+
+        /** On real threads. */
+        public Host(
+                int nodeId,
+                MetadataSource metadata,
+                Clock clock,
+                RandomSource random,
+                FaultHandler faults) {
+            this(nodeId, metadata, clock, random, faults, ThreadSource.SYSTEM);
+        }
+    }
 
     /** Without a store, the log start of a tiered topic still moves, but nothing is uploaded. */
     public Tiering(
@@ -99,7 +111,8 @@ public final class Tiering implements TierLinks, AutoCloseable {
         this.ownership = new StoreOwnership(unchecked);
         this.services = unchecked.ownedBy(ownership, host.clock());
         this.removal = new TierRemoval(host.nodeId(), services, ownership);
-        this.workers = Threads.refusing("kq-upload", threadCount, QUEUE_MAX);
+        this.scheduler = host.threads().scheduler("kq-tiering");
+        this.workers = host.threads().refusing("kq-upload", threadCount, QUEUE_MAX);
     }
 
     /** Begins to work on these partitions, until the result is closed. */

@@ -1,6 +1,6 @@
 package io.kq.broker.partition.files;
 
-import io.kq.runtime.Threads;
+import io.kq.runtime.ThreadSource;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -15,9 +15,13 @@ public final class FileThreads implements Executor, AutoCloseable {
     private static final int COUNT = 4;
     private static final int QUEUE_MAX = 100_000;
 
-    private final ExecutorService threads = Threads.bounded("kq-partition-files", COUNT, QUEUE_MAX);
+    private final ExecutorService threads;
+    private final ExecutorService maker;
 
-    private final ExecutorService maker = Threads.bounded("kq-new-logs", 1, QUEUE_MAX);
+    public FileThreads(ThreadSource source) {
+        this.threads = source.bounded("kq-partition-files", COUNT, QUEUE_MAX);
+        this.maker = source.bounded("kq-new-logs", 1, QUEUE_MAX);
+    }
 
     /**
      * For making logs. That waits for no disk, so more threads than one would only take the
