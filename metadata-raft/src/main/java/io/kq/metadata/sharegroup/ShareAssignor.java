@@ -7,7 +7,7 @@ import io.kq.protocol.TopicIdPartition;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -21,12 +21,17 @@ import java.util.stream.Collectors;
  * Assigns the partitions of a share group, topic by topic. Pure.
  *
  * <p>Every subscriber of a topic gets at least one of its partitions, and all its partitions get
- * the same number of members: as few as that allows. The subscribers' counts differ by at most one.
- * A member keeps what it has where those rules permit, because a change costs it its fetch.
+ * the same number of members: all subscribers, so that no record waits for a busy member beside an
+ * idle one, or in a large group as many as {@link #PLACES} allows, and at least two. The
+ * subscribers' counts differ by at most one. A member keeps what it has where those rules permit,
+ * because a change costs it its fetch.
  */
 public final class ShareAssignor {
     /** As Kafka calls its only one. */
     public static final String NAME = "simple";
+
+    /** Pairs of a member and a partition. Each costs metadata, and work in every fetch. */
+    private static final int PLACES = 2048;
 
     /** A subscriber while one topic is assigned. */
     private static final class Subscriber {
@@ -36,7 +41,7 @@ public final class ShareAssignor {
         private final Set<TopicIdPartition> assigned;
 
         private final List<Integer> previous;
-        private final Set<Integer> partitions = new HashSet<>();
+        private final Set<Integer> partitions = new LinkedHashSet<>();
         private int quota;
 
         Subscriber(String id, Set<TopicIdPartition> assigned, List<Integer> previous) {
@@ -69,7 +74,12 @@ public final class ShareAssignor {
                         .add(new Subscriber(member.id(), all, own));
             }
         }
-        byTopic.forEach((name, subscribers) -> assign(topic(group, name), subscribers));
+        int partitionCount =
+                byTopic.keySet().stream()
+                        .mapToInt(name -> topic(group, name).partitionCount())
+                        .sum();
+        int wanted = Math.max(2, PLACES / Math.max(1, partitionCount));
+        byTopic.forEach((name, subscribers) -> assign(topic(group, name), subscribers, wanted));
         ShareGroup after = group;
         for (ShareGroupMember member : group.members().values()) {
             Set<TopicIdPartition> partitions = assigned.getOrDefault(member.id(), Set.of());
@@ -84,17 +94,19 @@ public final class ShareAssignor {
         return group.topics().getOrDefault(name, ShareGroup.AWAITED);
     }
 
-    private static void assign(Topic topic, List<Subscriber> subscribers) {
+    private static void assign(Topic topic, List<Subscriber> subscribers, int wanted) {
         int count = topic.partitionCount();
         if (count == 0) {
             return;
         }
-        int sharing = (subscribers.size() + count - 1) / count;
+        int fewest = (subscribers.size() + count - 1) / count;
+        int sharing = Math.max(fewest, Math.min(wanted, subscribers.size()));
         setQuotas(subscribers, count * sharing);
         int[] vacancies = new int[count];
         Arrays.fill(vacancies, sharing);
         keep(subscribers, vacancies);
         fill(subscribers, vacancies);
+        balance(subscribers);
         for (Subscriber subscriber : subscribers) {
             subscriber.partitions.forEach(
                     partition ->
@@ -116,11 +128,25 @@ public final class ShareAssignor {
     private static void keep(List<Subscriber> subscribers, int[] vacancies) {
         for (Subscriber subscriber : subscribers) {
             for (int partition : subscriber.previous) {
-                if (subscriber.partitions.size() < subscriber.quota
-                        && partition < vacancies.length
-                        && vacancies[partition] > 0) {
+                if (partition < vacancies.length && vacancies[partition] > 0) {
                     subscriber.partitions.add(partition);
                     vacancies[partition]--;
+                }
+            }
+        }
+    }
+
+    /** Moves partitions to those below their quota, starting with the most recently assigned. */
+    private static void balance(List<Subscriber> subscribers) {
+        for (Subscriber giver : subscribers) {
+            List<Integer> own = new ArrayList<>(giver.partitions);
+            for (int i = own.size() - 1; i >= 0 && giver.partitions.size() > giver.quota; i--) {
+                Integer partition = own.get(i);
+                for (Subscriber taker : subscribers) {
+                    if (taker.partitions.size() < taker.quota && taker.partitions.add(partition)) {
+                        giver.partitions.remove(partition);
+                        break;
+                    }
                 }
             }
         }

@@ -239,7 +239,7 @@ class ShareGroupsSimulationTest {
                 }
             }
             if (holders.length > 0) {
-                assertThat(holders).containsOnly(1 + (counts.size() - 1) / holders.length);
+                assertThat(holders).containsOnly(counts.size());
                 assertThat(Collections.min(counts))
                         .isPositive()
                         .isGreaterThanOrEqualTo(Collections.max(counts) - 1);

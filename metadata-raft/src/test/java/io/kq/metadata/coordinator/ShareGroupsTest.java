@@ -62,7 +62,7 @@ class ShareGroupsTest {
 
         assertThat(one.heartbeat()).isTrue();
 
-        assertThat(one.assigned).hasSize(1).doesNotContainAnyElementsOf(two.assigned);
+        assertThat(one.assigned).hasSize(2).isEqualTo(two.assigned);
         assertThat(shard.entries).isEqualTo(entries);
     }
 
