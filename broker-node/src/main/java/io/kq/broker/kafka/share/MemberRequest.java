@@ -27,6 +27,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemberRequest {
 
+    // The session epochs with a special meaning.
+    static final int OPEN = 0;
+    static final int CLOSE = -1;
+
+    /** A request's session, or else its error. */
+    record Step(@Nullable ShareSession session, Errors error) {}
+
     /** By Kafka's ids. */
     private static final List<AcknowledgeType> TYPES = List.of(AcknowledgeType.values());
 
@@ -71,21 +78,28 @@ final class MemberRequest {
         return named;
     }
 
-    /** The member's session on this connection, if this is its next epoch. */
-    ConnectionSessions.Step advance(int epoch) {
-        return ConnectionSessions.of(request).advance(groupId, memberId, epoch);
+    /** The member's session, whichever connection opened it, if this is its next epoch. */
+    Step advance(int epoch) {
+        if (epoch == OPEN) {
+            return new Step(null, Errors.INVALID_SHARE_SESSION_EPOCH);
+        }
+        ShareSession session = shares.find(request.context(), groupId, memberId).orElse(null);
+        if (session == null) {
+            return new Step(null, Errors.SHARE_SESSION_NOT_FOUND);
+        }
+        return epoch == CLOSE || session.advanceEpoch(epoch)
+                ? new Step(session, Errors.NONE)
+                : new Step(null, Errors.INVALID_SHARE_SESSION_EPOCH);
     }
 
-    /** A new session on this connection. */
-    ConnectionSessions.Step open() {
+    /** A new session. */
+    Step open() {
         if (!byPartition.isEmpty()) {
             throw new RejectedException(
                     ErrorCode.INVALID_ARGUMENT,
                     "A request that opens a share session cannot acknowledge records.");
         }
-        ShareSession session = shares.open(request.context(), groupId, memberId);
-        ConnectionSessions.of(request).add(groupId, memberId, session);
-        return new ConnectionSessions.Step(session, Errors.NONE);
+        return new Step(shares.open(request.context(), groupId, memberId), Errors.NONE);
     }
 
     /** {@code types} has one element for the whole batch, or one for each offset. */

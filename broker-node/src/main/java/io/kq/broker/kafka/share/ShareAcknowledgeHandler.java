@@ -57,13 +57,13 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
             }
         }
         List<TopicIdPartition> named = member.named();
-        ConnectionSessions.Step step = member.advance(body.shareSessionEpoch());
+        MemberRequest.Step step = member.advance(body.shareSessionEpoch());
         ShareSession session = step.session();
         if (session == null) {
             return request.errorReply(step.error(), step.error().message()).now();
         }
         CompletableFuture<Map<TopicIdPartition, RejectedException>> stored = member.acknowledge();
-        if (body.shareSessionEpoch() == ConnectionSessions.CLOSE) {
+        if (body.shareSessionEpoch() == MemberRequest.CLOSE) {
             session.close();
         }
         CompletableFuture<Reply> reply =

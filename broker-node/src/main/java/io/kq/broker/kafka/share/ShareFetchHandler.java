@@ -63,12 +63,13 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData> {
         List<TopicIdPartition> partitions;
         try {
             int epoch = body.shareSessionEpoch();
-            ConnectionSessions.Step step =
-                    epoch == ConnectionSessions.OPEN ? member.open() : member.advance(epoch);
+            MemberRequest.Step step =
+                    epoch == MemberRequest.OPEN ? member.open() : member.advance(epoch);
             session = step.session();
             if (session == null) {
                 return request.errorReply(step.error(), step.error().message()).now();
             }
+            ConnectionSessions.of(request).add(session);
             // A client names a partition that it gives up once more, with its last
             // acknowledgements.
             session.update(named, List.of());
@@ -85,7 +86,7 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData> {
         CompletableFuture<Map<TopicIdPartition, RejectedException>> stored = member.acknowledge();
         CompletableFuture<ShareFetchResult> fetch =
                 session.fetch(request.context(), partitions, limits);
-        if (body.shareSessionEpoch() == ConnectionSessions.CLOSE) {
+        if (body.shareSessionEpoch() == MemberRequest.CLOSE) {
             session.close();
         }
         return reply(request, named, fetch, stored);
@@ -178,7 +179,7 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData> {
                     "With IsRenewAck, MaxRecords, MaxBytes, MinBytes and MaxWaitMs must be 0.");
         }
         return new ShareFetchLimits(
-                body.shareSessionEpoch() == ConnectionSessions.CLOSE ? 0 : body.maxRecords(),
+                body.shareSessionEpoch() == MemberRequest.CLOSE ? 0 : body.maxRecords(),
                 mode == RECORD_LIMIT,
                 body.minBytes(),
                 Math.min(body.maxBytes(), RESPONSE_BYTES_MAX),

@@ -22,8 +22,18 @@ import java.util.concurrent.CompletableFuture;
  */
 public record PlainShareFetch(ShareRequests shares, PartitionReads reads) {
 
-    /** Who fetches. */
-    public record Member(RequestContext context, String groupId, String memberId) {}
+    /**
+     * Who fetches.
+     *
+     * @param principal of the client, also if another node makes the call; empty: not known
+     */
+    public record Member(
+            RequestContext context, String groupId, String memberId, String principal) {
+
+        public Member(RequestContext context, String groupId, String memberId) {
+            this(context, groupId, memberId, ShareRequests.principalOf(context));
+        }
+    }
 
     /**
      * What was acquired.
@@ -50,8 +60,7 @@ public record PlainShareFetch(ShareRequests shares, PartitionReads reads) {
         ShareFetchLimits limits =
                 new ShareFetchLimits(recordsMax, true, 1, bytesMax, waitMax, false);
         CompletableFuture<ShareFetchResult> fetch =
-                shares.session(member.context(), member.groupId(), member.memberId())
-                        .fetch(member.context(), partitions, limits);
+                shares.session(member).fetch(member.context(), partitions, limits);
         CompletableFuture<Result> result = new CompletableFuture<>();
         var unusedCancellation = result.whenComplete((done, failure) -> fetch.cancel(false));
         var unused =

@@ -13,6 +13,7 @@ import io.kq.broker.request.Resource;
 import io.kq.broker.request.group.GroupLimits;
 import io.kq.broker.request.group.ShareProgress;
 import io.kq.broker.request.log.LogOperations;
+import io.kq.broker.request.share.PlainShareFetch.Member;
 import io.kq.broker.share.Failures;
 import io.kq.broker.share.ShareBacklog;
 import io.kq.broker.share.ShareDescription;
@@ -71,22 +72,41 @@ public final class ShareRequests implements AutoCloseable {
      */
     public ShareSession open(RequestContext context, String groupId, String memberId) {
         authorize(context, groupId, memberId);
-        return sessions.replace(new ShareSessions.Key(groupId, memberId));
+        return sessions.replace(new ShareSessions.Key(groupId, memberId), principalOf(context));
+    }
+
+    /** The member's session. Throws as {@link #authorize}, also if it is another principal's. */
+    public Optional<ShareSession> find(RequestContext context, String groupId, String memberId) {
+        authorize(context, groupId, memberId);
+        return sessions.find(new ShareSessions.Key(groupId, memberId), principalOf(context));
+    }
+
+    /** Throws PERMISSION_DENIED if the member's session is another principal's. */
+    public void requireOwner(Member member) {
+        var unused = sessions.find(keyOf(member), member.principal());
+    }
+
+    private static ShareSessions.Key keyOf(Member member) {
+        return new ShareSessions.Key(member.groupId(), member.memberId());
+    }
+
+    static String principalOf(RequestContext context) {
+        return context.isTrusted() ? "" : context.caller().principal().toString();
     }
 
     /**
      * The member's session, or else a new one that expires when it is idle. Throws as {@link
      * #open}.
      */
-    public ShareSession session(RequestContext context, String groupId, String memberId) {
-        authorize(context, groupId, memberId);
-        return sessions.find(new ShareSessions.Key(groupId, memberId));
+    public ShareSession session(Member member) {
+        authorize(member.context(), member.groupId(), member.memberId());
+        return sessions.findOrOpen(keyOf(member), member.principal());
     }
 
     /** Closes the member's session, and releases all that it holds on this node. */
-    public void release(RequestContext context, String groupId, String memberId) {
-        authorize(context, groupId, memberId);
-        sessions.close(new ShareSessions.Key(groupId, memberId));
+    public void release(Member member) {
+        authorize(member.context(), member.groupId(), member.memberId());
+        sessions.close(keyOf(member), member.principal());
     }
 
     /** Undoes the acquisition of records that were not sent, so that no delivery is counted. */
@@ -115,6 +135,7 @@ public final class ShareRequests implements AutoCloseable {
             String memberId,
             Map<TopicIdPartition, List<Acknowledgement>> acknowledgements) {
         authorize(context, groupId, memberId);
+        requireOwner(new Member(context, groupId, memberId));
         LogOperations.requireFewPartitions(acknowledgements.size());
         Map<TopicIdPartition, RejectedException> errors = new ConcurrentHashMap<>();
         List<CompletableFuture<?>> stored = new ArrayList<>(acknowledgements.size());

@@ -31,6 +31,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One member's fetches from this node. It asks the group's coordinator once about each partition
@@ -45,12 +46,18 @@ public final class ShareSession {
     /** Keeps a client that repeats its fetch at once from flooding the coordinator. */
     private static final Duration FAILURE_DELAY = Duration.ofMillis(200);
 
+    /**
+     * Clients and load balancers close a connection that is idle for about this long, or longer.
+     */
+    private static final Duration IDLE_DISCONNECT = Duration.ofMinutes(4);
+
     /** Stands for the share partition until the next fetch looks it up. */
     private static final CompletableFuture<LedShare> UNKNOWN = new CompletableFuture<>();
 
     private final ShareHost host;
     private final LocalShares local;
     private final ShareSessions.Key key;
+    private final String principal;
     private final GroupRules group;
     private final Consumer<ShareSession> onClose;
 
@@ -61,6 +68,10 @@ public final class ShareSession {
     private final Map<TopicIdPartition, CompletableFuture<LedShare>> partitions =
             new LinkedHashMap<>();
     private int fetchCount;
+    private int nextEpoch = 1;
+
+    /** That of its last fetch; null for a gRPC member, and after a disconnect. */
+    private @Nullable Object connection;
 
     private volatile long usedNanos;
     private volatile boolean ended;
@@ -75,10 +86,12 @@ public final class ShareSession {
             ShareHost host,
             LocalShares local,
             ShareSessions.Key key,
+            String principal,
             Consumer<ShareSession> onClose) {
         this.host = host;
         this.local = local;
         this.key = key;
+        this.principal = principal;
         this.group = host.group(key.groupId());
         this.onClose = onClose;
         this.usedNanos = host.clock().nanoTime();
@@ -86,6 +99,47 @@ public final class ShareSession {
 
     ShareSessions.Key key() {
         return key;
+    }
+
+    /** Who opened it; empty if that is not known. */
+    String principal() {
+        return principal;
+    }
+
+    /** Whether this is the epoch of the member's next request. If so, the one after it is. */
+    public synchronized boolean advanceEpoch(int epoch) {
+        if (epoch != nextEpoch) {
+            return false;
+        }
+        nextEpoch = epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
+        usedNanos = host.clock().nanoTime();
+        return true;
+    }
+
+    /** From now on, the session ends with this connection and with no other. */
+    public synchronized void fetchesOn(Object current) {
+        connection = current;
+    }
+
+    /**
+     * Closes the session if it last fetched on this connection. A connection that was long idle
+     * says nothing about its member, which may be in the middle of a job, so that session is left
+     * to expire.
+     */
+    public void onDisconnected(Object closed) {
+        synchronized (this) {
+            if (!closed.equals(connection)) {
+                return;
+            }
+            connection = null;
+        }
+        if (!isIdleFor(IDLE_DISCONNECT)) {
+            close();
+        }
+    }
+
+    synchronized boolean isConnected() {
+        return connection != null;
     }
 
     /** False once it is closed, or another session of the member has replaced it. */

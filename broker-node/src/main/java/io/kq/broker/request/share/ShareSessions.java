@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The share sessions of this node: at most one for each member. Any thread. */
 final class ShareSessions {
@@ -25,15 +26,12 @@ final class ShareSessions {
         }
     }
 
-    /** One that {@code expires} has no connection whose end would close it. */
-    private record Entry(ShareSession session, boolean expires) {}
-
     private final ShareHost host;
     private final LocalShares local;
     private final StoreBudget count;
 
     /** Guarded by this. */
-    private final Map<Key, Entry> sessions = new HashMap<>();
+    private final Map<Key, ShareSession> sessions = new HashMap<>();
 
     ShareSessions(ShareHost host, LocalShares local) {
         this.host = host;
@@ -45,44 +43,56 @@ final class ShareSessions {
     }
 
     /** A new session, which takes over the records of the member's earlier one. */
-    ShareSession replace(Key key) {
-        Entry old;
+    ShareSession replace(Key key, String principal) {
+        Optional<ShareSession> old;
         ShareSession session;
         synchronized (this) {
-            old = sessions.get(key);
-            session = put(key, false);
+            old = find(key, principal);
+            session = put(key, principal);
         }
-        if (old != null) {
-            old.session().end();
-        }
+        old.ifPresent(ShareSession::end);
         return session;
     }
 
-    /** The member's session, or else a new one that expires when it is idle. */
-    synchronized ShareSession find(Key key) {
-        Entry known = sessions.get(key);
-        return known != null ? known.session() : put(key, true);
+    /**
+     * The member's session.
+     *
+     * @param principal empty: the node itself
+     * @throws RejectedException PERMISSION_DENIED if another principal opened it
+     */
+    synchronized Optional<ShareSession> find(Key key, String principal) {
+        ShareSession known = sessions.get(key);
+        String owner = known == null ? "" : known.principal();
+        if (!owner.isEmpty() && !principal.isEmpty() && !owner.equals(principal)) {
+            throw new RejectedException(
+                            ErrorCode.PERMISSION_DENIED,
+                            "Member '"
+                                    + key.memberId()
+                                    + "' of share group '"
+                                    + key.groupId()
+                                    + "' belongs to another principal. Use another member id.")
+                    .with("resource_type", "group");
+        }
+        return Optional.ofNullable(known);
     }
 
-    private ShareSession put(Key key, boolean expires) {
+    synchronized ShareSession findOrOpen(Key key, String principal) {
+        return find(key, principal).orElseGet(() -> put(key, principal));
+    }
+
+    private ShareSession put(Key key, String principal) {
         if (!sessions.containsKey(key) && !count.tryAdd(1)) {
             throw new RejectedException(
                     ErrorCode.SHARE_SESSION_LIMIT_REACHED, count.exceeded().getMessage());
         }
-        ShareSession session = new ShareSession(host, local, key, this::close);
-        sessions.put(key, new Entry(session, expires));
+        ShareSession session = new ShareSession(host, local, key, principal, this::close);
+        sessions.put(key, session);
         return session;
     }
 
     /** Closes the member's session if it has one, and releases its records. */
-    void close(Key key) {
-        Entry known;
-        synchronized (this) {
-            known = sessions.get(key);
-        }
-        if (known != null) {
-            remove(known.session());
-        }
+    void close(Key key, String principal) {
+        find(key, principal).ifPresent(this::remove);
         local.partitions().releaseAll(key.groupId(), key.memberId());
     }
 
@@ -94,11 +104,9 @@ final class ShareSessions {
 
     private boolean remove(ShareSession session) {
         synchronized (this) {
-            Entry known = sessions.get(session.key());
-            if (known == null || !known.session().equals(session)) {
+            if (!sessions.remove(session.key(), session)) {
                 return false;
             }
-            sessions.remove(session.key());
             count.add(-1);
         }
         session.end();
@@ -107,13 +115,13 @@ final class ShareSessions {
 
     /** The members keep their records, whose locks they may be renewing. */
     void expireIdle() {
-        List<Entry> all;
+        List<ShareSession> all;
         synchronized (this) {
             all = List.copyOf(sessions.values());
         }
-        for (Entry entry : all) {
-            if (entry.expires() && entry.session().isIdleFor(IDLE_MAX)) {
-                remove(entry.session());
+        for (ShareSession session : all) {
+            if (!session.isConnected() && session.isIdleFor(IDLE_MAX)) {
+                remove(session);
             }
         }
     }

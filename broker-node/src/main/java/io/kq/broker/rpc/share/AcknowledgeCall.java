@@ -4,11 +4,17 @@ import io.kq.broker.partition.core.share.AcknowledgeType;
 import io.kq.broker.partition.core.share.Acknowledgement;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.group.NamedPartition;
+import io.kq.broker.request.share.PlainShareFetch.Member;
+import io.kq.broker.request.share.ShareRequests;
 import io.kq.broker.rpc.forward.Forwarder;
+import io.kq.internal.v1.AcknowledgeRecordsRequest;
+import io.kq.internal.v1.ShareLeaderServiceGrpc;
 import io.kq.metadata.image.PartitionImage;
+import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.rpc.TopicIds;
 import io.kq.v1.AcknowledgeRequest;
 import io.kq.v1.AcknowledgeResponse;
 import io.kq.v1.ShareGroupServiceGrpc;
@@ -16,6 +22,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** One Acknowledge call, here or at the partition's leader. */
@@ -28,11 +35,8 @@ final class AcknowledgeCall {
     static CompletableFuture<AcknowledgeResponse> start(
             ShareServices node, RequestContext context, AcknowledgeRequest request) {
         node.shares().authorize(context, request.getGroup(), request.getMemberId());
-        List<Acknowledgement> ranges =
-                request.getAcknowledgementsList().stream()
-                        .map(AcknowledgeCall::fromProto)
-                        .sorted(Comparator.comparingLong(Acknowledgement::firstOffset))
-                        .toList();
+        Member member = new Member(context, request.getGroup(), request.getMemberId());
+        List<Acknowledgement> ranges = ranges(request);
         Acknowledgement.requireOrdered(ranges);
         TopicIdPartition id =
                 node.groups()
@@ -43,17 +47,27 @@ final class AcknowledgeCall {
                 && partition.leader() != node.nodeId()
                 && QueueRoutes.isReachable(node, partition)
                 && !context.isForwarded()) {
-            return new Forwarder(node.nodeId(), node.channels())
-                    .send(
-                            partition.leader(),
-                            ShareGroupServiceGrpc.getAcknowledgeMethod(),
-                            request,
-                            context.timeLeft(FORWARD_TIMEOUT),
-                            context)
+            return forward(node, member, id, request, partition.leader())
                     .orElseThrow(() -> PeerLeader.unknownAddress(partition.leader()));
         }
-        return node.shares()
-                .acknowledge(context, request.getGroup(), request.getMemberId(), Map.of(id, ranges))
+        return atLeader(node.shares(), member, id, ranges);
+    }
+
+    static List<Acknowledgement> ranges(AcknowledgeRequest request) {
+        return request.getAcknowledgementsList().stream()
+                .map(AcknowledgeCall::fromProto)
+                .sorted(Comparator.comparingLong(Acknowledgement::firstOffset))
+                .toList();
+    }
+
+    static CompletableFuture<AcknowledgeResponse> atLeader(
+            ShareRequests shares,
+            Member member,
+            TopicIdPartition id,
+            List<Acknowledgement> ranges) {
+        shares.requireOwner(member);
+        return shares.acknowledge(
+                        member.context(), member.groupId(), member.memberId(), Map.of(id, ranges))
                 .thenApply(
                         errors -> {
                             RejectedException error = errors.get(id);
@@ -62,6 +76,37 @@ final class AcknowledgeCall {
                             }
                             return AcknowledgeResponse.getDefaultInstance();
                         });
+    }
+
+    private static Optional<CompletableFuture<AcknowledgeResponse>> forward(
+            ShareServices node,
+            Member member,
+            TopicIdPartition id,
+            AcknowledgeRequest request,
+            int leaderId) {
+        RequestContext context = member.context();
+        Forwarder forwarder = new Forwarder(node.nodeId(), node.channels());
+        Duration timeout = context.timeLeft(FORWARD_TIMEOUT);
+        if (node.image().cluster().metadataVersion() < FeatureLevel.METADATA_0_4) {
+            return forwarder.send(
+                    leaderId,
+                    ShareGroupServiceGrpc.getAcknowledgeMethod(),
+                    request,
+                    timeout,
+                    context);
+        }
+        AcknowledgeRecordsRequest named =
+                AcknowledgeRecordsRequest.newBuilder()
+                        .setRequest(request)
+                        .setPrincipal(member.principal())
+                        .setTopicId(TopicIds.toBytes(id.topicId()))
+                        .build();
+        return forwarder.send(
+                leaderId,
+                ShareLeaderServiceGrpc.getAcknowledgeRecordsMethod(),
+                named,
+                timeout,
+                context);
     }
 
     private static Acknowledgement fromProto(io.kq.v1.Acknowledgement proto) {

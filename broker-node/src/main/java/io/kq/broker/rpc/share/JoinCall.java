@@ -81,7 +81,8 @@ final class JoinCall {
                 new Member(
                         member.context().asInternal("share member exit"),
                         member.groupId(),
-                        member.memberId());
+                        member.memberId(),
+                        member.principal());
         var unused = CancellableCalls.attempt(() -> MemberExit.run(node, own));
     }
 

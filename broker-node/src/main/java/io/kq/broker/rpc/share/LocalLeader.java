@@ -62,13 +62,13 @@ record LocalLeader(PlainShareFetch fetches) implements ShareLeader {
     public CompletableFuture<Boolean> await(Wanted wanted) {
         Member member = wanted.member();
         return fetches.shares()
-                .session(member.context(), member.groupId(), member.memberId())
+                .session(member)
                 .awaitRecords(member.context(), wanted.partitions(), wanted.waitMax());
     }
 
     @Override
     public CompletableFuture<?> release(Member member) {
-        fetches.shares().release(member.context(), member.groupId(), member.memberId());
+        fetches.shares().release(member);
         return CompletableFuture.completedFuture(null);
     }
 }

@@ -67,6 +67,7 @@ record PeerLeader(NodeChannels channels, int nodeId) implements ShareLeader {
                 ReleaseRecordsRequest.newBuilder()
                         .setGroup(member.groupId())
                         .setMemberId(member.memberId())
+                        .setPrincipal(member.principal())
                         .build(),
                 Duration.ZERO,
                 Function.identity());
@@ -77,6 +78,7 @@ record PeerLeader(NodeChannels channels, int nodeId) implements ShareLeader {
                 WantedRecords.newBuilder()
                         .setGroup(wanted.member().groupId())
                         .setMemberId(wanted.member().memberId())
+                        .setPrincipal(wanted.member().principal())
                         .setMaxWaitMs((int) wanted.waitMax().toMillis());
         Map<UUID, WantedPartitions.Builder> topics = new HashMap<>();
         for (TopicIdPartition partition : wanted.partitions()) {

@@ -3,8 +3,10 @@ package io.kq.broker.rpc.share;
 import io.grpc.stub.StreamObserver;
 import io.kq.broker.request.share.PlainShareFetch;
 import io.kq.broker.request.share.PlainShareFetch.Member;
+import io.kq.broker.request.share.ShareRequests;
 import io.kq.broker.rpc.Answers;
 import io.kq.broker.rpc.access.Access;
+import io.kq.internal.v1.AcknowledgeRecordsRequest;
 import io.kq.internal.v1.AcquireRecordsRequest;
 import io.kq.internal.v1.AcquireRecordsResponse;
 import io.kq.internal.v1.AwaitRecordsRequest;
@@ -16,17 +18,22 @@ import io.kq.internal.v1.WantedPartitions;
 import io.kq.internal.v1.WantedRecords;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.rpc.TopicIds;
+import io.kq.v1.AcknowledgeRequest;
+import io.kq.v1.AcknowledgeResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** {@code kq.internal.v1.ShareLeaderService} on the node port. */
 public final class ShareLeaderService extends ShareLeaderServiceImplBase {
 
+    private final ShareRequests shares;
     private final LocalLeader leader;
 
     public ShareLeaderService(PlainShareFetch fetches) {
+        this.shares = fetches.shares();
         this.leader = new LocalLeader(fetches);
     }
 
@@ -55,11 +62,34 @@ public final class ShareLeaderService extends ShareLeaderServiceImplBase {
     public void releaseRecords(
             ReleaseRecordsRequest request, StreamObserver<ReleaseRecordsResponse> observer) {
         Member member =
-                new Member(Access.current().context(), request.getGroup(), request.getMemberId());
+                new Member(
+                        Access.current().context(),
+                        request.getGroup(),
+                        request.getMemberId(),
+                        request.getPrincipal());
         Answers.unary(
                 observer,
                 () -> leader.release(member),
                 done -> ReleaseRecordsResponse.getDefaultInstance());
+    }
+
+    @Override
+    public void acknowledgeRecords(
+            AcknowledgeRecordsRequest forwarded, StreamObserver<AcknowledgeResponse> observer) {
+        AcknowledgeRequest request = forwarded.getRequest();
+        Member member =
+                new Member(
+                        Access.current().context(),
+                        request.getGroup(),
+                        request.getMemberId(),
+                        forwarded.getPrincipal());
+        TopicIdPartition id =
+                new TopicIdPartition(
+                        TopicIds.fromBytes(forwarded.getTopicId()), request.getPartition());
+        Answers.unary(
+                observer,
+                () -> AcknowledgeCall.atLeader(shares, member, id, AcknowledgeCall.ranges(request)),
+                Function.identity());
     }
 
     private static ShareLeader.Wanted wanted(WantedRecords proto) {
@@ -70,7 +100,11 @@ public final class ShareLeaderService extends ShareLeaderServiceImplBase {
                     .forEach(index -> partitions.add(new TopicIdPartition(id, index)));
         }
         return new ShareLeader.Wanted(
-                new Member(Access.current().context(), proto.getGroup(), proto.getMemberId()),
+                new Member(
+                        Access.current().context(),
+                        proto.getGroup(),
+                        proto.getMemberId(),
+                        proto.getPrincipal()),
                 partitions,
                 Duration.ofMillis(proto.getMaxWaitMs()));
     }

@@ -358,8 +358,15 @@ class KafkaShareIT {
                         .isEqualTo(Errors.INVALID_RECORD_STATE);
             }
             assertThat(deliveryCount(fetch(other, topic, "b", 2))).isEqualTo(2);
-            assertThat(acknowledge(other, topic, "b", -1, 0, 1)).isEqualTo(Errors.NONE);
-            assertThat(acknowledge(other, topic, "b", 3, 0, 1))
+            // franz-go acknowledges on a connection of its own, whose end releases nothing.
+            try (RawKafkaClient second = cluster.connect(0)) {
+                assertThat(acknowledge(second, topic, "b", 3, 1, 1))
+                        .isEqualTo(Errors.INVALID_RECORD_STATE);
+            }
+            try (RawKafkaClient third = cluster.connect(0)) {
+                assertThat(acknowledge(third, topic, "b", -1, 0, 1)).isEqualTo(Errors.NONE);
+            }
+            assertThat(acknowledge(other, topic, "b", 4, 0, 1))
                     .isEqualTo(Errors.SHARE_SESSION_NOT_FOUND);
         }
         assertThat(progress("raw").startOffset()).isEqualTo(1);

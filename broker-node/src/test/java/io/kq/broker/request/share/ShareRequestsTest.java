@@ -28,6 +28,7 @@ import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.Resource;
 import io.kq.broker.request.TestPolicy;
 import io.kq.broker.request.log.LogOperations;
+import io.kq.broker.request.share.PlainShareFetch.Member;
 import io.kq.broker.share.ShareBacklog;
 import io.kq.broker.share.ShareRead;
 import io.kq.broker.share.codec.SnapshotCodec;
@@ -61,6 +62,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -170,7 +172,7 @@ class ShareRequestsTest {
 
     private CompletableFuture<ShareFetchResult> startFetch(
             RequestContext context, String member, int recordsMax, int bytesMin) {
-        return shares.session(context, GROUP, member)
+        return shares.session(new Member(context, GROUP, member))
                 .fetch(
                         context,
                         List.of(jobs),
@@ -233,7 +235,7 @@ class ShareRequestsTest {
         assertThat(acknowledge("a", 4, 99, ACCEPT)).isEmpty();
         assertAcquired(third, 100, 104, 1);
         CompletableFuture<ShareFetchResult> fourth = startFetch("b");
-        shares.release(root, GROUP, "a");
+        shares.release(new Member(root, GROUP, "a"));
         assertAcquired(fourth, 0, 2, 2);
         assertThat(backlog())
                 .isEqualTo(
@@ -299,7 +301,8 @@ class ShareRequestsTest {
     void aCancelledOrUnsentFetchCountsNoDelivery() {
         startFetch("a").cancel(false);
         CompletableFuture<Boolean> news =
-                shares.session(root, GROUP, "a").awaitRecords(root, List.of(jobs), LONG);
+                shares.session(new Member(root, GROUP, "a"))
+                        .awaitRecords(root, List.of(jobs), LONG);
         produce(2);
         assertThat(news.join()).isTrue();
         startFetch("a").join().giveBack();
@@ -342,6 +345,26 @@ class ShareRequestsTest {
         assertThat(acknowledge("a", 0, 0, ACCEPT)).isEmpty();
         replacement.close();
         assertThat(shares.open(root, GROUP, "c").isOpen()).isTrue();
+    }
+
+    @Test
+    void anotherPrincipalCannotUseAMembersSession() {
+        policy.allow("ann", AclOperation.READ, Resource.group(GROUP))
+                .allow("ann", AclOperation.READ, Resource.topic("jobs"));
+        RequestContext ann = policy.context("ann");
+        produce(1);
+        assertAcquired(startFetch("a"), 0, 0, 1);
+        var reject = Map.of(jobs, List.of(new Acknowledgement(0, 0, REJECT)));
+        Member forwarded = new Member(root.asInternal("peer"), GROUP, "a", "User:ann");
+        Stream.<ThrowingCallable>of(
+                        () -> shares.open(ann, GROUP, "a"),
+                        () -> shares.find(ann, GROUP, "a"),
+                        () -> shares.acknowledge(ann, GROUP, "a", reject).join(),
+                        () -> shares.session(forwarded),
+                        () -> shares.release(forwarded))
+                .forEach(
+                        call -> assertThatThrownBy(call).hasMessageContaining("another principal"));
+        assertThat(acknowledge("a", 0, 0, ACCEPT)).isEmpty();
     }
 
     @Test
@@ -406,7 +429,7 @@ class ShareRequestsTest {
         produce(4);
         produce(4);
         assertAcquired(startFetch(root, "a", 1, 1), 0, 3, 1);
-        shares.release(root, GROUP, "a");
+        shares.release(new Member(root, GROUP, "a"));
         leader("jobs").deleteRecords(6).join();
         assertAcquired(startFetch("a"), 6, 7, 1);
         assertThat(backlog().totals().deleted()).isEqualTo(6);
@@ -417,11 +440,11 @@ class ShareRequestsTest {
         produce(4);
         assertAcquired(startFetch("a"), 0, 3, 1);
         assertThat(acknowledge("a", 0, 3, ACCEPT)).isEmpty();
-        shares.release(root, GROUP, "a");
+        shares.release(new Member(root, GROUP, "a"));
         starts.put(jobs, new ShareStart(2, 1));
         assertThat(backlog().backlog()).isEqualTo(3);
         assertAcquired(startFetch("a"), 1, 3, 1);
-        shares.release(root, GROUP, "a");
+        shares.release(new Member(root, GROUP, "a"));
         shares.cleanUp();
         shares.sweep().join();
         assertThat(used(Store.SHARE_STATES)).isPositive();
