@@ -44,6 +44,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -153,15 +154,19 @@ public final class BrokerMain {
         Host host = Host.local(environment);
         NodeConfig config = NodeConfig.from(settings, host);
         if (arguments.mode() == Arguments.Mode.CHECK_CONFIG) {
-            FileCheck.requireFiles(config);
+            FileCheck.requireFiles(config, ambiguities(err));
             FileCheck.requireDirectories(config);
         } else if (arguments.mode() == Arguments.Mode.START) {
             NativeCheck.requireDirectory(config.dataDirectories());
-            FileCheck.requireFiles(config);
+            FileCheck.requireFiles(config, ambiguities(err));
             start(config, settings, host, out, err);
         } else {
             onDisks(arguments, config, host, out, err);
         }
+    }
+
+    private static Consumer<String> ambiguities(PrintStream err) {
+        return warning -> err.println("warning: " + warning + " [AMBIGUOUS_CONFIG]");
     }
 
     /** What is done while the node does not run. */
@@ -245,11 +250,7 @@ public final class BrokerMain {
             PrintStream err) {
         ConfigSources sources = ConfigSources.ofNode();
         Settings given =
-                sources.resolve(
-                        file,
-                        environment,
-                        arguments.overrides(),
-                        warning -> err.println("warning: " + warning + " [AMBIGUOUS_CONFIG]"));
+                sources.resolve(file, environment, arguments.overrides(), ambiguities(err));
         String directory = System.getProperty(LOG_DIRECTORY_PROPERTY, "");
         if (directory.isEmpty() || given.find(NodeKeys.LOGGING_DIRECTORY).isPresent()) {
             return given;

@@ -10,6 +10,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /** Whether what the settings name can be used, before anything is started or written. Blocking. */
 final class FileCheck {
@@ -21,9 +22,9 @@ final class FileCheck {
      *
      * @throws StartRefusedException a person has to do something about them
      */
-    static void requireFiles(NodeConfig config) {
+    static void requireFiles(NodeConfig config, Consumer<String> warnings) {
         var unused = PortTls.load(config.nodeId(), config.settings(), config.access().listeners());
-        var unusedUsers = FirstUsers.read(config.settings());
+        FirstUsers.read(config.settings()).warnings().forEach(warnings);
         config.access().tokens().ifPresent(keys -> TokenVerifier.open(keys, Clock.system()));
         AdminServer.requireToken(config.settings());
     }

@@ -68,7 +68,7 @@ public final class InProcessNode {
                     NodeConfig.from(
                             ConfigSources.ofNode().read(Optional.empty(), Map.of(), settings),
                             HOST);
-            FileCheck.requireFiles(config);
+            FileCheck.requireFiles(config, warning -> {});
         } catch (StartRefusedException refused) {
             throw new IllegalArgumentException(describe(refused), refused);
         }

@@ -6,6 +6,7 @@ import io.kq.broker.config.Settings.Origin;
 import io.kq.broker.config.Settings.Setting;
 import io.kq.broker.config.translation.Equivalent;
 import io.kq.broker.config.translation.KafkaTranslation;
+import io.kq.broker.config.translation.NodeSettings;
 import io.kq.protocol.Suggestion;
 import io.kq.runtime.io.FileProblem;
 import io.kq.runtime.text.InputException;
@@ -38,6 +39,19 @@ public final class ConfigSources {
 
     private static final String REMOVE_OR_CORRECT =
             "remove or correct it; docs/reference/config.md lists all settings";
+
+    private static final NodeSettings CATALOG =
+            new NodeSettings() {
+                @Override
+                public boolean has(String key) {
+                    return isSetting(key);
+                }
+
+                @Override
+                public Optional<Long> exceededLimit(String key, String value) {
+                    return KeyCatalog.find(key).flatMap(found -> found.type().exceededLimit(value));
+                }
+            };
 
     private final Map<String, ConfigKey<?>> keys = new LinkedHashMap<>();
 
@@ -118,8 +132,7 @@ public final class ConfigSources {
      */
     public void translate(SettingsFile file, Consumer<String> lines) {
         KafkaTranslation translation =
-                new KafkaTranslation(
-                        file.properties(), file.asKafkaReads(), ConfigSources::isSetting);
+                new KafkaTranslation(file.properties(), file.asKafkaReads(), CATALOG);
         translation.file().forEach(lines);
         List<StartRefusedException> problems =
                 translation.unresolved().stream()

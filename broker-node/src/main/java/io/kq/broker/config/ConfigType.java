@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,6 +38,28 @@ public record ConfigType<T>(String name, String range, Function<String, T> parse
 
     /** Commas only in the subject of a certificate: {@code User:admin,ops} is a mistake. */
     private static final Pattern ONE_USER = Pattern.compile("User:(?!\\*$)([^;,]+|[^;]*=[^;]*)");
+
+    /** A number beyond one end of its range. */
+    private static final class OutOfRangeException extends IllegalArgumentException {
+        private static final long serialVersionUID = 1L;
+
+        private final long limit;
+
+        OutOfRangeException(String range, long limit) {
+            super(outOf(range).getMessage());
+            this.limit = limit;
+        }
+    }
+
+    /** The end of the range that a number exceeds, without a unit; empty for any other text. */
+    Optional<Long> exceededLimit(String text) {
+        try {
+            T unused = parser.apply(text);
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return e instanceof OutOfRangeException out ? Optional.of(out.limit) : Optional.empty();
+        }
+    }
 
     /** Any text without line breaks. */
     public static ConfigType<String> text() {
@@ -83,7 +106,7 @@ public record ConfigType<T>(String name, String range, Function<String, T> parse
                 min + " .. " + max,
                 text -> {
                     long number = number(text, "is not a whole number");
-                    inRange(number >= min && number <= max, min + " .. " + max);
+                    inRange(number, min, max, min + " .. " + max);
                     return (int) number;
                 });
     }
@@ -96,7 +119,7 @@ public record ConfigType<T>(String name, String range, Function<String, T> parse
                 range,
                 text -> {
                     long number = number(text, "is not a whole number");
-                    inRange(number >= min && number <= max, range);
+                    inRange(number, min, max, range);
                     return number;
                 });
     }
@@ -108,7 +131,7 @@ public record ConfigType<T>(String name, String range, Function<String, T> parse
                 range,
                 text -> {
                     long bytes = bytesOf(text);
-                    inRange(bytes >= min && bytes <= max, range);
+                    inRange(bytes, min, max, range);
                     return bytes;
                 });
     }
@@ -155,7 +178,10 @@ public record ConfigType<T>(String name, String range, Function<String, T> parse
                     } catch (NumberFormatException | ArithmeticException e) {
                         throw outOf(range);
                     }
-                    inRange(value.compareTo(min) >= 0 && value.compareTo(max) <= 0, range);
+                    if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
+                        Duration limit = value.compareTo(min) < 0 ? min : max;
+                        throw new OutOfRangeException(range, TimeUnit.MILLISECONDS.convert(limit));
+                    }
                     return value;
                 });
     }
@@ -276,6 +302,12 @@ public record ConfigType<T>(String name, String range, Function<String, T> parse
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
             throw wrong(otherwise);
+        }
+    }
+
+    private static void inRange(long value, long min, long max, String range) {
+        if (value < min || value > max) {
+            throw new OutOfRangeException(range, value < min ? min : max);
         }
     }
 

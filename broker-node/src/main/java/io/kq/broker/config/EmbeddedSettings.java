@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -35,6 +36,14 @@ public final class EmbeddedSettings {
     /** The translation matches whole families of keys, and so would drop a misspelt one. */
     private static final List<String> KAFKA_NAMES = readKafkaNames();
 
+    /** A test's cluster has its own voters, and its records do not outlive the test. */
+    private static final Set<String> IRRELEVANT =
+            Set.of(
+                    "controller.quorum.bootstrap.servers",
+                    "zookeeper.connect",
+                    "log.cleaner.enable",
+                    "remote.log.storage.system.enable");
+
     private EmbeddedSettings() {}
 
     /**
@@ -48,6 +57,7 @@ public final class EmbeddedSettings {
         Map<String, String> result = new TreeMap<>(settings);
         result.keySet().removeAll(kafkas.keySet());
         result.keySet().forEach(EmbeddedSettings::rejectIfMisspelt);
+        kafkas.keySet().removeAll(IRRELEVANT);
 
         List<Property> lines = new ArrayList<>();
         kafkas.forEach((key, value) -> lines.add(Property.of(key, value)));

@@ -1,5 +1,6 @@
 package io.kq.broker.login;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kq.broker.access.CallerName;
@@ -13,11 +14,13 @@ import io.kq.runtime.text.InputException;
 import io.kq.runtime.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The users that a cluster starts with. No message quotes a line: it may be a password. */
 public final class FirstUsers {
@@ -25,9 +28,15 @@ public final class FirstUsers {
     /** Every start of a voter hashes their passwords. */
     static final int COUNT_MAX = 100;
 
-    private final Map<String, String> passwords;
+    private static final Pattern QUOTED =
+            Pattern.compile("^\\h*[\"'`\u201c\u201d\u201e\u2018\u2019]");
+    private static final Pattern COMMENT = Pattern.compile("\\h(#|//|;)");
 
-    private FirstUsers(Map<String, String> passwords) {
+    private final Map<String, String> passwords;
+    private final List<String> warnings;
+
+    private FirstUsers(Map<String, String> passwords, List<String> warnings) {
+        this.warnings = warnings;
         this.passwords = passwords;
     }
 
@@ -48,7 +57,7 @@ public final class FirstUsers {
                     "remove one of them");
         }
         if (file.isEmpty() && text.isEmpty()) {
-            return new FirstUsers(Map.of());
+            return new FirstUsers(Map.of(), List.of());
         }
         try {
             return parse(
@@ -67,6 +76,7 @@ public final class FirstUsers {
 
     private static FirstUsers parse(TextFile file) throws InputException {
         Map<String, String> passwords = new LinkedHashMap<>();
+        List<String> warnings = new ArrayList<>();
         for (TextFile.Line line : file.lines()) {
             if (line.text().isBlank() || line.text().strip().startsWith("#")) {
                 continue;
@@ -86,6 +96,11 @@ public final class FirstUsers {
             if (passwords.put(user, text.substring(equals + 1)) != null) {
                 throw file.problem(line.number(), "an earlier line has the same user");
             }
+            String place = InputException.place(file.name(), line.number());
+            doubts(user, text.substring(equals + 1))
+                    .forEach(
+                            doubt ->
+                                    warnings.add("bootstrap users, " + place + ": " + doubt + "."));
             if (passwords.size() > COUNT_MAX) {
                 throw file.problem(line.number(), "there are more than " + COUNT_MAX + " users");
             }
@@ -93,7 +108,32 @@ public final class FirstUsers {
         if (passwords.isEmpty()) {
             throw file.problem(0, "it has no user");
         }
-        return new FirstUsers(passwords);
+        return new FirstUsers(passwords, List.copyOf(warnings));
+    }
+
+    private static List<String> doubts(String user, String password) {
+        List<String> doubts = new ArrayList<>();
+        if (QUOTED.matcher(password).find()) {
+            doubts.add("the quotes are part of the password");
+        }
+        if (COMMENT.matcher(password).find()) {
+            doubts.add("the comment is part of the password");
+        }
+        if (!password.equals(TextFile.trim(password))) {
+            doubts.add("the spaces at its start or end are part of the password");
+        }
+        if (QUOTED.matcher(user).find() || user.startsWith("export ") || user.startsWith("User:")) {
+            doubts.add("all text before = is the user name, including quotes and prefixes");
+        }
+        if (!US_ASCII.newEncoder().canEncode(user)) {
+            doubts.add("the user name is not ASCII, so it cannot log in with SCRAM");
+        }
+        return doubts;
+    }
+
+    /** One for each way in which a line may not mean what it looks like. */
+    public List<String> warnings() {
+        return warnings;
     }
 
     /** Each user's credentials, one per SCRAM mechanism. Takes milliseconds per user. */

@@ -39,6 +39,8 @@ class EmbeddedSettingsTest {
                 "controlled.shutdown.enable=true",
                 "log.cleaner.enable=false",
                 "num.io.threads=2",
+                "zookeeper.connect=zk:2181",
+                "remote.log.storage.system.enable=true",
                 "replica.fetch.max.bytes=5000000",
                 "zookeeper.session.timeout.ms=30000",
                 "inter.broker.listener.name=PLAINTEXT",

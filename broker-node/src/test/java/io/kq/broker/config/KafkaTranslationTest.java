@@ -156,12 +156,12 @@ class KafkaTranslationTest {
     }
 
     @Test
-    void valueThatIsNotKnownBecomesAComment() throws IOException {
+    void tuningValueThatIsNotKnownBecomesAComment() throws IOException {
         assertThat(
                         translate(
                                 """
-                                log.dirs=${env:KAFKA_DATA}
-                                broker.rack=a # west
+                                num.io.threads=${env:THREADS}
+                                num.partitions=3 # or more
                                 my.setting=hunter2
                                 """))
                 .allMatch(line -> line.startsWith("# ") && !line.contains("hunter2"))

@@ -65,4 +65,23 @@ class FirstUsersTest {
                         .mapToObj(i -> "user" + i + "=hunter2")
                         .collect(Collectors.joining("\n", "auth.bootstrap.users=", "")));
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "b=\"hunter2\"",
+                "b='hunter2'",
+                "b=hunter2  # May",
+                "b=hunter2 ",
+                "b= hunter2",
+                "export b=hunter2",
+                "jürgen=hunter2"
+            })
+    void aDoubtfulLineGetsAWarningWithItsNumber(String line) {
+        assertThat(read("auth.bootstrap.users=a=it's#1 ok\n" + line + "\nc=d").warnings())
+                .singleElement()
+                .asString()
+                .contains("line 2")
+                .doesNotContain("hunter2");
+    }
 }

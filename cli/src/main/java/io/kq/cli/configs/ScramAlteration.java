@@ -3,6 +3,7 @@ package io.kq.cli.configs;
 import io.kq.cli.failure.CommandFailure;
 import io.kq.cli.shell.JsonText;
 import io.kq.cli.shell.Session;
+import io.kq.cli.shell.UserNames;
 import io.kq.protocol.quota.QuotaEntity;
 import io.kq.protocol.scram.ScramCredential;
 import io.kq.protocol.scram.ScramMechanism;
@@ -61,6 +62,9 @@ final class ScramAlteration {
                             () -> deleted.add(mechanism));
                 });
         session.await(session.admin().alterScramCredentials(user, set, deleted, options.dryRun));
+        if (!set.isEmpty()) {
+            UserNames.warnIfNotAscii(session, user);
+        }
         switch (session.format()) {
             case JSON, JSONL -> session.terminal().println(json(user, set, deleted));
             case NAME -> changes.keySet().forEach(session.terminal()::println);

@@ -77,12 +77,18 @@ public final class Explanation {
                     "free disk space on the node (kq records --delete, or lower the retention);"
                             + " writes resume automatically";
             case FENCED_MEMBER_EPOCH -> "give each running consumer a unique group.instance.id";
-            case UNAUTHENTICATED, TOKEN_EXPIRED ->
-                    "set KQ_TOKEN_FILE to your token file, or KQ_TLS_CERT and KQ_TLS_KEY to your"
-                            + " certificate and key, or KQ_USER and KQ_PASSWORD_FILE";
+            case UNAUTHENTICATED, TOKEN_EXPIRED -> credentials(rejected);
             case INTERNAL -> "this is a bug in kq: see the nodes' logs for details";
             default -> SchemaAdvice.next(rejected).orElseGet(() -> general(rejected));
         };
+    }
+
+    private static String credentials(RejectedException rejected) {
+        String message = String.valueOf(rejected.getMessage());
+        return message.contains("password is wrong")
+                ? "check the user name in KQ_USER and the password in KQ_PASSWORD_FILE"
+                : "set KQ_TOKEN_FILE to your token file, or KQ_TLS_CERT and KQ_TLS_KEY to your"
+                        + " certificate and key, or KQ_USER and KQ_PASSWORD_FILE";
     }
 
     private static String general(RejectedException rejected) {

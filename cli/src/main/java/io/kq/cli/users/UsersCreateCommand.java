@@ -6,6 +6,7 @@ import io.kq.cli.shell.GlobalOptions;
 import io.kq.cli.shell.OutputFormat;
 import io.kq.cli.shell.Session;
 import io.kq.cli.shell.Shell;
+import io.kq.cli.shell.UserNames;
 import io.kq.protocol.scram.ScramCredential;
 import io.kq.protocol.scram.ScramMechanism;
 import java.util.List;
@@ -58,6 +59,7 @@ public final class UsersCreateCommand implements Callable<Integer> {
             List<ScramCredential> credentials = password.credentials(session, mechanisms);
             session.await(
                     session.admin().alterScramCredentials(name, credentials, List.of(), false));
+            UserNames.warnIfNotAscii(session, name);
             Users.printChange(session, "Created user " + name + ".", name, mechanisms);
         }
         return ExitCode.OK;

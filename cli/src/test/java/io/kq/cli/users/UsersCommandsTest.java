@@ -78,4 +78,10 @@ class UsersCommandsTest {
         assertThat(run("users create", "a").exitCode()).isEqualTo(2);
         assertThat(run("users list -o name", "").out()).isEmpty();
     }
+
+    @Test
+    void aNameThatScramCannotCarryGetsAWarning() {
+        assertThat(run("users create jürgen", "a").err()).contains("must be ASCII");
+        assertThat(run("users create juergen", "a").err()).isEmpty();
+    }
 }

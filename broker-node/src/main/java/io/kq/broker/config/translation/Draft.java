@@ -24,6 +24,12 @@ final class Draft {
     private final Map<String, Source> bySetting = new HashMap<>();
     private final Set<String> withheld = new HashSet<>();
 
+    private final NodeSettings node;
+
+    Draft(NodeSettings node) {
+        this.node = node;
+    }
+
     private Entry entry(Property line) {
         return byLine.computeIfAbsent(
                 line.key(),
@@ -50,12 +56,32 @@ final class Draft {
         }
         Source earlier = bySetting.putIfAbsent(key, new Source(line, value));
         if (earlier == null) {
-            entry(line).settings().add(key + "=" + value);
+            entry(line).settings().add(key + "=" + inRange(line, key, value));
         } else if (!earlier.value().equals(value)) {
             refuse(line, earlier.line() + " gives " + key + " another value; keep one of the two");
         } else if (!earlier.line().equals(line)) {
             note(line, earlier.line().key() + " gives " + key + " the same value");
         }
+    }
+
+    /**
+     * The nearest value that a node accepts. One whose change could lose records or admit clients
+     * is kept, so that the node rejects it.
+     */
+    private String inRange(Property line, String key, String value) {
+        if (DurabilitySettings.isRelevant(key, true)
+                || (key.startsWith("max.connections") && value.equals("0"))) {
+            return value;
+        }
+        boolean unlimited =
+                (key.equals("connections.max.idle.ms") && value.matches("-\\d+"))
+                        || value.equals(String.valueOf(Double.MAX_VALUE));
+        String wanted = unlimited ? String.valueOf(Long.MAX_VALUE) : value;
+        String nearest = node.exceededLimit(key, wanted).map(String::valueOf).orElse(wanted);
+        if (!nearest.equals(value)) {
+            note(line, value + " is out of kq's range; this is the nearest valid value");
+        }
+        return nearest;
     }
 
     /** Adds a comment. */

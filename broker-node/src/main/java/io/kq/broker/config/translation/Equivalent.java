@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param settings as {@code key=value}, with the user's value; empty: nothing does
  * @param notes what differs, or what to do instead
- * @param problems why the settings would admit other clients than Kafka does
+ * @param problems why the settings would admit other clients than Kafka does, or lose records
  */
 public record Equivalent(List<String> settings, List<String> notes, List<String> problems) {
 

@@ -38,26 +38,21 @@ final class GeneralTranslation {
                     "log.retention.minutes", List.of("log.retention.ms"),
                     "log.roll.hours", List.of("log.roll.ms"),
                     "log.dir", List.of("log.dirs"),
-                    "broker.id", List.of("node.id"),
-                    "controller.quorum.bootstrap.servers", List.of("controller.quorum.voters"));
+                    "broker.id", List.of("node.id"));
 
     /** The keys of {@link #special} that a node does not have. */
     private static final Set<String> SPECIAL =
             Set.of(
-                    "controller.quorum.voters",
-                    "controller.quorum.bootstrap.servers",
                     "log.dirs",
                     "log.dir",
                     "group.coordinator.rebalance.protocols",
                     "replica.selector.class");
 
     private final KafkaFile file;
-    private final ListenerTranslation listeners;
     private final Draft draft;
 
-    GeneralTranslation(KafkaFile file, ListenerTranslation listeners, Draft draft) {
+    GeneralTranslation(KafkaFile file, Draft draft) {
         this.file = file;
-        this.listeners = listeners;
         this.draft = draft;
     }
 
@@ -103,8 +98,6 @@ final class GeneralTranslation {
 
     private void special(Property line, String value) {
         switch (line.key()) {
-            case "controller.quorum.voters", "controller.quorum.bootstrap.servers" ->
-                    listeners.peers(line);
             case "process.roles" -> {
                 if (hasCombinedRoles(file)) {
                     draft.note(

@@ -15,6 +15,10 @@ final class KafkaListeners {
 
     static final String PROTOCOL_MAP = "listener.security.protocol.map";
 
+    static final int METADATA_PORT = 9093;
+
+    private static final int NODE_PORT = 9094;
+
     /** Those of a node's own listeners. */
     private static final Set<String> RESERVED_NAMES =
             Set.of("CLIENT", "NODE", "SCHEMA_REGISTRY", "ADMIN_HTTP");
@@ -118,6 +122,12 @@ final class KafkaListeners {
         return Stream.concat(main().stream(), controllers.stream())
                 .filter(name -> protocol(name).orElse(Protocol.PLAINTEXT) != Protocol.PLAINTEXT)
                 .findFirst();
+    }
+
+    /** That of the file's {@code node.listener}, or else a free one. */
+    int nodePort() {
+        Address given = Endpoints.addresses("N://" + file.value("node.listener")).get("N");
+        return given == null ? freePort(NODE_PORT, METADATA_PORT) : given.port();
     }
 
     /** The first port from {@code wanted} on that is neither a listener's nor {@code taken}. */

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,8 +34,8 @@ public final class KafkaTranslation {
                     .collect(Collectors.toUnmodifiableSet());
 
     private final KafkaFile file;
-    private final Predicate<String> isNodeSetting;
-    private final Draft draft = new Draft();
+    private final NodeSettings node;
+    private final Draft draft;
 
     /** The keys that Kafka has and a node does not. */
     private final Set<String> kafkasOwn = new TreeSet<>();
@@ -45,12 +44,12 @@ public final class KafkaTranslation {
     private final List<String> overlooked = new ArrayList<>();
 
     /** For settings that are not from a file, or whose file is only checked. */
-    public KafkaTranslation(List<Property> properties, Predicate<String> isNodeSetting) {
+    public KafkaTranslation(List<Property> properties, NodeSettings node) {
         this(
                 properties,
                 properties.stream()
                         .collect(Collectors.toMap(Property::key, Property::value, (a, b) -> b)),
-                isNodeSetting);
+                node);
     }
 
     /**
@@ -58,14 +57,12 @@ public final class KafkaTranslation {
      *
      * @param asKafkaReads what {@link java.util.Properties} reads from its bytes. kq's parser is
      *     more lenient, and must not give effect to a line that Kafka ignores
-     * @param isNodeSetting whether a node has the key
      */
     public KafkaTranslation(
-            List<Property> properties,
-            Map<String, String> asKafkaReads,
-            Predicate<String> isNodeSetting) {
+            List<Property> properties, Map<String, String> asKafkaReads, NodeSettings node) {
         this.file = new KafkaFile(properties);
-        this.isNodeSetting = isNodeSetting;
+        this.node = node;
+        this.draft = new Draft(node);
         KafkaListeners listeners = new KafkaListeners(file);
         ListenerTranslation addresses = new ListenerTranslation(file, listeners, draft);
         AccessTranslation access = new AccessTranslation(file, draft);
@@ -80,8 +77,9 @@ public final class KafkaTranslation {
             access.translateShared();
         }
         access.translateKafkasOwn();
+        new QuorumTranslation(file, listeners, draft).run();
         new RemoteTranslation(file, draft).run();
-        GeneralTranslation general = new GeneralTranslation(file, addresses, draft);
+        GeneralTranslation general = new GeneralTranslation(file, draft);
         file.lines().forEach(line -> translateRest(line, general));
     }
 
@@ -95,6 +93,12 @@ public final class KafkaTranslation {
                                         .noneMatch(OF_NODE_LISTENERS.asMatchPredicate()));
     }
 
+    /** Whether a default in its place could admit other clients or lose records. */
+    private boolean isCritical(String key) {
+        return SecuritySettings.isRelevant(key)
+                || DurabilitySettings.isRelevant(key, node.has(key));
+    }
+
     /** A secret is never copied, so its value does not matter. */
     private void withholdIfUnknown(Property line) {
         Optional<String> why =
@@ -104,7 +108,7 @@ public final class KafkaTranslation {
         if (why.isEmpty() || SecuritySettings.isSecret(line.key())) {
             return;
         }
-        if (SecuritySettings.isRelevant(line.key())) {
+        if (isCritical(line.key())) {
             draft.refuse(line, why.get());
         } else {
             draft.note(line, "not translated: " + why.get());
@@ -115,7 +119,7 @@ public final class KafkaTranslation {
     private void compare(Map<String, String> asKafkaReads) {
         for (Property line : file.lines()) {
             String kafkas = asKafkaReads.get(line.key());
-            if (!SecuritySettings.isRelevant(line.key())) {
+            if (!isCritical(line.key())) {
                 continue;
             }
             if (kafkas == null) {
@@ -134,9 +138,7 @@ public final class KafkaTranslation {
             }
         }
         for (String key : new TreeSet<>(asKafkaReads.keySet())) {
-            if (KAFKA_KEY.matcher(key).matches()
-                    && SecuritySettings.isRelevant(key)
-                    && file.find(key).isEmpty()) {
+            if (KAFKA_KEY.matcher(key).matches() && isCritical(key) && file.find(key).isEmpty()) {
                 overlooked.add(
                         key
                                 + ": Kafka reads this setting, which looks like part of the line"
@@ -146,7 +148,7 @@ public final class KafkaTranslation {
     }
 
     private void translateRest(Property line, GeneralTranslation general) {
-        if (!isNodeSetting.test(line.key()) && isKnownToKafka(line.key())) {
+        if (!node.has(line.key()) && isKnownToKafka(line.key())) {
             kafkasOwn.add(line.key());
         }
         if (!draft.has(line)) {
@@ -170,10 +172,13 @@ public final class KafkaTranslation {
         String key = line.key();
         Optional<String> harmless = SecuritySettings.whyHarmless(key);
         Optional<String> unenforceable = SecuritySettings.whyUnenforceable(key);
-        if (isNodeSetting.test(key)) {
+        Optional<String> loss = DurabilitySettings.whyIndispensable(key, KafkaFile.value(line));
+        if (node.has(key)) {
             draft.set(line, key, KafkaFile.value(line));
         } else if (key.startsWith(UNRESOLVED_PREFIX)) {
             draft.refuse(line, KafkaFile.value(line));
+        } else if (loss.isPresent()) {
+            draft.refuse(line, loss.get());
         } else if (harmless.isPresent()) {
             draft.note(line, harmless.get());
         } else if (unenforceable.isPresent()) {
@@ -186,6 +191,8 @@ public final class KafkaTranslation {
             draft.note(line, "kq cannot tune a single listener");
         } else if (SecuritySettings.isRelevant(key)) {
             draft.refuse(line, "it may restrict clients, and kq has no equivalent");
+        } else if (isCritical(key) && DroppedSettings.reason(key).isEmpty()) {
+            draft.refuse(line, "it may decide how records are kept, and kq has no such setting");
         } else {
             draft.note(line, DroppedSettings.reason(key).orElse("unknown setting"));
         }
@@ -206,7 +213,7 @@ public final class KafkaTranslation {
 
     /** Empty if the key is not Kafka's, or the file has nothing of Kafka's. */
     public Optional<Equivalent> of(String key) {
-        boolean known = kafkasOwn.contains(key) || (isNodeSetting.test(key) && isKafkas());
+        boolean known = kafkasOwn.contains(key) || (node.has(key) && isKafkas());
         List<String> unchanged = List.of(key + "=" + file.value(key));
         return draft.of(key).filter(found -> known && !found.settings().equals(unchanged));
     }

@@ -1,5 +1,6 @@
 package io.kq.broker.config.translation;
 
+import static io.kq.broker.config.translation.KafkaListeners.METADATA_PORT;
 import static io.kq.broker.config.translation.KafkaListeners.PROTOCOL_MAP;
 import static java.util.stream.Collectors.joining;
 
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -22,11 +22,9 @@ import java.util.regex.Pattern;
  */
 final class ListenerTranslation {
 
-    private static final Pattern VOTER = Pattern.compile("(\\d+@.+):\\d+");
     private static final Pattern OF_SECURED_LISTENER =
             Pattern.compile("(ssl|sasl|listener\\.name)\\..*");
     private static final int CLIENT_PORT = 9092;
-    private static final int NODE_PORT = 9094;
 
     private final KafkaFile file;
     private final KafkaListeners listeners;
@@ -60,16 +58,18 @@ final class ListenerTranslation {
         if (listeners.clientNames().isEmpty()) {
             clientListenerOfController(line, host);
         }
-        draft.set(line, "node.listener", new Address(host, nodePort()).toString());
-        Address quorum = new Address(host, listeners.freePort(NODE_PORT - 1, nodePort()));
+        if (file.find("node.listener").isEmpty()) {
+            draft.set(line, "node.listener", new Address(host, listeners.nodePort()).toString());
+        }
+        Address quorum = new Address(host, listeners.freePort(METADATA_PORT, listeners.nodePort()));
         draft.set(line, "metadata.listener", controller.orElse(quorum).toString());
         protocols(line);
-        nodeCertificate(line, new Address(host, nodePort()));
+        nodeCertificate(line, new Address(host, listeners.nodePort()));
     }
 
     /** A node forwards requests, so this listener reaches all data that the brokers protect. */
     private void clientListenerOfController(Property line, String host) {
-        int port = listeners.freePort(CLIENT_PORT, nodePort());
+        int port = listeners.freePort(CLIENT_PORT, listeners.nodePort());
         draft.set(line, "listeners", new Address(host, port).toString());
         String why =
                 "controllers coordinate groups and transactions, so clients must reach them on"
@@ -202,28 +202,5 @@ final class ListenerTranslation {
         if (!named.isEmpty()) {
             draft.set(line, prefix + "named.listeners", String.join(",", named));
         }
-    }
-
-    private int nodePort() {
-        return listeners.freePort(NODE_PORT, NODE_PORT - 1);
-    }
-
-    /** For {@code controller.quorum.voters} and {@code controller.quorum.bootstrap.servers}. */
-    void peers(Property line) {
-        List<String> peers = new ArrayList<>();
-        for (String entry : KafkaFile.list(line.value())) {
-            Matcher voter = VOTER.matcher(entry);
-            if (!voter.matches()) {
-                draft.note(
-                        line,
-                        "set metadata.peers to ID@HOST:"
-                                + nodePort()
-                                + " of each voter; a single node needs none");
-                return;
-            }
-            peers.add(voter.group(1) + ":" + nodePort());
-        }
-        draft.note(line, "each port is that voter's node.listener");
-        draft.set(line, "metadata.peers", String.join(",", peers));
     }
 }

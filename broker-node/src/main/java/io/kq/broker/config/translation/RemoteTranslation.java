@@ -52,7 +52,7 @@ final class RemoteTranslation {
             draft.note(enabled.get(), URL + " enables tiered storage");
             url(bucket.get());
         } else {
-            draft.note(
+            draft.refuse(
                     enabled.get(),
                     "for tiered storage, set "
                             + URL

@@ -3,8 +3,9 @@
  * {@link io.kq.broker.config.translation.KafkaTranslation}. Pure functions. May call {@code
  * runtime}.
  *
- * <p>The result never admits a client that Kafka denied. A line whose restriction a node cannot
- * enforce is <em>unresolved</em>: it becomes a line that stops a node from starting.
+ * <p>The result never admits a client that Kafka denied, and never keeps fewer records. A line
+ * whose effect on either a node cannot have is <em>unresolved</em>: it becomes a line that stops a
+ * node from starting.
  */
 @NullMarked
 package io.kq.broker.config.translation;

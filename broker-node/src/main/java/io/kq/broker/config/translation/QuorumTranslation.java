@@ -1,0 +1,166 @@
+package io.kq.broker.config.translation;
+
+import io.kq.broker.config.translation.Endpoints.Address;
+import io.kq.runtime.text.Property;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Translates cluster membership. A node without {@code metadata.peers} bootstraps a cluster of its
+ * own, so that setting is left out only if the file is that of a single node.
+ */
+final class QuorumTranslation {
+
+    private static final String PEERS = "metadata.peers";
+    private static final String VOTERS = "controller.quorum.voters";
+    private static final String BOOTSTRAP = "controller.quorum.bootstrap.servers";
+    private static final String ZOOKEEPER = "zookeeper.connect";
+    private static final String ROLES = "process.roles";
+    private static final String OFFSETS_REPLICAS = "offsets.topic.replication.factor";
+
+    private static final Pattern VOTER = Pattern.compile("(\\d+)@(.+):\\d+");
+
+    /** Each needs as many brokers as its value. */
+    private static final List<String> REPLICA_COUNTS =
+            List.of(
+                    "min.insync.replicas",
+                    "default.replication.factor",
+                    OFFSETS_REPLICAS,
+                    "transaction.state.log.replication.factor",
+                    "transaction.state.log.min.isr");
+
+    private final KafkaFile file;
+    private final KafkaListeners listeners;
+    private final Draft draft;
+
+    QuorumTranslation(KafkaFile file, KafkaListeners listeners, Draft draft) {
+        this.file = file;
+        this.listeners = listeners;
+        this.draft = draft;
+    }
+
+    void run() {
+        List<Property> sources =
+                Stream.of(PEERS, VOTERS, BOOTSTRAP, ZOOKEEPER)
+                        .filter(key -> !file.value(key).isEmpty())
+                        .flatMap(key -> file.find(key).stream())
+                        .toList();
+        if (sources.isEmpty()) {
+            file.find(ROLES).ifPresent(this::withoutQuorum);
+            return;
+        }
+        Property line = sources.get(0);
+        draft.noteRest(sources.subList(1, sources.size()), line.key() + " overrides it");
+        switch (line.key()) {
+            case VOTERS -> voters(line);
+            case BOOTSTRAP -> requireSingleNode(line, "it has no node ids", otherController(line));
+            case ZOOKEEPER -> requireSingleNode(line, "kq has no ZooKeeper", otherBroker(line));
+            default -> {}
+        }
+    }
+
+    private void withoutQuorum(Property roles) {
+        // A single role is also a node's own setting, which the node checks against its peers.
+        if (GeneralTranslation.hasCombinedRoles(file)) {
+            requireSingleNode(roles, "no line names the voters", Optional.empty());
+            draft.set(roles, ROLES, "auto");
+        }
+    }
+
+    private void voters(Property line) {
+        List<String> peers = new ArrayList<>();
+        Set<String> hosts = new HashSet<>();
+        for (String entry : KafkaFile.list(line.value())) {
+            Matcher voter = VOTER.matcher(entry);
+            if (!voter.matches()) {
+                refuse(line, "it is not a list of ID@HOST:PORT");
+                return;
+            }
+            if (!hosts.add(voter.group(2))) {
+                refuse(line, "two voters share a host, so each needs a node.listener of its own");
+                return;
+            }
+            peers.add(voter.group(1) + "@" + voter.group(2) + ":" + listeners.nodePort());
+        }
+        draft.note(line, "each port is that voter's node.listener");
+        draft.set(line, PEERS, String.join(",", peers));
+    }
+
+    private void requireSingleNode(Property line, String why, Optional<String> signOfOthers) {
+        signOfOthers
+                .or(this::severalReplicas)
+                .ifPresentOrElse(
+                        sign -> refuse(line, why + ", and " + sign),
+                        () ->
+                                draft.note(
+                                        line,
+                                        why
+                                                + "; this is taken for a single node, which needs"
+                                                + " no "
+                                                + PEERS));
+    }
+
+    private void refuse(Property line, String why) {
+        draft.refuse(
+                line,
+                why
+                        + ". Set "
+                        + PEERS
+                        + " to ID@HOST:"
+                        + listeners.nodePort()
+                        + " of 1, 3 or 5 voters, or each node forms a cluster of its own");
+    }
+
+    private Optional<String> severalReplicas() {
+        return REPLICA_COUNTS.stream()
+                .filter(this::exceedsOne)
+                .findFirst()
+                .map(key -> key + " needs several brokers");
+    }
+
+    private boolean exceedsOne(String key) {
+        return KafkaFile.number(file.value(key)).orElse(0L) > 1;
+    }
+
+    private Optional<String> otherController(Property line) {
+        return KafkaFile.list(line.value()).stream().allMatch(this::isOwnController)
+                ? Optional.empty()
+                : Optional.of("it lists an address that is not this node's");
+    }
+
+    private boolean isOwnController(String entry) {
+        Address listed = Endpoints.addresses("C://" + entry).get("C");
+        Address own = listeners.controllerAddress().orElse(null);
+        if (listed == null || own == null || listed.port() != own.port()) {
+            return false;
+        }
+        Set<String> hosts = new HashSet<>(Set.of(own.host()));
+        Endpoints.addresses(file.value("advertised.listeners"))
+                .values()
+                .forEach(address -> hosts.add(address.host()));
+        if (own.host().matches("|0\\.0\\.0\\.0|\\[::]|localhost|127\\.0\\.0\\.1")) {
+            hosts.addAll(Set.of("localhost", "127.0.0.1"));
+        }
+        return hosts.contains(listed.host());
+    }
+
+    /** Such a file names no other broker, so any hint of one counts. */
+    private Optional<String> otherBroker(Property line) {
+        if (KafkaFile.list(line.value()).size() > 1) {
+            return Optional.of("an ensemble suggests several brokers");
+        }
+        if (exceedsOne("broker.id") || exceedsOne("node.id")) {
+            return Optional.of("an id above 1 suggests several brokers");
+        }
+        boolean isLocal = KafkaFile.value(line).matches("(localhost|127\\.0\\.0\\.1)([:/].*)?");
+        return isLocal || KafkaFile.number(file.value(OFFSETS_REPLICAS)).isPresent()
+                ? Optional.empty()
+                : Optional.of("the default of " + OFFSETS_REPLICAS + " needs three brokers");
+    }
+}
