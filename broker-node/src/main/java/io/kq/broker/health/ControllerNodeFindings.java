@@ -4,8 +4,6 @@ import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Findings about controller-only nodes. All are notes: each describes a normal intermediate step of
@@ -32,16 +30,9 @@ final class ControllerNodeFindings {
                             "Controller-only nodes host no replicas, so topics cannot be created.",
                             "start a node with process.roles=broker"));
         }
-        Set<String> listeners = new TreeSet<>();
-        brokers.forEach(broker -> broker.endpoints().forEach(one -> listeners.add(one.listener())));
         for (BrokerImage node : controllers) {
             if (!mayBeVoter(node, image)) {
                 findings.add(notVoter(node.id()));
-            }
-            List<String> missing =
-                    listeners.stream().filter(name -> node.endpoint(name).isEmpty()).toList();
-            if (!missing.isEmpty()) {
-                findings.add(lacksListeners(node.id(), missing));
             }
         }
         return findings;
@@ -60,19 +51,5 @@ final class ControllerNodeFindings {
                 "Controller-only node " + id + " is not a voter.",
                 "It neither votes nor hosts replicas.",
                 "kq cluster add-voter " + id);
-    }
-
-    private static Finding lacksListeners(int id, List<String> missing) {
-        return Finding.of(
-                FindingKind.CONTROLLER_LACKS_LISTENER,
-                1,
-                "Controller-only node "
-                        + id
-                        + " has no listener "
-                        + String.join(", ", missing)
-                        + ".",
-                "Kafka clients of that listener cannot use the groups and transactions that it"
-                        + " coordinates.",
-                "add it to named.listeners of node " + id + ", and restart the node");
     }
 }

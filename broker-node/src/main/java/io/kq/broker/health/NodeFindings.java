@@ -59,6 +59,7 @@ final class NodeFindings {
             }
         }
         findings.addAll(ControllerNodeFindings.of(facts.image()));
+        findings.addAll(ListenerFindings.of(facts.image()));
         return findings;
     }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Node 0 is the only voter. */
 class ControllerNodeFindingsTest {
 
-    private static MetadataRecord node(int id, boolean controllerOnly, String... listeners) {
+    static MetadataRecord node(int id, boolean controllerOnly, String... listeners) {
         List<Endpoint> endpoints =
                 Stream.of(listeners).map(name -> new Endpoint(name, "h", 1, "PLAINTEXT")).toList();
         return new BrokerRegistered(
@@ -46,11 +46,5 @@ class ControllerNodeFindingsTest {
     void aControllerThatDoesNotVoteIsNoted() {
         assertThat(problems(node(0, false), node(1, true)))
                 .containsExactly("Controller-only node 1 is not a voter.");
-    }
-
-    @Test
-    void aListenerThatOnlyBrokersHaveIsNoted() {
-        assertThat(problems(node(0, true, "CLIENT"), node(1, false, "CLIENT", "EXTERNAL")))
-                .containsExactly("Controller-only node 0 has no listener EXTERNAL.");
     }
 }
