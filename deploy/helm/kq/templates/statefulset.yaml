@@ -105,7 +105,7 @@ spec:
                 command:
                   - bash
                   - -c
-                  - until ((SECONDS > 60)) || kq cluster health -q --ignore store_full; do sleep 2; done
+                  - until ((SECONDS > 60)) || kq cluster health -q --for-restart; do sleep 2; done
           securityContext: {{- toYaml $.Values.containerSecurityContext | nindent 12 }}
           volumeMounts:
             - {name: data, mountPath: /var/lib/kq}

@@ -130,7 +130,7 @@ spec:
                 command:
                   - bash
                   - -c
-                  - until ((SECONDS > 60)) || kq cluster health -q --ignore store_full; do sleep 2; done
+                  - until ((SECONDS > 60)) || kq cluster health -q --for-restart; do sleep 2; done
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

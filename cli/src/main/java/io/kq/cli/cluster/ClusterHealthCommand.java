@@ -44,6 +44,11 @@ public final class ClusterHealthCommand implements Callable<Integer> {
             description = "Exit 0 in spite of findings with these codes, such as store_full.")
     private List<String> ignored = List.of();
 
+    @Option(
+            names = "--for-restart",
+            description = "Exit 0 unless the restart of a node would make a problem worse.")
+    private boolean forRestart;
+
     public ClusterHealthCommand(Shell shell) {
         this.shell = shell;
     }
@@ -87,6 +92,10 @@ public final class ClusterHealthCommand implements Callable<Integer> {
                         .filter(finding -> finding.severity() != HealthReport.Severity.NOTE)
                         .map(HealthReport.Finding::code)
                         .toList();
-        return !problems.isEmpty() && ignored.containsAll(problems);
+        return !problems.isEmpty() && problems.stream().allMatch(this::isIgnored);
+    }
+
+    private boolean isIgnored(String code) {
+        return ignored.contains(code) || (forRestart && !RestartRisk.worsens(code));
     }
 }

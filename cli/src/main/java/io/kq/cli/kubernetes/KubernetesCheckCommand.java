@@ -118,8 +118,10 @@ public final class KubernetesCheckCommand implements Callable<Integer> {
             throw refusal("TLS between nodes cannot be switched pod by pod.")
                     .next(
                             kubectl
-                                    + " delete statefulset --cascade=foreground -l "
-                                    + selector
+                                    + " delete statefulset --cascade=foreground "
+                                    + live.stream()
+                                            .map(StatefulSet::name)
+                                            .collect(Collectors.joining(" "))
                                     + " (stops the cluster and keeps its volumes)")
                     .next(REPEAT + ", with the same number of nodes")
                     .next(CANCEL);

@@ -8,7 +8,10 @@ import io.kq.cli.kubernetes.KubernetesApi.Outcome;
 import io.kq.cli.kubernetes.KubernetesApi.Response;
 import io.kq.cli.shell.JsonText;
 import java.net.URLEncoder;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The StatefulSets, pods and volume claims of one namespace. Blocking. */
 final class Namespace {
@@ -40,8 +43,25 @@ final class Namespace {
         return StatefulSet.of(get(sets + "/" + encode(name), "the StatefulSet " + name));
     }
 
+    /**
+     * Those that the selector matches, by their own labels or by those that select their pods. Argo
+     * CD overwrites the former with its application's name, and the latter are immutable.
+     */
     List<StatefulSet> statefulSets(String selector) throws NotNowException {
-        return list(sets, selector, "the StatefulSets").stream().map(StatefulSet::of).toList();
+        List<Json> found = new ArrayList<>(list(sets, selector, "the StatefulSets"));
+        List<String> terms = List.of(selector.split(",", -1));
+        list(sets, "", "the StatefulSets").stream()
+                .filter(set -> originalLabels(set).containsAll(terms))
+                .forEach(found::add);
+        Map<String, StatefulSet> byName = new TreeMap<>();
+        found.stream().map(StatefulSet::of).forEach(set -> byName.put(set.name(), set));
+        return List.copyOf(byName.values());
+    }
+
+    private static List<String> originalLabels(Json set) {
+        Map<String, String> labels = new TreeMap<>(set.at("metadata", "labels").texts());
+        labels.putAll(set.at("spec", "selector", "matchLabels").texts());
+        return labels.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue()).toList();
     }
 
     List<VolumeClaim> volumeClaims(String selector) throws NotNowException {

@@ -5,10 +5,24 @@ package io.kq.cli.kubernetes;
  *
  * @param version its {@code resourceVersion}, which changes with its status
  * @param outdated it was created from an earlier template than its StatefulSet has now
+ * @param waitingReason why its container is not running, as the kubelet says; may be empty
  */
-record Pod(String name, int nodeId, String uid, String version, boolean outdated, State state) {
+record Pod(
+        String name,
+        int nodeId,
+        String uid,
+        String version,
+        boolean outdated,
+        State state,
+        String waitingReason,
+        int restartCount) {
 
     static final String CONTAINER = "kq";
+
+    /** A pod whose container has never failed. */
+    Pod(String name, int nodeId, String uid, String version, boolean outdated, State state) {
+        this(name, nodeId, uid, version, outdated, state, "", 0);
+    }
 
     /** What its container does. */
     enum State {
@@ -23,6 +37,7 @@ record Pod(String name, int nodeId, String uid, String version, boolean outdated
     static Pod of(Json pod, StatefulSet set) {
         String name = pod.at("metadata", "name").text();
         int ordinal = Integer.parseInt(name.substring(name.lastIndexOf('-') + 1));
+        Json container = pod.at("status", "containerStatuses").item("name", CONTAINER);
         return new Pod(
                 name,
                 set.firstNodeId() + ordinal,
@@ -31,14 +46,16 @@ record Pod(String name, int nodeId, String uid, String version, boolean outdated
                 !pod.at("metadata", "labels", "controller-revision-hash")
                         .text()
                         .equals(set.revision()),
-                state(pod));
+                state(pod, container),
+                container.at("state", "waiting", "reason").text(),
+                container.at("restartCount").number());
     }
 
     boolean isReady() {
         return state == State.READY;
     }
 
-    private static State state(Json pod) {
+    private static State state(Json pod, Json container) {
         if (pod.at("metadata", "deletionTimestamp").exists()) {
             return State.STOPPING;
         }
@@ -46,7 +63,6 @@ record Pod(String name, int nodeId, String uid, String version, boolean outdated
         if (ready.at("status").text().equals("True")) {
             return State.READY;
         }
-        Json container = pod.at("status", "containerStatuses").item("name", CONTAINER);
         return container.at("state", "running").exists() ? State.UNREADY : State.NOT_RUNNING;
     }
 }

@@ -20,6 +20,7 @@ final class Roll {
     private final List<String> setNames;
     private final StopCheck stopCheck;
     private final Optional<RemovedNodes> removedNodes;
+    private final BrokenPods brokenPods = new BrokenPods();
 
     Roll(
             Terminal terminal,
@@ -75,6 +76,10 @@ final class Roll {
             pods.addAll(namespace.pods(set));
         }
         Step step = RollPolicy.next(sets, pods);
+        // Until a change has been observed, a pod that it replaces still looks up to date.
+        if (step.action() == Action.WAIT && sets.stream().allMatch(StatefulSet::observed)) {
+            brokenPods.find(pods, terminal.clock().nanoTime()).ifPresent(this::giveUp);
+        }
         boolean settled = step.action() == Action.EVICT || step.action() == Action.DONE;
         if (settled && removedNodes.isPresent() && pods.stream().anyMatch(Pod::isReady)) {
             removedNodes.get().unregister(pods, this::report);
@@ -86,6 +91,21 @@ final class Roll {
             case DONE -> report("all " + pods.size() + " pods are up to date and available");
         }
         return step.action() == Action.DONE;
+    }
+
+    private void giveUp(Pod pod) {
+        String kubectl = "kubectl -n " + namespace.name();
+        String inspect = pod.restartCount() > 0 ? " logs --previous " : " describe pod ";
+        throw CommandFailure.local(
+                        "UPDATE_INCOMPLETE",
+                        "the updated pod "
+                                + pod.name()
+                                + " does not start ("
+                                + pod.waitingReason()
+                                + "), so no further pod is restarted",
+                        null)
+                .next(kubectl + inspect + pod.name())
+                .next("correct or revert the change, and roll again");
     }
 
     private void delete(Pod pod) throws NotNowException {

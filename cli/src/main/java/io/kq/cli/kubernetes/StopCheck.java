@@ -1,7 +1,9 @@
 package io.kq.cli.kubernetes;
 
+import com.google.gson.JsonNull;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import io.kq.cli.cluster.RestartRisk;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,6 +25,15 @@ final class StopCheck {
 
         boolean succeeded() {
             return exitCode == 0;
+        }
+
+        /** Empty if the output is not JSON. */
+        Json json() {
+            try {
+                return new Json(JsonParser.parseString(out));
+            } catch (JsonParseException e) {
+                return new Json(JsonNull.INSTANCE);
+            }
         }
 
         String all() {
@@ -52,18 +63,24 @@ final class StopCheck {
                         + " cluster can do without it; delete the pod if it needs this update");
     }
 
-    /**
-     * A full store must not block the restart that raises its limit. Version 0.2.0 has no {@code
-     * --ignore}, hence two attempts.
-     */
+    /** Reads the findings itself, because the pod's {@code kq} may lack {@code --for-restart}. */
     private Optional<String> unhealthy(Pod asked) {
-        Output health = commands.run(asked, List.of("cluster", "health"));
-        if (health.succeeded()
-                || commands.run(asked, List.of("cluster", "health", "--ignore", "store_full"))
-                        .succeeded()) {
+        Output health = commands.run(asked, List.of("cluster", "health", "-o", "json"));
+        if (health.succeeded()) {
             return Optional.empty();
         }
-        return Optional.of("kq cluster health fails: " + health.all());
+        List<Json> problems =
+                health.json().at("findings").items().stream()
+                        .filter(finding -> !finding.at("severity").text().equals("NOTE"))
+                        .toList();
+        if (problems.isEmpty()) {
+            return Optional.of("kq cluster health fails: " + health.all());
+        }
+        return problems.stream()
+                .filter(finding -> RestartRisk.worsens(finding.at("code").text()))
+                .map(finding -> finding.at("problem").text())
+                .reduce((first, second) -> first + " " + second)
+                .map(text -> "kq cluster health fails: " + text);
     }
 
     /** An unready node makes the cluster unhealthy, so the question is whether it is needed. */
@@ -72,12 +89,7 @@ final class StopCheck {
         if (!status.succeeded()) {
             return false;
         }
-        Json nodes;
-        try {
-            nodes = new Json(JsonParser.parseString(status.out())).at("nodes");
-        } catch (JsonParseException e) {
-            return false;
-        }
+        Json nodes = status.json().at("nodes");
         Json node = nodes.item("id", Integer.toString(pod.nodeId()));
         return node.at("metadataIfStopped").text().equals("true")
                 && node.at("offlineIfStopped").text().equals("0")

@@ -37,9 +37,8 @@ class StopCheckTest {
     }
 
     @Test
-    void readyPodNeedsAHealthyClusterButAFullStoreDoesNotCount() {
-        assertThat(objection(READY, Map.of("cluster health", ""))).isEmpty();
-        assertThat(objection(READY, Map.of("cluster health --ignore store_full", ""))).isEmpty();
+    void readyPodStaysIfHealthFailsWithoutFindings() {
+        assertThat(objection(READY, Map.of("cluster health -o json", ""))).isEmpty();
         assertThat(objection(READY, Map.of("node status -o json", STATUS)))
                 .contains("kq cluster health fails: DEGRADED");
     }
@@ -68,5 +67,29 @@ class StopCheckTest {
                 .get()
                 .asString()
                 .contains("kq-1 is running but not ready");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "remote_storage_failing, false",
+        "queue_stalled, false",
+        "dead_letters_failing, false",
+        "broker_lacks_listener, false",
+        "of_a_later_version, false",
+        "under_replicated, true",
+        "voter_lagging, true",
+        "shard_voter_down, true"
+    })
+    void readyPodWaitsOnlyForWhatItsRestartMakesWorse(String code, boolean waits) {
+        String health =
+                """
+                {"findings":[{"code":"store_full","severity":"WARNING","problem":"Full."},
+                  {"code":"%s","severity":"WARNING","problem":"Wrong."}]}
+                """
+                        .formatted(code);
+        StopCheck check = new StopCheck((pod, words) -> new Output(10, health, ""));
+
+        assertThat(check.objection(READY, List.of(READY)).orElse(""))
+                .isEqualTo(waits ? "kq cluster health fails: Wrong." : "");
     }
 }

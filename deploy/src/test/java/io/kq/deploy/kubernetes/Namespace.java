@@ -45,7 +45,7 @@ final class Namespace implements AutoCloseable {
                 """
                 #!/bin/sh
                 case "$*" in
-                  *' exec kq-'?' -c kq -- kq cluster health') ! cat '%s' 2>/dev/null ;;
+                  *' exec kq-'?' -c kq -- kq cluster health -o json') ! cat '%s' 2>/dev/null ;;
                   *) exec '%s' "$@" ;;
                 esac
                 """
