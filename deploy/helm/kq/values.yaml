@@ -134,6 +134,9 @@ networkPolicy:
   # The peers that may reach the client, registry and admin ports. Default: the pods of this namespace.
   clients:
     - podSelector: {}
+  # The peers that may reach the external listener, such as a gateway's pods, besides loadBalancerSourceRanges.
+  # With neither, everyone may.
+  external: []
   # The peers that may reach the admin port, with metrics.serviceMonitor.
   monitoring:
     - namespaceSelector:
@@ -203,6 +206,8 @@ minReadySeconds: 10
 # Covers preStop (60 s), drain.timeout (20 s) and closing the logs (30 s).
 terminationGracePeriodSeconds: 120
 
+# On OpenShift, leaves out the three ids below: restricted-v2 rejects them, and assigns its own.
+adaptToOpenShift: true
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 10001

@@ -108,6 +108,20 @@ The variables of a node. They are in the pod's template, not in a ConfigMap: a c
 must get the settings that its pod had, and Helm would have changed or deleted the ConfigMap by then.
 */}}
 {{- define "kq.nodeEnv" -}}
+{{- /* Helm 4 rejects a name that appears twice. The user's variable replaces the chart's, except POD_NAME, which must come first. */ -}}
+{{- $extra := list -}}
+{{- $replaced := list -}}
+{{- range .root.Values.extraEnvVars -}}
+  {{- if ne .name "POD_NAME" }}{{ $extra = append $extra . }}{{ $replaced = append $replaced .name }}{{ end -}}
+{{- end -}}
+{{- $own := list -}}
+{{- range include "kq.ownNodeEnv" . | fromYamlArray -}}
+  {{- if not (has .name $replaced) }}{{ $own = append $own . }}{{ end -}}
+{{- end -}}
+{{ concat $own $extra | toYaml }}
+{{- end }}
+
+{{- define "kq.ownNodeEnv" -}}
 {{- $root := .root -}}
 {{- $settings := include "kq.managedSettings" $root | fromYaml -}}
 {{- range $key, $text := include "kq.flatten" $root.Values.config | fromJson -}}
@@ -148,17 +162,14 @@ must get the settings that its pod had, and Helm would have changed or deleted t
 {{- end }}
 {{- end }}
 {{- if $root.Values.tls.enabled }}
-# For preStop and `kubectl exec`.
+# For preStop and `kubectl exec`. The certificate has the pod's name, and need not have 127.0.0.1.
 - name: KQ_BOOTSTRAP_SERVER
-  value: 127.0.0.1:{{ include "kq.operatorPort" $root }}
+  value: $(POD_NAME).{{ include "kq.setName" . }}-headless.{{ $root.Release.Namespace }}.svc.{{ $root.Values.clusterDomain }}:{{ include "kq.operatorPort" $root }}
 - name: KQ_TLS_CA
   value: $(KQ_CONF_TLS_CA)
 - name: KQ_TLS_CERT
   value: $(KQ_CONF_TLS_CERT)
 - name: KQ_TLS_KEY
   value: $(KQ_CONF_TLS_KEY)
-{{- end }}
-{{- with $root.Values.extraEnvVars }}
-{{ toYaml . }}
 {{- end }}
 {{- end }}

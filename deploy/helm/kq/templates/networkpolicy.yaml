@@ -33,11 +33,15 @@ spec:
     {{- end }}
     {{- with $.Values.externalAccess }}
     {{- if .enabled }}
-    - from:
-        {{- range .service.loadBalancerSourceRanges | default (list "0.0.0.0/0" "::/0") }}
-        - ipBlock: {cidr: {{ quote . }}}
-        {{- end }}
-      ports: [{port: 9095}{{ if .schemaRegistry }}, {port: 8081}{{ end }}]
+    {{- $peers := $.Values.networkPolicy.external | default list }}
+    {{- range .service.loadBalancerSourceRanges }}
+    {{- $peers = append $peers (dict "ipBlock" (dict "cidr" .)) }}
+    {{- end }}
+    # Without peers this one is meant to admit everyone. Under Cilium, 0.0.0.0/0 would match no pod.
+    - ports: [{port: 9095}{{ if .schemaRegistry }}, {port: 8081}{{ end }}]
+      {{- with $peers }}
+      from: {{- toYaml . | nindent 8 }}
+      {{- end }}
     {{- end }}
     {{- end }}
 {{- end }}

@@ -131,7 +131,7 @@ class ChartIT {
                 .contains(
                         "{name:KQ_CONF_REMOTE_STORAGE_URL,value:s3://bucket/a}",
                         "{name:KQ_CONF_REMOTE_STORAGE_SECRET_KEY,"
-                                + "valueFrom:{secretKeyRef:{name:s3,key:secret-key}}}");
+                                + "valueFrom:{secretKeyRef:{key:secret-key,name:s3}}}");
         for (String value :
                 List.of(
                         "remoteStorage.url=s3://id:TOPSECRET@bucket",
@@ -281,7 +281,12 @@ class ChartIT {
     /** The ports that the NetworkPolicy opens to addresses outside of Kubernetes. */
     private static List<Integer> publicPorts(Manifests set) {
         return set.one(V1NetworkPolicy.class).getSpec().getIngress().stream()
-                .filter(rule -> rule.getFrom().stream().anyMatch(peer -> peer.getIpBlock() != null))
+                .filter(
+                        rule ->
+                                rule.getFrom() == null
+                                        || rule.getFrom().isEmpty()
+                                        || rule.getFrom().stream()
+                                                .anyMatch(peer -> peer.getIpBlock() != null))
                 .flatMap(rule -> rule.getPorts().stream())
                 .map(port -> port.getPort().getIntValue())
                 .toList();
@@ -328,7 +333,7 @@ class ChartIT {
 
     @Test
     void kubernetesExpandsNothingInASetting() throws Exception {
-        assertThat(render("config.rack.id=$(POD_NAME)")).contains("value: \"$$(POD_NAME)\"");
+        assertThat(render("config.rack.id=$(POD_NAME)")).contains("value: $$(POD_NAME)");
     }
 
     @ParameterizedTest
@@ -374,5 +379,40 @@ class ChartIT {
     @ValueSource(strings = {"prod passwords", "externalAccess.allowInsecure=true"})
     void serviceIsExposedWithLoginsOrOnRequest(String values) throws Exception {
         assertThat(render(values + " service.type=LoadBalancer")).contains("type: LoadBalancer");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"KQ_CONF_RACK_ID", "KQ_HEAP_OPTS", "KQ_CONF_LOG_FORMAT"})
+    void usersVariableReplacesTheCharts(String name) throws Exception {
+        assertThat(render("extraEnvVars[0].value=mine extraEnvVars[0].name=" + name))
+                .containsOnlyOnce("name: " + name)
+                .contains("value: mine");
+    }
+
+    @Test
+    void commandsInAPodDialTheNameInItsCertificate() throws Exception {
+        assertThat(render("prod controllers"))
+                .contains("$(POD_NAME).kq-controller-headless.default.svc.cluster.local:9096")
+                .doesNotContain("127.0.0.1");
+    }
+
+    @Test
+    void openShiftChoosesTheIds() throws Exception {
+        String command = "template kq helm/kq --kube-version=1.27.0 -a security.openshift.io/v1";
+
+        assertThat(helm(command, EVERYTHING).out())
+                .contains("runAsNonRoot")
+                .doesNotContain("10001");
+        assertThat(helm(command, "adaptToOpenShift=false").out()).contains("fsGroup: 10001");
+    }
+
+    @Test
+    void externalListenerAdmitsEveryoneOrTheListedPeers() throws Exception {
+        String peers =
+                " networkPolicy.external[0].podSelector.matchLabels.app=gateway"
+                        + " externalAccess.service.loadBalancerSourceRanges[0]=192.0.2.0/24";
+
+        assertThat(render(EVERYTHING)).doesNotContain("ipBlock");
+        assertThat(render(EVERYTHING + peers)).contains("app: gateway", "cidr: 192.0.2.0/24");
     }
 }

@@ -411,7 +411,10 @@ final class ManifestRules {
         for (V1NetworkPolicyIngressRule rule :
                 manifests.one(V1NetworkPolicy.class).getSpec().getIngress()) {
             List<Map<String, String>> admitted =
-                    rule.getFrom().stream().map(ManifestRules::podLabels).toList();
+                    Stream.ofNullable(rule.getFrom())
+                            .flatMap(List::stream)
+                            .map(ManifestRules::podLabels)
+                            .toList();
             boolean amongNodes = !admitted.isEmpty() && nodeLabels.containsAll(admitted);
             for (V1NetworkPolicyPort port : rule.getPorts()) {
                 int number = port.getPort().getIntValue();

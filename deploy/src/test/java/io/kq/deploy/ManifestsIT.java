@@ -102,7 +102,8 @@ class ManifestsIT {
 
         assertThat(external).contains("KQ_CONF_TLS_CLIENT_AUTH: required");
         assertThat(external.split("\n---\n", -1))
-                .filteredOn(one -> one.contains("type: LoadBalancer") || one.contains("0.0.0.0/0"))
+                .filteredOn(
+                        one -> one.contains("type: LoadBalancer") || one.contains("  - ports:\n"))
                 .hasSize(4)
                 .allSatisfy(one -> assertThat(one).containsPattern("port: 9095[^;]*port: 8081"));
     }
