@@ -4,9 +4,11 @@ import static io.kq.broker.console.rpc.Route.get;
 
 import io.kq.broker.console.rpc.Route.Reply;
 import io.kq.broker.history.rpc.HistoryReader;
+import io.kq.internal.v1.HistoryLine;
 import io.kq.internal.v1.HistoryScope;
 import io.kq.internal.v1.ReadHistoryRequest;
 import io.kq.internal.v1.ReadHistoryResponse;
+import io.kq.v1.GetGroupResponse;
 import io.kq.v1.GetTrafficRequest;
 import io.kq.v1.GroupSummary;
 import io.kq.v1.ListGroupsResponse;
@@ -46,13 +48,46 @@ final class HistoryRoutes {
                             return line(call, HistoryScope.HISTORY_SCOPE_TOPIC, seen.getName());
                         }),
                 get("history/groups", this::groups),
-                get(
-                        "history/groups/*",
-                        (call, node) -> {
-                            String seen =
-                                    GroupRoutes.group(call.from(1), node).getSummary().getGroup();
-                            return line(call, HistoryScope.HISTORY_SCOPE_GROUP, seen);
-                        }));
+                get("history/groups/*", this::group));
+    }
+
+    /** The group's description has only the topics that the caller may describe. */
+    private Reply group(ApiCall call, OwnNode node) {
+        GetGroupResponse group = GroupRoutes.group(call.from(1), node);
+        Set<String> topics = new HashSet<>();
+        GroupRoutes.partitions(group).forEach(partition -> topics.add(partition.getTopic()));
+        String name = group.getSummary().getGroup();
+        return reply(showing(read(call, HistoryScope.HISTORY_SCOPE_GROUP, name), topics));
+    }
+
+    /** A group's lines without those of other topics, whose lag also leaves the total. */
+    static ReadHistoryResponse showing(ReadHistoryResponse all, Set<String> topics) {
+        List<HistoryLine> hidden =
+                all.getLinesList().stream()
+                        .filter(
+                                line ->
+                                        !line.getTopic().isEmpty()
+                                                && !topics.contains(line.getTopic()))
+                        .toList();
+        ReadHistoryResponse.Builder shown = all.toBuilder().clearLines();
+        for (HistoryLine line : all.getLinesList()) {
+            if (line.getTopic().isEmpty()) {
+                shown.addLines(hidden.stream().reduce(line, HistoryRoutes::minus));
+            } else if (topics.contains(line.getTopic())) {
+                shown.addLines(line);
+            }
+        }
+        return shown.build();
+    }
+
+    private static HistoryLine minus(HistoryLine total, HistoryLine part) {
+        HistoryLine.Builder rest = total.toBuilder();
+        for (int i = 0; i < Math.min(total.getValuesCount(), part.getValuesCount()); i++) {
+            if (!Float.isNaN(part.getValues(i))) {
+                rest.setValues(i, Math.max(0, total.getValues(i) - part.getValues(i)));
+            }
+        }
+        return rest.build();
     }
 
     /** What all topics and groups come to is the cluster's: who may describe it may know. */
@@ -63,17 +98,23 @@ final class HistoryRoutes {
         return line(call, HistoryScope.HISTORY_SCOPE_CLUSTER, "");
     }
 
-    /** The last value may still change: who reads on gets it again. */
     private Reply line(ApiCall call, HistoryScope scope, String name) {
-        ReadHistoryResponse found =
-                history.read(
-                                ReadHistoryRequest.newBuilder()
-                                        .setScope(scope)
-                                        .setName(name)
-                                        .setDay(call.parameter("span", "hour").equals("day"))
-                                        .setAfterMs(call.number("after").orElse(0))
-                                        .build())
-                        .join();
+        return reply(read(call, scope, name));
+    }
+
+    private ReadHistoryResponse read(ApiCall call, HistoryScope scope, String name) {
+        return history.read(
+                        ReadHistoryRequest.newBuilder()
+                                .setScope(scope)
+                                .setName(name)
+                                .setDay(call.parameter("span", "hour").equals("day"))
+                                .setAfterMs(call.number("after").orElse(0))
+                                .build())
+                .join();
+    }
+
+    /** The last value may still change: who reads on gets it again. */
+    private static Reply reply(ReadHistoryResponse found) {
         int length = found.getLinesCount() == 0 ? 0 : found.getLines(0).getValuesCount();
         long lastMillis = found.getFirstMs() + found.getStepMs() * (length - 1);
         return length == 0

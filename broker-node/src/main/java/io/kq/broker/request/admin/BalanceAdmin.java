@@ -13,9 +13,14 @@ import io.kq.protocol.balance.BalanceStatus;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Describes and controls the balancer on the active controller. Any thread; never blocks. */
 public final class BalanceAdmin {
+
+    /** As the controller, of whichever version, names one in a sentence. */
+    private static final Pattern PARTITION = Pattern.compile("([\\w.-]{1,249})-\\d+\\b");
 
     private final MetadataChanges changes;
     private final Balancer balancer;
@@ -40,11 +45,36 @@ public final class BalanceAdmin {
                     .with("field", "max_moves");
         }
         return changes.call(
-                context,
-                MetadataChanges.TIMEOUT,
-                voter -> balancer.describe(movesMax),
-                (controller, attempt) -> controller.describeBalance(attempt, movesMax),
-                status -> image -> true);
+                        context,
+                        MetadataChanges.TIMEOUT,
+                        voter -> balancer.describe(movesMax),
+                        (controller, attempt) -> controller.describeBalance(attempt, movesMax),
+                        status -> image -> true)
+                .thenApply(
+                        status ->
+                                showing(
+                                        status,
+                                        topic -> context.mayDescribe(Resource.topic(topic))));
+    }
+
+    /** The moves of other topics are only counted, and their partitions are not named. */
+    static BalanceStatus showing(BalanceStatus status, Predicate<String> visible) {
+        return new BalanceStatus(
+                status.state(),
+                status.automatic(),
+                masked(status.summary(), visible),
+                status.progress(),
+                status.moves().stream()
+                        .filter(move -> visible.test(move.partition().topic()))
+                        .toList(),
+                status.brokers(),
+                status.notes().stream().map(note -> masked(note, visible)).toList());
+    }
+
+    private static String masked(String sentence, Predicate<String> visible) {
+        return PARTITION
+                .matcher(sentence)
+                .replaceAll(name -> visible.test(name.group(1)) ? name.group() : "a partition");
     }
 
     /** Applies a command, and returns what {@link BalanceOperation.Control} replies. */

@@ -6,6 +6,8 @@ import io.kq.broker.doubles.AnsweringChannel;
 import io.kq.broker.doubles.HandMadeMetadata;
 import io.kq.broker.history.ClusterHistory;
 import io.kq.broker.history.rpc.HistoryReader;
+import io.kq.internal.v1.HistoryLine;
+import io.kq.internal.v1.ReadHistoryResponse;
 import io.kq.protocol.memory.HeapBudget;
 import io.kq.runtime.ManualClock;
 import io.kq.v1.ListGroupsRequest;
@@ -15,6 +17,8 @@ import io.kq.v1.ListTopicsResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -73,5 +77,23 @@ class HistoryRoutesTest {
     private String next(String token) {
         tokensRequested.add(token);
         return token.length() < 2 ? token + "+" : "";
+    }
+
+    @Test
+    void groupsHistoryOmitsHiddenTopicsAndTheirLag() {
+        ReadHistoryResponse all =
+                ReadHistoryResponse.newBuilder()
+                        .addLines(line("", 3f, 12f))
+                        .addLines(line("orders", 3f, 5f))
+                        .addLines(line("payroll", Float.NaN, 7f))
+                        .build();
+
+        assertThat(HistoryRoutes.showing(all, Set.of("orders")).getLinesList())
+                .containsExactly(line("", 3f, 5f), line("orders", 3f, 5f));
+        assertThat(HistoryRoutes.showing(all, Set.of("orders", "payroll"))).isEqualTo(all);
+    }
+
+    private static HistoryLine line(String topic, Float... values) {
+        return HistoryLine.newBuilder().setTopic(topic).addAllValues(List.of(values)).build();
     }
 }
