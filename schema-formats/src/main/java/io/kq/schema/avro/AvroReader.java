@@ -27,11 +27,14 @@ final class AvroReader {
 
     private final ByteBuffer in;
     private final @Nullable JsonOutput out;
+    private final boolean timesAsText;
     private final WorkBudget budget;
 
-    private AvroReader(ByteBuffer payload, @Nullable JsonOutput out, WorkBudget budget) {
+    private AvroReader(
+            ByteBuffer payload, @Nullable JsonOutput out, boolean timesAsText, WorkBudget budget) {
         this.in = payload.slice().order(ByteOrder.LITTLE_ENDIAN);
         this.out = out;
+        this.timesAsText = timesAsText;
         this.budget = budget;
     }
 
@@ -41,8 +44,12 @@ final class AvroReader {
      * @param out null: only check it
      */
     static void read(
-            Schema schema, ByteBuffer payload, @Nullable JsonOutput out, WorkBudget budget) {
-        AvroReader reader = new AvroReader(payload, out, budget);
+            Schema schema,
+            ByteBuffer payload,
+            @Nullable JsonOutput out,
+            boolean timesAsText,
+            WorkBudget budget) {
+        AvroReader reader = new AvroReader(payload, out, timesAsText, budget);
         try {
             if (schema.getType() == Schema.Type.BYTES) {
                 // Confluent's serializers write top-level bytes without a length.
@@ -69,8 +76,8 @@ final class AvroReader {
         switch (schema.getType()) {
             case NULL -> emit("null");
             case BOOLEAN -> bool();
-            case INT -> integer();
-            case LONG -> emit(varint());
+            case INT -> count(schema, integer());
+            case LONG -> count(schema, varint());
             case FLOAT -> floating(take(Float.BYTES).order(ByteOrder.LITTLE_ENDIAN).getFloat());
             case DOUBLE -> floating(take(Double.BYTES).order(ByteOrder.LITTLE_ENDIAN).getDouble());
             case STRING -> quote(utf8());
@@ -92,12 +99,21 @@ final class AvroReader {
         emit(value == 1 ? "true" : "false");
     }
 
-    private void integer() {
+    private long integer() {
         long value = varint();
         if (value != (int) value) {
             throw new PayloadProblem(value + " is out of range for an int");
         }
-        emit(value);
+        return value;
+    }
+
+    private void count(Schema schema, long value) {
+        TimeType time = timesAsText ? TimeType.of(schema) : null;
+        if (time != null && time.allows(value)) {
+            quote(time.format(value));
+        } else {
+            emit(value);
+        }
     }
 
     private void floating(Number value) {
@@ -134,7 +150,9 @@ final class AvroReader {
             return DecimalValues.decode(decimal, bytes).map(BigDecimal::toString);
         }
         if (schema.getLogicalType() instanceof LogicalTypes.BigDecimal) {
-            return new AvroReader(bytes, null, budget).bigDecimal().map(BigDecimal::toString);
+            return new AvroReader(bytes, null, false, budget)
+                    .bigDecimal()
+                    .map(BigDecimal::toString);
         }
         if (FixedValues.isUuid(schema)) {
             return Optional.of(FixedValues.uuidJson(bytes));

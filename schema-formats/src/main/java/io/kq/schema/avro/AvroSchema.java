@@ -148,15 +148,24 @@ public final class AvroSchema implements ParsedSchema {
     @Override
     public void validate(ByteBuffer payload, WorkBudget batch) {
         try (WorkBudget budget = batch.payload(payload.remaining())) {
-            AvroReader.read(schema, payload, null, budget);
+            AvroReader.read(schema, payload, null, false, budget);
         }
     }
 
     @Override
     public String decode(ByteBuffer payload, WorkBudget batch) {
+        return toJson(payload, false, batch);
+    }
+
+    @Override
+    public String decodeWithTimes(ByteBuffer payload, WorkBudget batch) {
+        return toJson(payload, true, batch);
+    }
+
+    private String toJson(ByteBuffer payload, boolean timesAsText, WorkBudget batch) {
         try (WorkBudget budget = batch.payload(payload.remaining())) {
             JsonOutput json = new JsonOutput(budget);
-            AvroReader.read(schema, payload, json, budget);
+            AvroReader.read(schema, payload, json, timesAsText, budget);
             return json.toString();
         }
     }

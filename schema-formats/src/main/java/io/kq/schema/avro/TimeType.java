@@ -51,6 +51,17 @@ record TimeType(Kind kind, TimeUnit unit) {
         return kind != Kind.TIME_OF_DAY || (count >= 0 && count < unit.convert(1, TimeUnit.DAYS));
     }
 
+    /** A count that the type {@link #allows}, in ISO 8601. */
+    String format(long count) {
+        Instant time = Instant.EPOCH.plus(count, unit.toChronoUnit());
+        return switch (kind) {
+            case DATE -> time.atOffset(ZoneOffset.UTC).toLocalDate().toString();
+            case TIME_OF_DAY -> time.atOffset(ZoneOffset.UTC).toLocalTime().toString();
+            case INSTANT -> time.toString();
+            case LOCAL -> time.atOffset(ZoneOffset.UTC).toLocalDateTime().toString();
+        };
+    }
+
     /** The count for a date or a time in a string. Nothing is rounded. */
     long parse(JsonNode text) {
         Instant time =

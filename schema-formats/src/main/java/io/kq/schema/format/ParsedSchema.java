@@ -107,6 +107,11 @@ public interface ParsedSchema {
     /** The same within a budget, which does not cover the result once it is returned. */
     String decode(ByteBuffer payload, WorkBudget batch);
 
+    /** The same with dates and times as ISO 8601 strings, where the format counts them. */
+    default String decodeWithTimes(ByteBuffer payload, WorkBudget batch) {
+        return decode(payload, batch);
+    }
+
     /**
      * The payload for a JSON value.
      *

@@ -2,15 +2,15 @@ package io.kq.broker.console.filter;
 
 import java.math.BigDecimal;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.IntPredicate;
 
 /**
  * The operator and operand of a condition.
  *
  * @param quoted whether the operand is text even if it looks like a number or {@code null}
+ * @param time the operand, if it is a date or a time
  */
-record Comparison(Operator operator, String operand, boolean quoted) {
+record Comparison(Operator operator, String operand, boolean quoted, Optional<TimeValue> time) {
 
     /** Parsing a number takes quadratic time. */
     private static final int NUMBER_LENGTH_MAX = 100;
@@ -31,6 +31,14 @@ record Comparison(Operator operator, String operand, boolean quoted) {
         Operator(String symbol) {
             this.symbol = symbol;
         }
+
+        boolean orders() {
+            return symbol.startsWith("<") || symbol.startsWith(">");
+        }
+    }
+
+    Comparison(Operator operator, String operand, boolean quoted) {
+        this(operator, operand, quoted, TimeValue.parse(operand));
     }
 
     /** Whether the condition holds when no value matches. */
@@ -47,10 +55,7 @@ record Comparison(Operator operator, String operand, boolean quoted) {
                             ? scalar.isEmpty()
                             : hasOrder(scalar, order -> order == 0);
             case CONTAINS ->
-                    scalar.filter(
-                                    text ->
-                                            TextSearch.lower(text)
-                                                    .contains(TextSearch.lower(operand)))
+                    scalar.filter(text -> JsonEscapes.anySpelling(text, this::occursIn))
                             .isPresent();
             case AT_LEAST -> hasOrder(scalar, order -> order >= 0);
             case AT_MOST -> hasOrder(scalar, order -> order <= 0);
@@ -59,19 +64,33 @@ record Comparison(Operator operator, String operand, boolean quoted) {
         };
     }
 
-    private boolean hasOrder(Optional<String> scalar, IntPredicate wanted) {
-        return scalar.isPresent() && order(scalar.get()).stream().anyMatch(wanted);
+    private boolean occursIn(String text) {
+        return TextSearch.lower(text).contains(TextSearch.lower(operand));
     }
 
-    /** A number is compared with numbers only, also those in strings, as Protobuf's int64 is. */
-    private OptionalInt order(String scalar) {
-        Optional<BigDecimal> number = quoted ? Optional.empty() : number(operand);
-        if (number.isEmpty()) {
-            return OptionalInt.of(scalar.compareTo(operand));
+    private boolean hasOrder(Optional<String> scalar, IntPredicate wanted) {
+        return scalar.flatMap(this::order).filter(wanted::test).isPresent();
+    }
+
+    /**
+     * A time is compared with times only, and a number with numbers only, also those in strings, as
+     * Protobuf's int64 is.
+     */
+    private Optional<Integer> order(String scalar) {
+        if (time.isPresent()) {
+            return TimeValue.parse(scalar)
+                    .or(() -> number(scalar).flatMap(TimeValue::ofEpoch))
+                    .flatMap(found -> found.order(time.get()));
         }
-        return number(scalar)
-                .map(found -> OptionalInt.of(found.compareTo(number.get())))
-                .orElse(OptionalInt.empty());
+        if (quoted) {
+            return Optional.of(scalar.compareTo(operand));
+        }
+        Optional<BigDecimal> wanted = number(operand);
+        Optional<BigDecimal> found = number(scalar);
+        if (wanted.isEmpty() && found.isEmpty()) {
+            return Optional.of(scalar.compareTo(operand));
+        }
+        return found.flatMap(one -> wanted.map(one::compareTo));
     }
 
     private static Optional<BigDecimal> number(String text) {

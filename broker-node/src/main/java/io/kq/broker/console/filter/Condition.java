@@ -32,7 +32,8 @@ public final class Condition {
         this.comparison = comparison;
     }
 
-    public boolean matches(RecordView record) {
+    public boolean matches(RecordView shown) {
+        RecordView record = comparison.time().isPresent() ? shown.withTimes() : shown;
         boolean found =
                 switch (root) {
                     case KEY -> matches(record.key());

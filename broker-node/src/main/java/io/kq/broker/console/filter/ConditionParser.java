@@ -128,7 +128,12 @@ public final class ConditionParser {
                 && (OPERATOR_CHARACTERS + "'").indexOf(text.charAt(position)) >= 0) {
             throw expected(position, "a word, a number or text in double quotes");
         }
-        return new Comparison(operator, required(word(""), "a value"), false);
+        int start = position;
+        String operand = required(word(""), "a value");
+        if (operator.orders() && TimeValue.isMistyped(operand)) {
+            throw expected(start, "a valid date such as 2026-03-01 or 2026-03-01T10:00:00Z");
+        }
+        return new Comparison(operator, operand, false);
     }
 
     private Operator operator() {

@@ -11,6 +11,11 @@ public interface RecordView {
     /** Decoded, if it has a schema. */
     Optional<Content> value();
 
+    /** The same record with the dates and times of its schemas as ISO 8601 strings. */
+    default RecordView withTimes() {
+        return this;
+    }
+
     /** Whether a header passes the test. */
     boolean anyHeader(HeaderTest test);
 

@@ -68,8 +68,8 @@ public final class TextSearch {
     }
 
     private boolean occursIn(String text) {
-        String lower = lower(text);
-        return spellings.stream().anyMatch(lower::contains);
+        return JsonEscapes.anySpelling(
+                text, one -> spellings.stream().anyMatch(lower(one)::contains));
     }
 
     /**

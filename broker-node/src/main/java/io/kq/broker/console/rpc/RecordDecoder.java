@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +93,18 @@ final class RecordDecoder {
 
     /** The key or value as JSON, whose memory stays allocated from the budget. */
     Optional<String> decode(ByteString bytes, WorkBudget budget) {
+        return toJson(bytes, budget, (schema, payload) -> schema.decode(payload, budget));
+    }
+
+    /** The same with dates and times as ISO 8601 strings. */
+    Optional<String> decodeWithTimes(ByteString bytes, WorkBudget budget) {
+        return toJson(bytes, budget, (schema, payload) -> schema.decodeWithTimes(payload, budget));
+    }
+
+    private Optional<String> toJson(
+            ByteString bytes,
+            WorkBudget budget,
+            BiFunction<ParsedSchema, ByteBuffer, String> decoding) {
         ByteBuffer framed = bytes.asReadOnlyByteBuffer().slice();
         int id = WireFormat.schemaId(framed, 0, bytes.size());
         if (id < 1) {
@@ -99,7 +112,7 @@ final class RecordDecoder {
         }
         try {
             ByteBuffer payload = framed.position(WireFormat.HEADER_BYTES);
-            Optional<String> json = schema(id).map(schema -> schema.decode(payload, budget));
+            Optional<String> json = schema(id).map(schema -> decoding.apply(schema, payload));
             budget.allocate(HEAP_BYTES_PER_CHARACTER * json.map(String::length).orElse(0));
             return json;
         } catch (RejectedException mismatchOrLimit) {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.kq.broker.console.filter.Condition;
 import io.kq.broker.console.filter.ConditionParser;
 import io.kq.broker.console.filter.Content;
+import io.kq.broker.console.filter.JsonEscapes;
 import io.kq.broker.console.filter.RecordView;
 import io.kq.broker.console.filter.TextSearch;
 import io.kq.schema.format.WorkBudget;
@@ -57,7 +58,7 @@ final class RecordFilter implements Predicate<Record> {
         if (!isSearch() && key.isEmpty() && value.isEmpty()) {
             return true;
         }
-        return decoder.test(budget -> matches(new View(record, budget)));
+        return decoder.test(budget -> matches(new View(record, budget, false)));
     }
 
     private boolean matches(View view) {
@@ -69,21 +70,35 @@ final class RecordFilter implements Predicate<Record> {
 
     /** Needs no {@link Content}, which takes ten times the memory of a record. */
     private boolean contains(ByteString bytes, String text, WorkBudget budget) {
+        Predicate<String> hasText = spelling -> spelling.contains(text);
         return text.isEmpty()
-                || bytes.toStringUtf8().contains(text)
-                || decoder.decode(bytes, budget).filter(json -> json.contains(text)).isPresent();
+                || JsonEscapes.anySpelling(bytes.toStringUtf8(), hasText)
+                || decoder.decode(bytes, budget)
+                        .filter(json -> JsonEscapes.anySpelling(json, hasText))
+                        .isPresent();
     }
 
     /** Decodes a part when it is first needed. */
     private final class View implements RecordView {
         private final Record record;
         private final WorkBudget budget;
+        private final boolean timesAsText;
         private @Nullable Content knownKey;
         private @Nullable Content knownValue;
+        private @Nullable View timed;
 
-        View(Record record, WorkBudget budget) {
+        View(Record record, WorkBudget budget, boolean timesAsText) {
             this.record = record;
             this.budget = budget;
+            this.timesAsText = timesAsText;
+        }
+
+        @Override
+        public RecordView withTimes() {
+            if (timed == null) {
+                timed = new View(record, budget, true);
+            }
+            return timed;
         }
 
         @Override
@@ -121,7 +136,11 @@ final class RecordFilter implements Predicate<Record> {
         }
 
         private Content decoded(ByteString bytes) {
-            return decoder.decode(bytes, budget).map(Content::ofText).orElseGet(() -> plain(bytes));
+            Optional<String> json =
+                    timesAsText
+                            ? decoder.decodeWithTimes(bytes, budget)
+                            : decoder.decode(bytes, budget);
+            return json.map(Content::ofText).orElseGet(() -> plain(bytes));
         }
 
         private Content plain(ByteString bytes) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConditionTest {
 
@@ -34,6 +35,8 @@ class ConditionTest {
                     "<",
                     "0",
                     "1e9999999999",
+                    "2026-03-01",
+                    "T25:00",
                     "items",
                     "null",
                     "é",
@@ -187,5 +190,41 @@ class ConditionTest {
             }
         }
         assertThat(evaluated).isBetween(SEEDS / 20, SEEDS - SEEDS / 20);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    "2026-03-01T00:30:00+01:00" | < 2026-03-01           | true
+                    "2026-03-01T10:00:00.5Z"    | > 2026-03-01T10:00:00Z | true
+                    "2026-03-01 10:00:00"       | = 2026-03-01T11:00+01  | true
+                    "2026-03-01T09:00:00Z"      | < "2026-03-01 10:00"   | true
+                    "2026-03-01"                | >= 2026-03             | true
+                    "09:30"                     | = 09:30:00             | true
+                    "09:30"                     | < 2026-03-01           | false
+                    "unknown"                   | > 2026-03-01           | false
+                    1772323200                  | = 2026-03-01           | true
+                    1772323200001               | < 2026-03-01           | false
+                    "1772323199999999"          | < 2026-03-01           | true
+                    1772323200000000001         | > 2026-03-01           | true
+                    1e2147483647                | > 2026-03-01           | false
+                    7                           | < 2026-03-01           | false
+                    100.5                       | < 12,50                | false
+                    1E-8                        | < 0.5                  | true
+                    """)
+    void comparesTimesAndDecimalsByValue(String json, String comparison, boolean expected) {
+        assertThat(matches("value.a " + comparison, SampleRecord.withValue("{\"a\":" + json + "}")))
+                .isEqualTo(expected);
+        assertThat(matches("value " + comparison, SampleRecord.withValue(json)))
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2026-02-30", "2026-3-1", "2026-03-01T25:00"})
+    void anInvalidDateIsAnError(String date) {
+        assertThatThrownBy(() -> matches("value.at < " + date, ORDER))
+                .hasMessageContaining("valid date");
     }
 }

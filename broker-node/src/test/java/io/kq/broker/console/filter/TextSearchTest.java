@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TextSearchTest {
 
@@ -50,5 +51,15 @@ class TextSearchTest {
         assertThatThrownBy(() -> TextSearch.of("x".repeat(257), ""))
                 .hasMessageContainingAll("257", "256");
         assertThatThrownBy(() -> TextSearch.of("x", "body")).hasMessageContaining("'body'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"MÜLLER", "m\\u00fcller", "a/b", "say \"hi\"", "😀", "c:\\new", "\\u12"})
+    void findsTextBehindJsonEscapes(String text) {
+        String json = "M\\u00FCller a\\/b say \\\"hi\\\" \\ud83d\\ude00 c:\\\\new \\uZZZZ \\u12\\";
+
+        assertThat(finds(text, "", SampleRecord.withValue(json))).isTrue();
+        assertThat(finds(text + "!", "", SampleRecord.withValue(json))).isFalse();
     }
 }
