@@ -1,7 +1,9 @@
 // Asks the node. All answers are the messages of kq's .proto files in protobuf's JSON.
 import { toBase64 } from "./format.js";
 
-const ROOT = "/api/v1/";
+/** The path under which a proxy serves the console; usually empty. Another prefix may lead to another cluster. */
+const PREFIX = location.pathname.replace(/\/[^/]*$/, "");
+const ROOT = "api/v1/";
 
 /** Why the node refused, or did not answer. */
 export class Refusal extends Error {
@@ -13,8 +15,8 @@ export class Refusal extends Error {
 }
 
 /** Where this tab keeps its token or session, which is gone with the tab. A password is never stored. */
-const CREDENTIALS = "kq-authorization";
-const USER = "kq-user";
+const CREDENTIALS = `kq-authorization${PREFIX}`;
+const USER = `kq-user${PREFIX}`;
 
 const credentials = () => sessionStorage.getItem(CREDENTIALS);
 export const signedIn = () => credentials() !== null;
@@ -91,7 +93,8 @@ function url(target) {
 async function ask(target, options) {
   let response;
   try {
-    response = await fetch(url(target), options);
+    // Shows the node that this is its own page, also where a proxy replaces Host.
+    response = await fetch(url(target), { ...options, headers: { ...options.headers, "Kq-Console": "1" } });
   } catch {
     options.signal?.throwIfAborted();
     throw new Refusal(0, { message: "the node is not responding" });

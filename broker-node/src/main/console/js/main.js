@@ -11,6 +11,7 @@ import { needsCertificate, signIn } from "./signin.js";
 /** @import {App, Page} from "./types.js" */
 /** @import {Refusal} from "./api.js" */
 
+const FORBIDDEN = 403;
 const EVERYWHERE = ["cluster", "health"];
 const RETRY_MS = 2000;
 const REDRAW_MS = 5000;
@@ -68,6 +69,8 @@ const app = {
         requireSignIn(body.error.message);
         return;
       }
+      // A user who may not describe the cluster would start on an empty overview.
+      if (status === FORBIDDEN && calls[index] === "health" && !location.hash) location.replace("#/topics");
       responses.set(calls[index], { status, body });
       if (status === 200) page.take?.(calls[index], body);
       app.draw();

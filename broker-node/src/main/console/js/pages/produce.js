@@ -15,6 +15,20 @@ const ENCODINGS = [["text", "Text"], ["schema", "JSON with a schema"], ["base64"
 const PARTS = ["key", "value"];
 
 /**
+ * Whether one of the newest values has the registry's framing: a zero byte, and a small id in four bytes.
+ * @param {string} topic
+ */
+async function endsWithSchemaId(topic) {
+  /** @type {{partitions: {records: {value?: string}[], error?: {message: string}}[]}} */
+  const { partitions } = await get(`${path("topics", topic, "records")}?limit=5`);
+  if (partitions.length && partitions.every((one) => one.error)) throw new Error(partitions[0].error?.message);
+  return partitions.flatMap((one) => one.records).some(({ value = "" }) => {
+    const start = atob(value.slice(0, 8));
+    return start.length > 5 && start.startsWith("\0\0") && !start.startsWith("\0\0\0\0\0");
+  });
+}
+
+/**
  * The subjects that may belong to the topic, or why they are not known.
  * @param {string} topic
  * @returns {Promise<{subjects: Subject[], unknown?: string}>}
@@ -23,7 +37,10 @@ async function subjectsOf(topic) {
   try {
     // Two requests, so that other subjects with the topic's prefix cannot crowd out these.
     const lists = await Promise.all(PARTS.map((part) => get(`subjects${query({ prefix: `${topic}-${part}` })}`)));
-    return { subjects: lists.flatMap((list) => list.subjects) };
+    const subjects = lists.flatMap((list) => list.subjects);
+    // The list omits subjects that the user may not describe.
+    if (subjects.length || !(await endsWithSchemaId(topic))) return { subjects };
+    return { subjects, unknown: "This topic's newest records start with a schema id. Their consumers will fail on a value in plain text." };
   } catch (failure) {
     return { subjects: [], unknown: `Cannot tell whether this topic has a schema: ${/** @type {Error} */ (failure).message}` };
   }

@@ -98,7 +98,8 @@ public final class Console implements Consumer<HttpCall>, AutoCloseable {
     private void answer(Visitor visitor, HttpCall call, boolean watch)
             throws IOException, InterruptedException {
         try {
-            Optional<Objection> objection = guard.objection(call.method(), call.headers());
+            Optional<Objection> objection =
+                    guard.objection(call.method(), call.path(), call.headers());
             if (objection.isPresent()) {
                 visitor.refuse(
                         objection.get().status(),

@@ -2,10 +2,10 @@ package io.kq.broker.console;
 
 import io.kq.broker.console.rpc.Asker;
 import io.kq.broker.rpc.http.HttpCall;
+import io.kq.broker.rpc.http.HttpCredentials;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.CallHeaders;
-import io.kq.protocol.rpc.tls.PeerCertificate;
 import java.util.Optional;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLSession;
@@ -26,13 +26,13 @@ record Credentials(
      *     if the certificate or the session is no longer valid
      */
     Asker of(HttpCall call) {
-        Optional<SSLSession> certificate = presented(call);
-        if (certificate.isPresent() && !trusted.test(certificate.get())) {
+        HttpCredentials given = presented(call);
+        if (given.lostTrust()) {
             throw new RejectedException(
                     ErrorCode.UNAUTHENTICATED,
                     "The client's certificate has expired, or its CA is no longer trusted.");
         }
-        if (certificatesRequired && certificate.isEmpty()) {
+        if (given.failsHandshake(certificatesRequired)) {
             throw new RejectedException(
                     ErrorCode.PERMISSION_DENIED,
                     "A trusted client certificate is required (tls.client.auth or ssl.client.auth)."
@@ -41,12 +41,13 @@ record Credentials(
                                     : " The admin port uses TLS only if admin.listener is not a"
                                             + " loopback address."));
         }
-        return new Asker(authorization(call).map(sessions::resolve), call.host(), certificate);
+        return new Asker(
+                given.authorization().map(sessions::resolve), call.host(), given.certificate());
     }
 
     /** For a request that anybody may send. */
     Asker withoutLogin(HttpCall call) {
-        return new Asker(Optional.empty(), call.host(), presented(call).filter(trusted));
+        return new Asker(Optional.empty(), call.host(), presented(call).certificate());
     }
 
     /** Whether {@link #of} would succeed now. */
@@ -66,7 +67,8 @@ record Credentials(
      */
     String newSession(HttpCall call) {
         String basic = CallHeaders.BASIC;
-        return authorization(call)
+        return presented(call)
+                .authorization()
                 .filter(header -> header.regionMatches(true, 0, basic, 0, basic.length()))
                 .map(sessions::open)
                 .orElseThrow(
@@ -78,14 +80,10 @@ record Credentials(
 
     /** Whoever has a session may end it, so nothing else is checked. */
     void closeSession(HttpCall call) {
-        sessions.close(authorization(call).orElse(""));
+        sessions.close(presented(call).authorization().orElse(""));
     }
 
-    private static Optional<String> authorization(HttpCall call) {
-        return Optional.ofNullable(call.headers().get("authorization"));
-    }
-
-    private static Optional<SSLSession> presented(HttpCall call) {
-        return call.tls().filter(session -> PeerCertificate.of(session).isPresent());
+    private HttpCredentials presented(HttpCall call) {
+        return HttpCredentials.of(call, trusted);
     }
 }

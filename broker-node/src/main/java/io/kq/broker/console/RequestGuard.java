@@ -1,5 +1,6 @@
 package io.kq.broker.console;
 
+import io.kq.broker.console.rpc.ApiCall;
 import io.kq.broker.rpc.http.AllowedHosts;
 import io.kq.broker.rpc.http.HttpCall;
 import java.util.Locale;
@@ -21,13 +22,16 @@ record RequestGuard(AllowedHosts hosts) {
      *
      * @param headers by name in lower case
      */
-    Optional<Objection> objection(String method, Map<String, String> headers) {
+    Optional<Objection> objection(String method, String path, Map<String, String> headers) {
         String host = headers.getOrDefault("host", "");
         Optional<String> otherHost = hosts.objection(host, "admin.listener");
         if (otherHost.isPresent()) {
             return Optional.of(new Objection(421, otherHost.get()));
         }
-        if (!HttpCall.isSameOrigin(headers, host)) {
+        // The console's files are public, and a link on any site may lead to them.
+        boolean readsFile =
+                (method.equals("GET") || method.equals("HEAD")) && !path.startsWith(ApiCall.PREFIX);
+        if (!readsFile && !HttpCall.isSameOrigin(headers, host)) {
             return Optional.of(new Objection(403, "cross-site requests are not allowed"));
         }
         if (method.equals("POST")

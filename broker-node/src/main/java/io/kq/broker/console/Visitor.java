@@ -67,7 +67,10 @@ record Visitor(HttpCall call) {
 
     /** Begins an answer that goes on. */
     void stream() {
-        call.stream(200, headers("text/event-stream; charset=utf-8", NOT_KEPT));
+        Map<String, String> headers = headers("text/event-stream; charset=utf-8", NOT_KEPT);
+        // By default nginx holds the events back until its buffer is full.
+        headers.put("X-Accel-Buffering", "no");
+        call.stream(200, headers);
     }
 
     private static Map<String, String> headers(String type, Map<String, String> more) {

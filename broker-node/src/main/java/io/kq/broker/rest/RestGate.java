@@ -13,8 +13,8 @@ import io.kq.broker.request.RequestOrigin;
 import io.kq.broker.request.RequestPolicy;
 import io.kq.broker.rpc.http.AllowedHosts;
 import io.kq.broker.rpc.http.HttpCall;
+import io.kq.broker.rpc.http.HttpCredentials;
 import io.kq.protocol.acl.Principal;
-import io.kq.protocol.rpc.tls.PeerCertificate;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +67,7 @@ public final class RestGate {
                             + " schema.registry.listener.");
         }
         try {
-            Identity identity = identify(call, headers);
+            Identity identity = identify(call);
             return policy.context(
                     origin(call, headers, method, identity.principal()),
                     identity.hasNodeCertificate(),
@@ -83,13 +83,9 @@ public final class RestGate {
         }
     }
 
-    private Identity identify(HttpCall call, Map<String, String> headers)
-            throws AuthenticationException {
-        Optional<SSLSession> certified =
-                call.tls().filter(session -> PeerCertificate.of(session).isPresent());
-        if (certified.isPresent()
-                ? !rules.trusted().test(certified.get())
-                : rules.certificatesRequired()) {
+    private Identity identify(HttpCall call) throws AuthenticationException {
+        HttpCredentials given = HttpCredentials.of(call, rules.trusted());
+        if (given.failsHandshake(rules.certificatesRequired())) {
             throw new AuthenticationException(
                     Means.CERTIFICATE,
                     "A trusted client certificate is required. The admin port accepts one only"
@@ -98,11 +94,11 @@ public final class RestGate {
         Optional<Identity> named =
                 new AuthorizationHeader(authenticator)
                         .identify(
-                                headers.get("authorization"),
+                                given.authorization().orElse(null),
                                 call::host,
                                 pauses.computeIfAbsent(
                                         call.connection(), first -> new LoginPauses()));
-        return named.isPresent() ? named.get() : authenticator.byConnection(certified);
+        return named.isPresent() ? named.get() : authenticator.byConnection(given.certificate());
     }
 
     private static RequestOrigin origin(

@@ -89,4 +89,15 @@ class PagesTest {
         assertThat(new String(pages.at("/vendor/uplot.license.txt").orElseThrow().content(), UTF_8))
                 .startsWith("The MIT License");
     }
+
+    @Test
+    void everyUrlIsRelativeSoThatAProxyCanAddAPrefix() throws IOException {
+        for (Path file : files()) {
+            if (!file.startsWith(vendor())) {
+                assertThat(Files.readString(file))
+                        .as(file.toString())
+                        .doesNotContainPattern("[\"`]/[a-z#]|url\\(/");
+            }
+        }
+    }
 }

@@ -23,7 +23,7 @@ class RequestGuardTest {
         for (int i = 0; i < headers.length; i += 2) {
             all.put(headers[i], headers[i + 1]);
         }
-        return guard.objection(method, all).map(Objection::status).orElse(200);
+        return guard.objection(method, "/api/v1/topics", all).map(Objection::status).orElse(200);
     }
 
     @ParameterizedTest
@@ -68,7 +68,7 @@ class RequestGuardTest {
 
     private static int beyondLoopback(String allowed, String host) {
         return new RequestGuard(new AllowedHosts(false, Set.of(allowed)))
-                .objection("GET", Map.of("host", host))
+                .objection("GET", "/", Map.of("host", host))
                 .map(Objection::status)
                 .orElse(200);
     }
@@ -95,5 +95,35 @@ class RequestGuardTest {
         assertThat(status("POST")).isEqualTo(415);
         assertThat(status("POST", "content-type", "Application/JSON; charset=utf-8"))
                 .isEqualTo(200);
+    }
+
+    @Test
+    void aLinkOnAnotherSiteOpensThePageButNotTheApi() {
+        Map<String, String> link = Map.of("host", HOST, "sec-fetch-site", "cross-site");
+
+        assertThat(guard.objection("GET", "/", link)).isEmpty();
+        assertThat(guard.objection("GET", "/api/v1/watch", link)).isPresent();
+        assertThat(guard.objection("POST", "/", link)).isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "sec-fetch-site, same-origin, 200",
+        "kq-console, 1, 200",
+        "sec-fetch-site, same-site, 403",
+        "access-control-request-headers, kq-console, 403"
+    })
+    void behindAProxyThatReplacesHostOnlyTheOwnPageChangesAnything(
+            String header, String value, int status) {
+        assertThat(
+                        status(
+                                "POST",
+                                "content-type",
+                                "application/json",
+                                "origin",
+                                "http://proxy.example",
+                                header,
+                                value))
+                .isEqualTo(status);
     }
 }

@@ -115,11 +115,14 @@ public final class HttpCall implements AutoCloseable {
      */
     public static boolean isSameOrigin(Map<String, String> headers, String host) {
         String site = headers.getOrDefault("sec-fetch-site", "none");
-        if (!site.equals("none") && !site.equals("same-origin")) {
-            return false;
+        if (!site.equals("none")) {
+            // The browser's own verdict holds also where a proxy has replaced Host.
+            return site.equals("same-origin");
         }
+        // Without HTTPS a browser gives no verdict. It lets another site's page add a header only
+        // after a CORS preflight, which no port grants.
         String origin = headers.get("origin");
-        if (origin == null) {
+        if (origin == null || headers.containsKey("kq-console")) {
             return true;
         }
         int scheme = origin.indexOf("://");
