@@ -372,6 +372,21 @@ tests:
         eval_time: 23m
         exp_samples: []
 
+  - name: a Raft commit is stuck
+    interval: 1m
+    input_series:
+      - series: kq_work_oldest_age_seconds{job="kq", instance="a", work="raft_commit"}
+        values: '14 15'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 0m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 1m
+        exp_samples:
+          - labels: ALERTS{alertname="KqWorkOverdue", alertstate="firing", job="kq", instance="a", work="raft_commit", severity="critical"}
+            value: 1
+
   - name: the offset store fills up
     interval: 1m
     input_series:

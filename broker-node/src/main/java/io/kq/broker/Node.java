@@ -39,6 +39,7 @@ import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.FaultHandler;
 import io.kq.runtime.heap.RequestHeap;
+import io.kq.runtime.work.WorkKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -201,6 +202,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
                 new ImageNodeChannels(
                         metadata, born.stale(), known(config, born), self, born.sockets(), clock);
         stop.add(Stage.REST, "channels", channels);
+        born.work().register(WorkKind.FORWARDING, channels::oldestConnect);
         return channels;
     }
 
@@ -247,7 +249,9 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
                         NodeStorage.topicDefaults(config.settings()),
                         new Outside(
                                 leaders,
-                                new ControllerIsrProposals(node.controller()),
+                                new ControllerIsrProposals(
+                                        node.controller(),
+                                        node.born().work().track(WorkKind.ISR_PROPOSAL)),
                                 new LeaderCore(
                                         LagBounds.of(
                                                 config.settings()

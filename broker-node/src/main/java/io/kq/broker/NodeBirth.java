@@ -26,6 +26,7 @@ import io.kq.broker.rpc.node.GrpcVoterDirectory;
 import io.kq.broker.rpc.server.NodeServer;
 import io.kq.broker.rpc.server.ServerConfig;
 import io.kq.runtime.EventLoop;
+import io.kq.runtime.work.WorkMonitor;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,7 @@ import java.util.concurrent.ExecutorService;
  * @param stale the registrations that are from before the voters moved
  * @param announced where other voters say they are
  * @param stores where each part of the node registers its bounded stores
+ * @param work where each part registers its unfinished work
  */
 record NodeBirth(
         EventLoops sockets,
@@ -60,7 +62,8 @@ record NodeBirth(
         HostPort raftListener,
         StaleEndpoints stale,
         Announcements announced,
-        Stores stores) {
+        Stores stores,
+        WorkMonitor work) {
 
     static final String RAFT_LISTENER = "metadata.listener";
 
@@ -136,7 +139,8 @@ record NodeBirth(
                 raftListener,
                 stale,
                 announced,
-                new Stores());
+                new Stores(),
+                new WorkMonitor(environment.clock()));
     }
 
     private static EventLoops startSockets(NodeConfig config, StopSequence stop) {

@@ -39,6 +39,8 @@ import io.kq.runtime.EventLoop;
 import io.kq.runtime.heap.MemoryPlan;
 import io.kq.runtime.io.DiskFull;
 import io.kq.runtime.io.SystemError;
+import io.kq.runtime.work.PendingWork;
+import io.kq.runtime.work.WorkKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -62,7 +64,8 @@ record NodeMetadata(
         EventLoop loop,
         Optional<HostPort> raftAddress,
         TransactionLink transactions,
-        CompletableFuture<NodeChannels> peerChannels) {
+        CompletableFuture<NodeChannels> peerChannels,
+        PendingWork feedWait) {
 
     /** Starts the voter, or prepares to follow. Blocking. */
     static NodeMetadata start(
@@ -121,7 +124,8 @@ record NodeMetadata(
                 loop,
                 raftAddress,
                 outside.transactions().link(),
-                channels);
+                channels,
+                born.work().track(WorkKind.METADATA_FEED));
     }
 
     MetadataSource source() {
@@ -169,7 +173,8 @@ record NodeMetadata(
                             connector,
                             feedLoop,
                             environment.clock(),
-                            environment.faults());
+                            environment.faults(),
+                            feedWait);
             caughtUp = follower.start();
         }
 

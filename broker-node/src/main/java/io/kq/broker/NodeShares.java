@@ -12,6 +12,7 @@ import io.kq.broker.rpc.sharestate.GrpcShareNode;
 import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.runtime.Clock;
 import io.kq.runtime.RandomSource;
+import io.kq.runtime.work.WorkKind;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -46,6 +47,7 @@ final class NodeShares {
 
         groups.share().offsets().useProgress(requests.progress());
         stop.add(StopSequence.Stage.REST, "share partitions", requests);
+        node.born().work().register(WorkKind.SHARE_STATE, requests::oldestStateCall);
         return requests;
     }
 

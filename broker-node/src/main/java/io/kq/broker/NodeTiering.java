@@ -18,6 +18,7 @@ import io.kq.log.PartitionLog;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.decision.TierConfigs;
 import io.kq.protocol.config.TopicConfig;
+import io.kq.runtime.work.WorkKind;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -46,7 +47,11 @@ record NodeTiering(Optional<NodeRemoteStorage> remote, Tiering tiering) {
                                 environment.random(),
                                 environment.faults()),
                         remote.map(NodeRemoteStorage::store),
-                        new GrpcTierPeers(node.controller(), node.channels(), waits),
+                        new GrpcTierPeers(
+                                node.controller(),
+                                node.channels(),
+                                waits,
+                                node.born().work().track(WorkKind.TIER_COMMIT)),
                         new TieringConfig(
                                 settings.get(TieringKeys.UPLOAD_INTERVAL),
                                 settings.get(NodeKeys.LOG_RETENTION_CHECK_INTERVAL),

@@ -19,6 +19,8 @@ import io.kq.broker.rpc.transaction.TransactionCoordinatorService;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.Threads;
+import io.kq.runtime.work.PendingWork;
+import io.kq.runtime.work.WorkKind;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 
@@ -56,7 +58,10 @@ record NodeTransactions(
         stop.add(Stage.LEAVE, "transaction patterns", matcher::shutdown);
         GrpcRemoteMarkers remote = new GrpcRemoteMarkers(node.channels());
         MarkerWriter markers = log.markers(remote);
-        node.knowledge().transactions().connect(new ClusterPorts(router, markers, producerIds));
+        PendingWork pending = node.born().work().track(WorkKind.TRANSACTION_MARKER);
+        node.knowledge()
+                .transactions()
+                .connect(new ClusterPorts(router, markers, producerIds, pending));
         node.born()
                 .server()
                 .serveNodesEarly(

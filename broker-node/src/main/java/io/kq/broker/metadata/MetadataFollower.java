@@ -9,6 +9,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.FaultHandler;
+import io.kq.runtime.work.PendingWork;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +32,8 @@ public final class MetadataFollower {
     /** Feeds send a heartbeat every 500 ms. */
     private static final Duration SILENCE_MAX = Duration.ofMillis(1250);
 
+    private static final int SILENCE_FACTOR_MAX = 8;
+
     private static final Duration AVOID = Duration.ofSeconds(2);
     private static final Duration RETRY = Duration.ofMillis(200);
 
@@ -40,6 +43,7 @@ public final class MetadataFollower {
     private final EventLoop loop;
     private final Clock clock;
     private final FaultHandler faults;
+    private final PendingWork pending;
     private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
 
     private @Nullable Feed feed;
@@ -61,6 +65,15 @@ public final class MetadataFollower {
     /** Where in {@link #voters} the next try goes when no controller is known. */
     private int turn;
 
+    /**
+     * Doubles with each feed that times out before its first item, or slow voters would never be
+     * followed.
+     */
+    private int silenceFactor = 1;
+
+    /** Whether the newest feed has delivered an item. */
+    private boolean delivered;
+
     private boolean stopped;
 
     /**
@@ -68,6 +81,7 @@ public final class MetadataFollower {
      *
      * @param voters as they are known at the time; never empty
      * @param faults told if the feed cannot be understood: the process must end
+     * @param pending has the time without a feed that delivers
      */
     public MetadataFollower(
             Supplier<List<Integer>> voters,
@@ -75,7 +89,9 @@ public final class MetadataFollower {
             FeedConnector connector,
             EventLoop loop,
             Clock clock,
-            FaultHandler faults) {
+            FaultHandler faults,
+            PendingWork pending) {
+        this.pending = pending;
         this.voters = voters;
         this.metadata = metadata;
         this.connector = connector;
@@ -99,6 +115,7 @@ public final class MetadataFollower {
         loop.submit(
                 () -> {
                     stopped = true;
+                    pending.finish(this);
                     leave();
                 });
     }
@@ -110,6 +127,8 @@ public final class MetadataFollower {
         leave();
         int number = ++feedNumber;
         voterId = choose();
+        delivered = false;
+        pending.begin(this);
         heardNanos = clock.nanoTime();
         MetadataImage image = metadata.image();
         feed =
@@ -173,6 +192,9 @@ public final class MetadataFollower {
         }
         // After applying: the time that a large image takes here is not silence of the voter.
         heardNanos = clock.nanoTime();
+        delivered = true;
+        silenceFactor = 1;
+        pending.finish(this);
         if (metadata.image().index() >= 0) {
             caughtUp.complete(null);
         }
@@ -210,9 +232,10 @@ public final class MetadataFollower {
         if (stopped) {
             return;
         }
-        boolean silent = clock.nanoTime() - heardNanos > SILENCE_MAX.toNanos();
+        boolean silent = clock.nanoTime() - heardNanos > silenceFactor * SILENCE_MAX.toNanos();
         if (feed != null && silent) {
             log.warn("Metadata feed timed out, switching to another voter voter={}", voterId);
+            silenceFactor = delivered ? 1 : Math.min(SILENCE_FACTOR_MAX, 2 * silenceFactor);
             avoid();
             follow();
         }

@@ -32,6 +32,7 @@ import io.kq.protocol.TopicPartition;
 import io.kq.runtime.Durations;
 import io.kq.runtime.ManualClock;
 import io.kq.runtime.Usage;
+import io.kq.runtime.work.WorkMonitor;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -131,6 +132,7 @@ final class SampleNode implements HostedPartitions, Coordination {
                 () -> outOfTouch,
                 List.of(
                         ShareMetrics.of(SampleNode::shares),
+                        new WorkMetrics(new WorkMonitor(clock)),
                         RemoteMetrics.of(SampleTiers.one(clock)),
                         RemoteMetrics.ofBackups(() -> Duration.ZERO)));
     }

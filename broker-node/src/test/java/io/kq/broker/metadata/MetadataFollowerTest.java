@@ -11,6 +11,8 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.ManualClock;
 import io.kq.runtime.ManualEventLoop;
+import io.kq.runtime.work.PendingWork;
+import io.kq.runtime.work.WorkAge;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +29,7 @@ class MetadataFollowerTest {
     private final FollowedMetadata metadata =
             new FollowedMetadata(MetadataImage.EMPTY, (where, cause) -> faults.add(cause));
     private final List<SimulatedFeed> feeds = new ArrayList<>();
+    private final PendingWork pending = new PendingWork(clock);
     private final MetadataFollower follower =
             new MetadataFollower(
                     () -> List.of(0, 1, 2),
@@ -34,7 +37,8 @@ class MetadataFollowerTest {
                     this::connect,
                     loop,
                     clock,
-                    (where, cause) -> faults.add(cause));
+                    (where, cause) -> faults.add(cause),
+                    pending);
 
     private static final class SimulatedFeed implements Feed {
         private final int voterId;
@@ -148,5 +152,19 @@ class MetadataFollowerTest {
         newest().listener.onUnknown(new IllegalStateException("a record of tomorrow"));
         loop.runDue();
         assertThat(faults).hasSize(1);
+    }
+
+    @Test
+    void waitsLongerUntilASlowVoterCanRespond() {
+        pass(Duration.ofSeconds(11));
+        SimulatedFeed slow = newest();
+        pass(Duration.ofSeconds(4));
+        assertThat(slow.closed).isFalse();
+
+        assertThat(pending.oldest().map(WorkAge::age)).contains(Duration.ofSeconds(15));
+        hear(slow.voterId);
+        assertThat(pending.oldest()).isEmpty();
+        pass(Duration.ofMillis(1_750));
+        assertThat(slow.closed).as("the usual timeout applies again").isTrue();
     }
 }

@@ -7,6 +7,7 @@ import io.kq.metadata.transaction.Participants;
 import io.kq.metadata.transaction.Transaction;
 import io.kq.metadata.transaction.TransactionKey;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.Invariant;
 import java.time.Duration;
@@ -126,6 +127,7 @@ public final class MarkerDelivery {
             Supplier<CompletableFuture<Void>> write,
             int attempt,
             Throwable failure) {
+        Bugs.reportIfBug("Failed to write a transaction marker", failure);
         environment.counts().markerRetries().increment();
         if (attempt >= ATTEMPTS_BEFORE_WARNING && !warned) {
             warned = true;

@@ -83,6 +83,7 @@ class LostAcknowledgementIT {
         proxies.get(1).loseResponsesAfter(leaderAddress);
         RatisGroup leader = start().metadata();
         eventually("the follower has the first entry", () -> followerLogContains(leaderAddress));
+        assertThat(leader.readyTerm()).isEmpty();
         long term = leader.view().term();
 
         proxies.get(1).resetAll();

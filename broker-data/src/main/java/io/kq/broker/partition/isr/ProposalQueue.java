@@ -4,6 +4,7 @@ import io.kq.broker.partition.core.leader.IsrProposal.Outcome;
 import io.kq.metadata.decision.IsrProposal;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.EventLoop;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +74,7 @@ public final class ProposalQueue implements Proposals {
             @Nullable List<Optional<RejectedException>> answers,
             @Nullable Throwable failure) {
         asking = false;
+        Bugs.reportIfBug("Failed to propose ISR changes", failure);
         for (int i = 0; i < asked.size(); i++) {
             asked.get(i).answer().accept(outcome(answers, i, failure));
         }

@@ -26,6 +26,7 @@ import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.runtime.work.WorkAge;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -279,6 +280,11 @@ public final class ShareRequests implements AutoCloseable {
     /** The share partitions that are loaded on this node. */
     public List<ShareReport> reports() {
         return local.partitions().reports();
+    }
+
+    /** {@link ShareRouter#oldestStateCall} */
+    public Optional<WorkAge> oldestStateCall() {
+        return local.router().oldestStateCall();
     }
 
     /** What this node serves to the others. */

@@ -28,12 +28,15 @@ import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.runtime.Invariant;
+import io.kq.runtime.work.PendingWork;
+import io.kq.runtime.work.WorkAge;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -49,6 +52,7 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
     private final ShareHost host;
     private final ShareNode local;
     private final Router router;
+    private final PendingWork stateCalls;
     private final Map<Integer, StateLane> lanes = new ConcurrentHashMap<>();
 
     /** The creations in progress, by topic. */
@@ -58,6 +62,12 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
         this.host = host;
         this.local = local;
         this.router = new Router(host.timers(), host.clock());
+        this.stateCalls = new PendingWork(host.clock());
+    }
+
+    /** The longest that calls to a partition of the state topic have gone without success. */
+    Optional<WorkAge> oldestStateCall() {
+        return stateCalls.oldest();
     }
 
     @Override
@@ -89,10 +99,12 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
     private StateLane lane(int partition) {
         return new StateLane(
                 commands ->
-                        atLeader(
-                                ShareStateTopic.NAME,
+                        stateCalls.attempt(
                                 partition,
-                                node -> node.apply(partition, commands)));
+                                atLeader(
+                                        ShareStateTopic.NAME,
+                                        partition,
+                                        node -> node.apply(partition, commands))));
     }
 
     private CreateTopic stateTopic() {

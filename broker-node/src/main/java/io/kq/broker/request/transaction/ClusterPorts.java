@@ -8,6 +8,8 @@ import io.kq.metadata.transaction.Marker;
 import io.kq.metadata.transaction.TransactionKey;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.record.TransactionMarker;
+import io.kq.runtime.work.PendingWork;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -15,7 +17,10 @@ import java.util.concurrent.CompletableFuture;
  * Connects this node's transaction coordinators to the partitions, the groups and the controller.
  */
 public record ClusterPorts(
-        TransactionRouter router, MarkerWriter partitions, ProducerIds producerIds)
+        TransactionRouter router,
+        MarkerWriter partitions,
+        ProducerIds producerIds,
+        PendingWork markers)
         implements TransactionPorts {
 
     @Override
@@ -32,12 +37,14 @@ public record ClusterPorts(
 
     @Override
     public CompletableFuture<Void> writeMarker(Marker marker, TopicIdPartition partition) {
-        return partitions.write(partition, forPartition(marker), marker.epochBumped());
+        return markers.attempt(
+                List.of(marker, partition),
+                partitions.write(partition, forPartition(marker), marker.epochBumped()));
     }
 
     @Override
     public CompletableFuture<Void> writeMarker(Marker marker, String groupId) {
-        return router.writeMarker(groupId, marker);
+        return markers.attempt(List.of(marker, groupId), router.writeMarker(groupId, marker));
     }
 
     @Override

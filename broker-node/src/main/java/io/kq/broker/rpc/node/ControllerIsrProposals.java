@@ -8,6 +8,7 @@ import io.kq.metadata.decision.IsrProposal;
 import io.kq.metadata.decision.MetadataOperation.AlterIsr;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.runtime.work.PendingWork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,8 +24,10 @@ public final class ControllerIsrProposals implements IsrProposals {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final ControllerCalls controller;
+    private final PendingWork pending;
 
-    public ControllerIsrProposals(ControllerCalls controller) {
+    public ControllerIsrProposals(ControllerCalls controller, PendingWork pending) {
+        this.pending = pending;
         this.controller = controller;
     }
 
@@ -39,7 +42,7 @@ public final class ControllerIsrProposals implements IsrProposals {
                     new AlterIsr(controller.nodeId(), brokerEpoch, proposals.subList(from, to));
             all = all.thenCombine(propose(part), ControllerIsrProposals::joined);
         }
-        return all;
+        return pending.attempt(this, all);
     }
 
     private CompletableFuture<List<Optional<RejectedException>>> propose(AlterIsr part) {

@@ -19,6 +19,7 @@ import io.kq.metadata.image.MetadataImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.runtime.work.PendingWork;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,18 +27,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /** The {@link TierPeers} over the node port. */
-public record GrpcTierPeers(ControllerCalls controller, NodeChannels channels, ImageWaits waits)
+public record GrpcTierPeers(
+        ControllerCalls controller, NodeChannels channels, ImageWaits waits, PendingWork pending)
         implements TierPeers {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     @Override
     public CompletableFuture<List<Optional<RejectedException>>> commit(CommitTiers commits) {
-        return controller.within(
-                TIMEOUT,
-                new ControllerCalls.Work<>(
-                        voter -> voter.submit(Optional.empty(), commits),
-                        (channel, time) -> ask(channel, commits, time)));
+        return pending.attempt(
+                this,
+                controller.within(
+                        TIMEOUT,
+                        new ControllerCalls.Work<>(
+                                voter -> voter.submit(Optional.empty(), commits),
+                                (channel, time) -> ask(channel, commits, time))));
     }
 
     private static CompletableFuture<List<Optional<RejectedException>>> ask(

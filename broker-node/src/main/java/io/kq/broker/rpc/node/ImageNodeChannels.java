@@ -9,12 +9,18 @@ import io.kq.broker.move.StaleEndpoints;
 import io.kq.broker.rpc.EventLoops;
 import io.kq.broker.rpc.NodeChannels;
 import io.kq.metadata.MetadataSource;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.record.FeatureLevel;
 import io.kq.runtime.Clock;
+import io.kq.runtime.work.WorkAge;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +35,17 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
      */
     private static final Duration REDIAL_INTERVAL = Duration.ofMillis(100);
 
+    /** The shortest that gRPC allows. Only a connection that receives nothing is pinged. */
+    private static final Duration PING_INTERVAL = Duration.ofSeconds(10);
+
+    /** Nodes before version 0.4 close a connection that is pinged more often. */
+    private static final Duration PING_INTERVAL_BEFORE_0_4 = Duration.ofSeconds(20);
+
+    private static final Duration PING_TIMEOUT = Duration.ofSeconds(5);
+
+    /** Nobody waits for a connection that was not asked for within this time. */
+    private static final Duration DEMAND_GAP_MAX = Duration.ofSeconds(10);
+
     private final MetadataSource metadata;
     private final StaleEndpoints stale;
     private final Map<Integer, HostPort> configured;
@@ -39,11 +56,19 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
 
     private record Key(int nodeId, boolean forProbes) {}
 
+    /** When a channel to an unfenced node was first and last asked for without being connected. */
+    private record Demand(long firstNanos, long lastNanos) {
+        boolean isCurrent(long nowNanos) {
+            return nowNanos - lastNanos < DEMAND_GAP_MAX.toNanos();
+        }
+    }
+
     /** A node's channel and where it goes. */
     private static final class Entry {
         private final HostPort address;
         private final ManagedChannel channel;
         private volatile long redialledNanos;
+        private volatile @Nullable Demand unmet;
 
         Entry(HostPort address, ManagedChannel channel, long nowNanos) {
             this.address = address;
@@ -95,7 +120,45 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
             entry = entries.compute(key, (same, old) -> replaced(old, address));
         }
         redialIfBroken(entry);
+        recordDemand(key.nodeId(), entry);
         return Optional.of(entry.channel);
+    }
+
+    private boolean lacksConnection(int nodeId, Entry entry) {
+        return entry.channel.getState(false) != ConnectivityState.READY
+                && metadata.image().isUp(nodeId);
+    }
+
+    private void recordDemand(int nodeId, Entry entry) {
+        Demand before = entry.unmet;
+        if (lacksConnection(nodeId, entry)) {
+            long now = clock.nanoTime();
+            entry.unmet =
+                    new Demand(
+                            before != null && before.isCurrent(now) ? before.firstNanos() : now,
+                            now);
+        } else if (before != null) {
+            entry.unmet = null;
+        }
+    }
+
+    /** The unfenced node that calls have been unable to reach for longest. */
+    public Optional<WorkAge> oldestConnect() {
+        long now = clock.nanoTime();
+        List<WorkAge> ages = new ArrayList<>();
+        entries.forEach(
+                (key, entry) -> {
+                    Demand unmet = entry.unmet;
+                    if (unmet != null
+                            && unmet.isCurrent(now)
+                            && lacksConnection(key.nodeId(), entry)) {
+                        ages.add(
+                                new WorkAge(
+                                        "to node " + key.nodeId(),
+                                        Duration.ofNanos(unmet.lastNanos() - unmet.firstNanos())));
+                    }
+                });
+        return ages.stream().reduce(WorkAge::older);
     }
 
     @Override
@@ -118,7 +181,24 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
             // What still runs on it ends by itself: the node is not there any more.
             old.channel.shutdown();
         }
-        return new Entry(address, loops.channel(address).build(), clock.nanoTime());
+        return new Entry(address, open(address), clock.nanoTime());
+    }
+
+    /**
+     * Streams have no deadline, and retries use the same connection, so only pings end a half-open
+     * one. A connection that is accepted but never answered has no calls yet, and needs them too.
+     */
+    private ManagedChannel open(HostPort address) {
+        MetadataImage image = metadata.image();
+        boolean olderNodes =
+                !image.cluster().id().isEmpty()
+                        && image.cluster().metadataVersion() < FeatureLevel.METADATA_0_4;
+        Duration interval = olderNodes ? PING_INTERVAL_BEFORE_0_4 : PING_INTERVAL;
+        return loops.channel(address)
+                .keepAliveTime(interval.toMillis(), TimeUnit.MILLISECONDS)
+                .keepAliveTimeout(PING_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .keepAliveWithoutCalls(true)
+                .build();
     }
 
     private void redialIfBroken(Entry entry) {

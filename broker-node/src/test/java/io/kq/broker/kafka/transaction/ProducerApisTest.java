@@ -40,6 +40,8 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.acl.AclOperation;
 import io.kq.protocol.record.TransactionMarker;
+import io.kq.runtime.Clock;
+import io.kq.runtime.work.PendingWork;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -303,7 +305,8 @@ class ProducerApisTest {
                 new ClusterPorts(
                         node.router,
                         (partition, marker, epochBumped) -> completedFuture(null),
-                        node.producerIds);
+                        node.producerIds,
+                        new PendingWork(Clock.system()));
         long index = node.shard.image().index();
 
         assertThat(ports.isDeleted(new UUID(9, 9), index)).isTrue();

@@ -17,6 +17,7 @@ import io.kq.broker.rpc.transaction.GrpcRemoteTransactions;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.record.TransactionMarker;
 import io.kq.runtime.Clock;
+import io.kq.runtime.work.PendingWork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,12 @@ final class TransactionNode implements AutoCloseable {
                     return completedFuture(null);
                 };
         shard.transactionLink()
-                .connect(new ClusterPorts(router, partitions, () -> producerIds.next()));
+                .connect(
+                        new ClusterPorts(
+                                router,
+                                partitions,
+                                () -> producerIds.next(),
+                                new PendingWork(Clock.system())));
     }
 
     private TransactionRouter router(GroupRequests of, NodeChannels channels) {

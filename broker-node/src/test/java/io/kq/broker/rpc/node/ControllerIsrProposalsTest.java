@@ -15,6 +15,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.ManualClock;
 import io.kq.runtime.ManualEventLoop;
+import io.kq.runtime.work.PendingWork;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -47,7 +48,8 @@ class ControllerIsrProposalsTest {
                             nodeId -> Optional.of(new AnsweringChannel(this::serve)),
                             true,
                             loop,
-                            clock));
+                            clock),
+                    new PendingWork(clock));
 
     private record ControlledByNode1() implements MetadataSource {
         @Override

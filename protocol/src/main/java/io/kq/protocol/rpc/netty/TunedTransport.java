@@ -37,8 +37,8 @@ import java.util.function.Supplier;
  */
 public final class TunedTransport {
 
-    /** Pings that a server takes: somewhat more often than clients send them. */
-    private static final Duration PERMITTED_KEEP_ALIVE = Duration.ofSeconds(20);
+    /** Pings that a server takes: somewhat more often than nodes send them. */
+    private static final Duration PERMITTED_KEEP_ALIVE = Duration.ofSeconds(5);
 
     /**
      * Bytes that may wait for the socket: four whole DATA frames. Netty admits one byte more than

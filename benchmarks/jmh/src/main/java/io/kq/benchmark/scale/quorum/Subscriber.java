@@ -8,6 +8,7 @@ import io.kq.metadata.MetadataSource;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.publish.FeedItem;
 import io.kq.runtime.Clock;
+import io.kq.runtime.work.PendingWork;
 import java.util.List;
 
 /** Follows the metadata feed with the broker's own code. Any thread. */
@@ -35,7 +36,8 @@ final class Subscriber implements AutoCloseable {
                                 : new SkippingFeedConnector(nodeId, channels),
                         host.feedLoop(),
                         Clock.system(),
-                        host.faults());
+                        host.faults(),
+                        new PendingWork(Clock.system()));
     }
 
     /** Opens the feed at its current index. */
