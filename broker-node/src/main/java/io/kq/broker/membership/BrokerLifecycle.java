@@ -31,6 +31,7 @@ public final class BrokerLifecycle {
     private static final Backoff BACKOFF = Backoff.ofMillis(50, 1_000);
     private static final Duration IMPATIENT_INTERVAL = Duration.ofMillis(50);
     private static final long NO_EPOCH = -1;
+    private static final int SILENCE_FACTOR_MAX = 4;
 
     /**
      * With growing pauses some seconds: longer than a controller needs to find out that the process
@@ -76,6 +77,12 @@ public final class BrokerLifecycle {
 
     /** How often in a row a controller said that another process has this broker's id. */
     private int turnedAway;
+
+    /**
+     * Doubles when a registration times out, or a slow controller would never get a heartbeat. It
+     * does not delay {@link #outOfTouch}.
+     */
+    private int silenceFactor = 1;
 
     private boolean draining;
     private boolean unreachableLogged;
@@ -231,6 +238,7 @@ public final class BrokerLifecycle {
         }
         controller = told;
         if (changed && told.nodeId() >= 0) {
+            silenceFactor = 1;
             failures = 0;
             connect();
         }
@@ -356,10 +364,15 @@ public final class BrokerLifecycle {
             return;
         }
         touch();
-        boolean silent = clock.nanoTime() - heardNanos > config.sessionTimeout().toNanos();
+        boolean silent =
+                clock.nanoTime() - heardNanos > silenceFactor * config.sessionTimeout().toNanos();
         if (session != null && silent) {
             int number = sessionNumber;
             Session left = session;
+            silenceFactor =
+                    registeredNumber == number
+                            ? 1
+                            : Math.min(SILENCE_FACTOR_MAX, 2 * silenceFactor);
             ended(
                     number,
                     new RejectedException(ErrorCode.UNREACHABLE, "no response to heartbeats"));

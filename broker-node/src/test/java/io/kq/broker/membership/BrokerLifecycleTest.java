@@ -396,4 +396,19 @@ class BrokerLifecycleTest {
         // In ten seconds: one after the registration, one every 50 ms, and the regular ones.
         assertThat(newest().heartbeats).hasSize(1 + 200 + 20);
     }
+
+    @Test
+    void waitsLongerForAControllerThatIsSlowerThanTheSessionTimeout() {
+        becomeActive();
+        metadata.elect(2, 2);
+        pass(Duration.ofSeconds(4));
+        SimulatedSession second = newest();
+
+        pass(Duration.ofSeconds(4));
+
+        assertThat(second.closed).isFalse();
+        assertThat(lifecycle.isOutOfTouch()).isTrue();
+        answer(2, 7, false, false);
+        assertThat(second.heartbeats).isNotEmpty();
+    }
 }

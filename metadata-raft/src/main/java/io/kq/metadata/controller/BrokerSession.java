@@ -12,6 +12,10 @@ final class BrokerSession {
     private final long requiredIndex;
 
     private long lastContactNanos;
+
+    /** The last contact, or the end of a later pause of the controller. */
+    private long timeoutStartNanos;
+
     private boolean wantsShutdown;
 
     /** A transition is in the queue or in flight: none is made twice. */
@@ -22,6 +26,7 @@ final class BrokerSession {
         this.brokerEpoch = brokerEpoch;
         this.requiredIndex = requiredIndex;
         this.lastContactNanos = nowNanos;
+        this.timeoutStartNanos = nowNanos;
     }
 
     int brokerId() {
@@ -34,10 +39,16 @@ final class BrokerSession {
 
     void heard(long nowNanos) {
         lastContactNanos = nowNanos;
+        restartTimeout(nowNanos);
+    }
+
+    /** Unlike {@link #heard}, this does not cancel the fencing of a broker whose port refuses. */
+    void restartTimeout(long nowNanos) {
+        timeoutStartNanos = nowNanos;
     }
 
     void heartbeat(boolean shutdown, long nowNanos) {
-        lastContactNanos = nowNanos;
+        heard(nowNanos);
         wantsShutdown |= shutdown;
     }
 
@@ -46,7 +57,7 @@ final class BrokerSession {
     }
 
     boolean isExpired(long nowNanos, long sessionNanos) {
-        return nowNanos - lastContactNanos >= sessionNanos;
+        return nowNanos - timeoutStartNanos >= sessionNanos;
     }
 
     boolean wantsShutdown() {

@@ -243,13 +243,12 @@ final class ReachabilityKeeper {
         for (int id : isolation.silent(peers(), nowNanos)) {
             // On a new connection, and only the registered process counts: one that is starting
             // has no session either.
-            then(
+            Dials.await(
                     ports.probe().probe(tenure.image().broker(id).orElseThrow()),
+                    ports.loop(),
                     answer ->
                             isolation.onProbed(
-                                    id,
-                                    answer.equals(Optional.of(Answer.ANSWERED)),
-                                    ports.clock().nanoTime()));
+                                    id, answer == Answer.ANSWERED, ports.clock().nanoTime()));
         }
     }
 

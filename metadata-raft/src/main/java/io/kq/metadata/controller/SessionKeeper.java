@@ -10,7 +10,6 @@ import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
-import io.kq.runtime.EventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +18,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,11 +32,10 @@ final class SessionKeeper {
 
     private static final Logger LOG = LoggerFactory.getLogger(SessionKeeper.class);
 
-    /** A dial that takes longer says nothing. */
-    private static final Duration PROBE_MAX = Duration.ofSeconds(1);
-
     /** Before the second dial; twice as long before each further one. */
     private static final Duration REDIAL_PAUSE_MIN = Duration.ofMillis(10);
+
+    private static final Duration STALL_RECHECK = Duration.ofMillis(100);
 
     private final ControllerTenure tenure;
     private final ControllerPorts ports;
@@ -143,8 +140,9 @@ final class SessionKeeper {
     private void registerInPlaceOf(
             BrokerImage known, Registration registration, CompletableFuture<Long> reply) {
         long sinceNanos = ports.clock().nanoTime();
-        probe(
-                known,
+        Dials.await(
+                ports.probe().probe(known),
+                ports.loop(),
                 answer -> {
                     BrokerSession session = sessions.get(known.id());
                     boolean heard =
@@ -286,7 +284,7 @@ final class SessionKeeper {
             LOG.warn(
                     "Controller was paused for {} ms; resetting all broker session timeouts",
                     sinceLast / 1_000_000);
-            sessions.values().forEach(session -> session.heard(nowNanos));
+            sessions.values().forEach(session -> session.restartTimeout(nowNanos));
             return;
         }
         reachability.ifPresent(keeper -> fenceUnreachable(keeper, nowNanos));
@@ -344,16 +342,32 @@ final class SessionKeeper {
                         probeAndFence(broker, sinceNanos, pause.multipliedBy(2), () -> {});
                     }
                 };
-        probe(
-                broker,
+        CompletableFuture<Answer> dial = ports.probe().probe(broker);
+        // However late: on a starved controller every dial is slow.
+        var unused =
+                dial.thenAccept(
+                        answer -> ports.loop().submit(() -> fenceIfGone(broker, answer, unheard)));
+        Dials.await(
+                dial,
+                ports.loop(),
                 answer -> {
-                    if (answer == Answer.REFUSED || answer == Answer.REPLACED) {
-                        fence(broker.id(), broker.brokerEpoch(), "port " + answer, unheard);
-                    } else if (answer == Answer.SILENT) {
+                    if (answer == Answer.SILENT) {
                         ports.loop().schedule(pause, redial);
                     }
                     afterDial.run();
                 });
+    }
+
+    private void fenceIfGone(BrokerImage broker, Answer answer, BooleanSupplier unheard) {
+        if (answer != Answer.REFUSED && answer != Answer.REPLACED) {
+            return;
+        }
+        if (tenure.isStalled()) {
+            // The queue would reject it now.
+            ports.loop().schedule(STALL_RECHECK, () -> fenceIfGone(broker, answer, unheard));
+        } else {
+            fence(broker.id(), broker.brokerEpoch(), "port " + answer, unheard);
+        }
     }
 
     /** That incarnation, unless it was fenced or replaced. */
@@ -367,21 +381,6 @@ final class SessionKeeper {
         return session == null
                 || session.brokerEpoch() != broker.brokerEpoch()
                 || !session.heardSince(nanos);
-    }
-
-    /** Dials a broker; what it answers, or that it does not, comes back on the loop, once. */
-    private void probe(BrokerImage broker, Consumer<Answer> then) {
-        EventLoop loop = ports.loop();
-        CompletableFuture<Answer> answered =
-                ports.probe().probe(broker).exceptionally(failure -> Answer.SILENT);
-        EventLoop.Cancellable timer =
-                loop.schedule(PROBE_MAX, () -> answered.complete(Answer.SILENT));
-        CompletableFuture<Void> unused =
-                answered.thenAccept(
-                        answer -> {
-                            timer.cancel();
-                            loop.submit(() -> then.accept(answer));
-                        });
     }
 
     private void fence(int brokerId, long brokerEpoch, String cause, BooleanSupplier stillTrue) {

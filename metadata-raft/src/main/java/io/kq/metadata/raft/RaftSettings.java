@@ -64,6 +64,9 @@ final class RaftSettings {
         // How long a leader that lost its majority does not stand again.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
                 properties, millis(max.multipliedBy(3)));
+        // A follower whose timer fires later than this waits another whole timeout. With the
+        // default of 300 ms a starved voter rarely stands. Pre-vote makes a needless try harmless.
+        RaftServerConfigKeys.setSleepDeviationThreshold(properties, millis(max.multipliedBy(3)));
         RaftServerConfigKeys.Notification.setNoLeaderTimeout(
                 properties, millis(Duration.ofSeconds(10)));
         // In-JVM submitters never acknowledge replies: entries stay in the cache that long.

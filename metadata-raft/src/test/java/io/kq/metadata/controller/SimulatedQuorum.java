@@ -104,6 +104,11 @@ final class SimulatedQuorum {
                     CompletableFuture.failedFuture(new IllegalStateException("unreachable"));
 
     final List<Integer> probed = new ArrayList<>();
+
+    /** Replaces {@link #probes} for dials that the test completes itself. */
+    final Map<Integer, CompletableFuture<BrokerSessions.BrokerProbe.Answer>> slowProbes =
+            new TreeMap<>();
+
     private final List<Submitted> submitted = new ArrayList<>();
     private final List<MetadataBatch> late = new ArrayList<>();
     private BiConsumer<Node, MetadataDelta> onApplied = (node, delta) -> {};
@@ -129,6 +134,10 @@ final class SimulatedQuorum {
 
     private CompletableFuture<BrokerSessions.BrokerProbe.Answer> probe(BrokerImage broker) {
         probed.add(broker.id());
+        var slow = slowProbes.remove(broker.id());
+        if (slow != null) {
+            return slow;
+        }
         return CompletableFuture.completedFuture(
                 probes.getOrDefault(broker.id(), BrokerSessions.BrokerProbe.Answer.SILENT));
     }

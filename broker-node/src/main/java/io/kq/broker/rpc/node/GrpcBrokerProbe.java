@@ -20,7 +20,8 @@ import java.util.regex.Pattern;
  */
 public final class GrpcBrokerProbe implements BrokerProbe {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    /** Longer than the controller waits, because a late refusal still counts. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private static final Pattern ERRNO = Pattern.compile("error\\(-?(\\d+)\\)");
 
