@@ -2,18 +2,35 @@ package io.kq.broker;
 
 import io.kq.broker.admin.WorkMetrics;
 import io.kq.broker.health.WorkFindings;
+import io.kq.broker.rpc.GrpcServices;
+import io.kq.broker.rpc.probe.ClusterProbe;
+import io.kq.broker.rpc.probe.ProbeService;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.runtime.work.WorkKind;
 import io.kq.runtime.work.WorkMonitor;
+import java.util.List;
 
 /** Wires up what shows whether the node makes progress. */
 final class NodeProgress {
 
-private NodeProgress() {}
+    private NodeProgress() {}
 
-static NodeFeature feature(NodeServices node) {
-WorkMonitor work = node.born().work();
-work.register(WorkKind.RAFT_COMMIT, () -> node.knowledge().quorum().flatMap(MetadataQuorum::oldestCommit));
-return NodeFeature.NONE.withMeters(new WorkMetrics(work)).withHealth(report -> WorkFindings.addTo(report, work));
-}
+    static NodeFeature feature(NodeServices node) {
+        WorkMonitor work = node.born().work();
+        work.register(
+                WorkKind.RAFT_COMMIT,
+                () -> node.knowledge().quorum().flatMap(MetadataQuorum::oldestCommit));
+        ClusterProbe probe =
+                new ClusterProbe(
+                        node.config().nodeId(),
+                        node.knowledge().source(),
+                        node.channels(),
+                        node.environment().random()::nextUuid,
+                        node.born().control(),
+                        node.environment().clock());
+        return NodeFeature.serving(
+                        new GrpcServices(List.of(new ProbeService(probe)), List.of()), List.of())
+                .withMeters(new WorkMetrics(work))
+                .withHealth(report -> WorkFindings.addTo(report, work));
+    }
 }

@@ -15,6 +15,7 @@ import io.kq.client.admin.NewPartitions;
 import io.kq.client.admin.NewTopic;
 import io.kq.client.admin.NodeAnswer;
 import io.kq.client.admin.PlacementWish;
+import io.kq.client.admin.ProbeStep;
 import io.kq.client.admin.ProducerDescription;
 import io.kq.client.admin.ReassignmentDescription;
 import io.kq.client.admin.ReplicaDescription;
@@ -31,22 +32,17 @@ import io.kq.client.admin.TransactionFilter;
 import io.kq.client.admin.TransactionListing;
 import io.kq.client.admin.VoterChange;
 import io.kq.client.group.GroupOffset;
-import io.kq.client.metadata.NodeAddress;
 import io.kq.client.metadata.OffsetQuery;
 import io.kq.client.rpc.AdminCalls;
-import io.kq.client.rpc.ClientLoop;
 import io.kq.client.rpc.DeletionCalls;
-import io.kq.client.rpc.NodeChannels;
 import io.kq.client.rpc.OffsetCalls;
 import io.kq.client.rpc.OperatorCalls;
 import io.kq.client.rpc.ReplicaCalls;
-import io.kq.client.rpc.Transport;
 import io.kq.client.rpc.UnaryCalls;
 import io.kq.client.rpc.access.AclCalls;
 import io.kq.client.rpc.access.QuotaCalls;
 import io.kq.client.rpc.access.UserCalls;
 import io.kq.client.rpc.group.GroupCalls;
-import io.kq.client.rpc.login.Credentials;
 import io.kq.client.rpc.schema.SchemaCalls;
 import io.kq.client.rpc.share.ShareGroupCalls;
 import io.kq.client.rpc.transaction.TransactionCalls;
@@ -58,11 +54,9 @@ import io.kq.protocol.balance.BalanceCommand;
 import io.kq.protocol.balance.BalanceStatus;
 import io.kq.protocol.quota.Quota;
 import io.kq.protocol.quota.QuotaEntity;
-import io.kq.protocol.rpc.netty.TransportSettings;
 import io.kq.protocol.scram.ScramCredential;
 import io.kq.protocol.scram.ScramCredentialInfo;
 import io.kq.protocol.scram.ScramMechanism;
-import io.kq.runtime.Clock;
 import io.kq.runtime.RandomSource;
 import java.util.Collection;
 import java.util.HashMap;
@@ -72,18 +66,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The admin client: unary calls over one channel; nothing runs between them. */
 final class AdminClient implements KqAdmin {
 
-    private static final Logger LOG = LoggerFactory.getLogger(AdminClient.class);
-
-    /** A description of tens of thousands of partitions. */
-    private static final int ANSWER_BYTES_MAX = 64 * 1024 * 1024;
-
-    private final ClientLoop loop;
+    private final AdminConnection connection;
     private final AdminCalls calls;
     private final OperatorCalls operator;
     private final OffsetCalls offsets;
@@ -99,20 +86,8 @@ final class AdminClient implements KqAdmin {
     private final OffsetCalls stableOffsets;
 
     AdminClient(ClientConfig config) {
-        List<NodeAddress> addresses = NodeAddress.parseAll(config.bootstrapServers());
-        Credentials credentials =
-                Credentials.read(config.tls(), config.token(), config.password(), addresses);
-        loop =
-                ClientLoop.start(
-                        "kq-admin",
-                        Transport.NIO,
-                        TransportSettings.defaults().withInboundMessageBytesMax(ANSWER_BYTES_MAX),
-                        (where, bug) -> LOG.error("A task failed where={}", where, bug));
-        NodeChannels channels =
-                new NodeChannels(loop, config.clientId(), config.traceParent(), credentials);
-        UnaryCalls unary =
-                new UnaryCalls(
-                        loop, channels, Clock.system(), () -> addresses, config.requestTimeout());
+        connection = AdminConnection.open(config);
+        UnaryCalls unary = connection.unary();
         calls = new AdminCalls(unary, RandomSource.secure());
         operator = new OperatorCalls(unary, RandomSource.secure());
         offsets = new OffsetCalls(unary);
@@ -188,6 +163,11 @@ final class AdminClient implements KqAdmin {
     @Override
     public CompletableFuture<HealthReport> healthReport() {
         return calls.healthReport();
+    }
+
+    @Override
+    public CompletableFuture<List<ProbeStep>> probeCluster() {
+        return calls.probeCluster();
     }
 
     @Override
@@ -495,6 +475,6 @@ final class AdminClient implements KqAdmin {
 
     @Override
     public void close() {
-        loop.close();
+        connection.loop().close();
     }
 }

@@ -10,6 +10,7 @@ import io.kq.cli.shell.Terminal;
 import io.kq.client.admin.ClusterDescription;
 import io.kq.client.admin.ClusterDescription.Health;
 import io.kq.client.admin.HealthReport;
+import io.kq.client.admin.ProbeStep;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
@@ -49,18 +50,37 @@ public final class ClusterHealthCommand implements Callable<Integer> {
             description = "Exit 0 unless the restart of a node would make a problem worse.")
     private boolean forRestart;
 
+    @Option(
+            names = "--probe",
+            description =
+                    "Also write, read, commit and run a transaction through every broker and"
+                            + " shard.")
+    private boolean probe;
+
     public ClusterHealthCommand(Shell shell) {
         this.shell = shell;
     }
 
     @Override
     public Integer call() {
+        if (probe) {
+            // Each address gets half of it, and a step that hangs is reported after 20 s.
+            global.requestTimeoutUnlessGiven("50s");
+        }
         try (Session session =
                 Session.open(
                         shell, global, OutputFormat.TABLE, OutputFormat.JSON, OutputFormat.JSONL)) {
             var description = session.admin().describeCluster();
             var health = session.admin().healthReport();
-            return print(session, session.await(description), session.await(health));
+            ClusterDescription cluster = session.await(description);
+            HealthReport report = session.await(health);
+            if (probe) {
+                // After the report, which would otherwise show the probe's own topic.
+                List<ProbeStep> steps = session.await(session.admin().probeCluster());
+                session.notice(ProbeFindings.summary(steps));
+                report = ProbeFindings.addTo(report, steps);
+            }
+            return print(session, cluster, report);
         }
     }
 

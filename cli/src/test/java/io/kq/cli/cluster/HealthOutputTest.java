@@ -10,10 +10,13 @@ import io.kq.client.admin.HealthReport;
 import io.kq.client.admin.HealthReport.Finding;
 import io.kq.client.admin.HealthReport.RaftGroup;
 import io.kq.client.admin.HealthReport.Severity;
+import io.kq.client.admin.ProbeStep;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,5 +142,27 @@ class HealthOutputTest {
                     .contains("the coordination shard has no leader", "next: kq doctor")
                     .doesNotContain("metadata quorum");
         }
+    }
+
+    @Test
+    void aFailedProbeStepMakesAHealthyClusterCritical() {
+        reportShard(new RaftGroup(3, 0, ALL, ALL, List.of()));
+        List<ProbeStep> steps = cluster.operator().probeSteps();
+        steps.add(new ProbeStep("write", 1, -1, Duration.ZERO, Optional.empty()));
+        assertThat(run("cluster health --probe").exitCode()).isZero();
+
+        steps.add(
+                new ProbeStep(
+                        "commit", 1, 3, Duration.ZERO, Optional.of("CommitOffsets timed out.")));
+
+        CommandRun probed = run("cluster health --probe");
+        assertThat(probed.exitCode()).isEqualTo(10);
+        assertThat(probed.out())
+                .startsWith("CRITICAL")
+                .contains("commit step failed on broker 1 in shard 3: CommitOffsets timed out.");
+        assertThat(probed.err()).contains("1 of 2 steps passed");
+        assertThat(run("cluster health --probe -o json").out())
+                .contains("\"healthy\":false", "\"code\":\"probe_failed\"");
+        assertThat(run("cluster health").exitCode()).isZero();
     }
 }

@@ -19,6 +19,7 @@ import io.kq.client.admin.NewPartitions;
 import io.kq.client.admin.NewTopic;
 import io.kq.client.admin.NodeAnswer;
 import io.kq.client.admin.PlacementWish;
+import io.kq.client.admin.ProbeStep;
 import io.kq.client.admin.ReassignmentDescription;
 import io.kq.client.admin.TopicCreated;
 import io.kq.client.admin.TopicDescription;
@@ -486,5 +487,10 @@ final class FakeAdmin implements KqAdmin {
     @Override
     public CompletableFuture<Integer> defaultMinInsyncReplicas() {
         return CompletableFuture.completedFuture(cluster.defaultMinIsr);
+    }
+
+    @Override
+    public CompletableFuture<List<ProbeStep>> probeCluster() {
+        return answer(cluster.operator()::probeSteps);
     }
 }

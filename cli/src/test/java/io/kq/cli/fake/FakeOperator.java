@@ -10,6 +10,7 @@ import io.kq.client.admin.ElectionOutcome;
 import io.kq.client.admin.HealthReport;
 import io.kq.client.admin.NewPartitions;
 import io.kq.client.admin.PlacementWish;
+import io.kq.client.admin.ProbeStep;
 import io.kq.client.admin.ReassignmentDescription;
 import io.kq.client.admin.TopicDescription;
 import io.kq.protocol.ErrorCode;
@@ -41,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 public final class FakeOperator {
 
     private final FakeCluster cluster;
+    private final List<ProbeStep> probeSteps = new ArrayList<>();
     private volatile Optional<HealthReport> healthReport = Optional.empty();
     private final List<String> asked = new ArrayList<>();
     private final List<ElectionOutcome> elections = new ArrayList<>();
@@ -336,5 +338,10 @@ public final class FakeOperator {
 
     Optional<HealthReport> healthReport() {
         return healthReport;
+    }
+
+    /** What a probe returns. Tests add to it. */
+    public List<ProbeStep> probeSteps() {
+        return probeSteps;
     }
 }

@@ -5,6 +5,7 @@ import io.kq.client.admin.CreationOutcome;
 import io.kq.client.admin.HealthReport;
 import io.kq.client.admin.NewTopic;
 import io.kq.client.admin.NodeAnswer;
+import io.kq.client.admin.ProbeStep;
 import io.kq.client.admin.TopicCreated;
 import io.kq.client.admin.TopicDescription;
 import io.kq.client.admin.TopicPage;
@@ -23,6 +24,8 @@ import io.kq.v1.GetTrafficRequest;
 import io.kq.v1.ListBrokersRequest;
 import io.kq.v1.ListTopicsRequest;
 import io.kq.v1.ListTopicsResponse;
+import io.kq.v1.ProbeClusterRequest;
+import io.kq.v1.ProbeServiceGrpc;
 import io.kq.v1.Topic;
 import io.kq.v1.TopicServiceGrpc;
 import io.kq.v1.TrafficServiceGrpc;
@@ -252,5 +255,12 @@ public final class AdminCalls {
                         ClusterServiceGrpc.getGetHealthMethod(),
                         GetHealthRequest.getDefaultInstance())
                 .thenApply(HealthMapping::report);
+    }
+
+    public CompletableFuture<List<ProbeStep>> probeCluster() {
+        return calls.callNewer(
+                        ProbeServiceGrpc.getProbeClusterMethod(),
+                        ProbeClusterRequest.getDefaultInstance())
+                .thenApply(HealthMapping::steps);
     }
 }

@@ -1,11 +1,16 @@
 package io.kq.client.rpc;
 
 import io.kq.client.admin.HealthReport;
+import io.kq.client.admin.ProbeStep;
 import io.kq.v1.GetHealthResponse;
 import io.kq.v1.HealthFinding;
+import io.kq.v1.ProbeClusterResponse;
 import io.kq.v1.RaftGroupHealth;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
-/** From the response of {@code GetHealth} to {@link HealthReport}. */
+/** Maps the responses of {@code GetHealth} and {@code ProbeCluster}. */
 final class HealthMapping {
 
     private HealthMapping() {}
@@ -44,5 +49,19 @@ final class HealthMapping {
                 group.getVoterIdsList(),
                 group.getUpVoterIdsList(),
                 group.getRequiredNodeIdsList());
+    }
+
+    static List<ProbeStep> steps(ProbeClusterResponse response) {
+        return response.getStepsList().stream()
+                .map(
+                        step ->
+                                new ProbeStep(
+                                        step.getName(),
+                                        step.getBrokerId(),
+                                        step.getShard(),
+                                        Duration.ofMillis(step.getDurationMs()),
+                                        Optional.of(step.getError())
+                                                .filter(text -> !text.isEmpty())))
+                .toList();
     }
 }

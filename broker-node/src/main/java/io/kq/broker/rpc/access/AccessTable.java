@@ -62,6 +62,7 @@ import io.kq.v1.InitTransactionsRequest;
 import io.kq.v1.ListProducersRequest;
 import io.kq.v1.LogServiceGrpc;
 import io.kq.v1.PartitionServiceGrpc;
+import io.kq.v1.ProbeServiceGrpc;
 import io.kq.v1.QuotaServiceGrpc;
 import io.kq.v1.RecordDeletion;
 import io.kq.v1.RemoveMembersRequest;
@@ -175,6 +176,7 @@ final class AccessTable {
         items(ClusterServiceGrpc.getWatchMetadataMethod(), LIST_TOPICS);
         cluster(ClusterServiceGrpc.getListBrokersMethod(), DESCRIBE_CLUSTER);
         cluster(ClusterServiceGrpc.getGetHealthMethod(), DESCRIBE_CLUSTER);
+        cluster(ProbeServiceGrpc.getProbeClusterMethod(), ALTER_CLUSTER);
         call(ClusterServiceGrpc.getExportMetadataMethod(), EXPORT_METADATA);
         cluster(ClusterServiceGrpc.getDescribeQuorumMethod(), DESCRIBE_CLUSTER);
         cluster(TrafficServiceGrpc.getGetTrafficMethod(), DESCRIBE_CLUSTER);

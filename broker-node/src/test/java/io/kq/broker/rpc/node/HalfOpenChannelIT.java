@@ -45,7 +45,7 @@ class HalfOpenChannelIT {
 
     @BeforeEach
     void open() throws IOException {
-        port = new ServerSocket(0, 8, InetAddress.getByName("127.0.0.1"));
+        port = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
         HostPort address = new HostPort("127.0.0.1", port.getLocalPort());
         channels =
                 new ImageNodeChannels(
