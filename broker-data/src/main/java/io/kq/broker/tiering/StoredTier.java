@@ -5,6 +5,7 @@ import io.kq.log.producer.ProducerSnapshot;
 import io.kq.log.remote.ObjectContent;
 import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.ObjectStoreException;
+import io.kq.log.remote.ObjectStoreException.Kind;
 import io.kq.log.remote.StoredObject;
 import io.kq.log.remote.format.DamagedObjectException;
 import io.kq.log.remote.format.FooterCodec;
@@ -18,26 +19,60 @@ import io.kq.log.remote.format.TierKeys;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.tier.TierPointer;
+import io.kq.runtime.Invariant;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The manifests and objects of one partition in the store, for one step. Blocking. */
-final class StoredTier implements Pages<ObjectStoreException> {
+/**
+ * The manifests and objects of one partition in the store. It caches the last manifest and a few
+ * pages. One thread at a time; blocking.
+ */
+public final class StoredTier implements Pages<ObjectStoreException> {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoredTier.class);
 
+    /** More than the levels of any manifest, so that a scan reads each page once. */
+    private static final int CACHED_PAGES_MAX = 6;
+
+    /** Next to an object of this size, the cost of one more request is negligible. */
+    private static final int READ_BACK_BYTES = 1 << 20;
+
     private final ObjectStore store;
     private final TierKeys keys;
-    private final Map<String, List<TierEntry>> pages = new HashMap<>();
+    private final Map<String, List<TierEntry>> pages =
+            new LinkedHashMap<>(CACHED_PAGES_MAX, 1, /* accessOrder= */ true);
     private final List<String> written = new ArrayList<>();
+    private String cachedName = "";
+    private Manifest cached;
+    private boolean hasReadBack;
 
-    StoredTier(ObjectStore store, TierKeys keys) {
+    public StoredTier(ObjectStore store, TierKeys keys) {
         this.store = store;
         this.keys = keys;
+        this.cached = Manifest.none(keys, "");
+    }
+
+    /** Whether a failure says that an object is missing or damaged. */
+    static boolean isDamage(Exception failure) {
+        return failure instanceof ObjectStoreException request
+                ? request.kind() == Kind.NOT_FOUND || request.kind() == Kind.TRUNCATED
+                : failure instanceof DamagedObjectException;
+    }
+
+    /** Keeps an outage of the store from being taken for the loss of an object. */
+    public static void rethrowUnlessDamage(Exception failure) throws ObjectStoreException {
+        if (failure instanceof ObjectStoreException request && !isDamage(request)) {
+            throw request;
+        }
+    }
+
+    ObjectStore store() {
+        return store;
     }
 
     TierKeys keys() {
@@ -45,9 +80,16 @@ final class StoredTier implements Pages<ObjectStoreException> {
     }
 
     Manifest manifest(TierPointer pointer) throws ObjectStoreException {
-        return pointer.sequence() == 0
-                ? Manifest.none(keys, "")
-                : ManifestCodec.decode(store.get(keys.manifest(pointer.manifest())), keys, pointer);
+        if (pointer.sequence() == 0) {
+            return Manifest.none(keys, "");
+        }
+        if (!cachedName.equals(pointer.manifest())) {
+            cached =
+                    ManifestCodec.decode(
+                            store.get(keys.manifest(pointer.manifest())), keys, pointer);
+            cachedName = pointer.manifest();
+        }
+        return cached;
     }
 
     @Override
@@ -56,11 +98,14 @@ final class StoredTier implements Pages<ObjectStoreException> {
         if (entries == null) {
             entries = ManifestCodec.decodePage(store.get(keys.of(page)), page);
             pages.put(page.name(), entries);
+            if (pages.size() > CACHED_PAGES_MAX) {
+                pages.remove(pages.keySet().iterator().next());
+            }
         }
         return entries;
     }
 
-    ObjectFooter footer(TierEntry object) throws ObjectStoreException {
+    public ObjectFooter footer(TierEntry object) throws ObjectStoreException {
         return FooterCodec.decode(
                 store.get(keys.of(object), object.sizeBytes(), object.footerBytes()), object);
     }
@@ -79,9 +124,7 @@ final class StoredTier implements Pages<ObjectStoreException> {
         try {
             return footer(lastObject(pointer)).producers();
         } catch (ObjectStoreException | DamagedObjectException e) {
-            if (e instanceof ObjectStoreException failure && failure.kind().isOutage()) {
-                throw failure;
-            }
+            rethrowUnlessDamage(e);
             LOG.error(
                     "The producers at the end of the remote tier are lost, a retried batch may be"
                             + " written twice partition={} reason={}",
@@ -92,7 +135,8 @@ final class StoredTier implements Pages<ObjectStoreException> {
     }
 
     /**
-     * Stores an object. Its footer is read back, since local records are deleted on its strength.
+     * Stores an object. Local records are deleted on its strength, so the first object and all
+     * large ones are read back, which exposes a store that cannot serve them.
      */
     TierEntry write(String name, LogBytes batches, ObjectFooter footer, long nowMillis)
             throws ObjectStoreException {
@@ -101,22 +145,40 @@ final class StoredTier implements Pages<ObjectStoreException> {
         put(
                 keys.of(object),
                 ObjectContent.of(batches, 0, footer.sizeBytes()).then(ObjectContent.of(encoded)));
-        footer(object);
+        if (!hasReadBack || object.sizeBytes() >= READ_BACK_BYTES) {
+            footer(object);
+            hasReadBack = true;
+        } else {
+            FooterCodec.decode(encoded, object);
+        }
         return object;
     }
 
-    /** Stores a manifest after its new pages, and reads each back. */
-    void write(ManifestDraft.Result draft, TierPointer pointer) throws ObjectStoreException {
+    /**
+     * Stores a manifest after its new pages.
+     *
+     * @param kept the manifest must list all its offsets, since unlisted objects get deleted
+     */
+    public void write(ManifestDraft.Result draft, TierPointer pointer, TierPointer kept)
+            throws ObjectStoreException {
+        byte[] encoded = ManifestCodec.encode(draft.manifest());
+        Manifest manifest = ManifestCodec.decode(encoded, keys, pointer);
+        Invariant.check(
+                manifest.sequence() > kept.sequence()
+                        && manifest.startOffset() <= kept.startOffset()
+                        && manifest.endOffset() >= kept.endOffset(),
+                "the manifest of %s keeps the records of %s",
+                pointer,
+                kept);
         for (Map.Entry<TierEntry, List<TierEntry>> page : draft.newPages().entrySet()) {
             put(
                     keys.of(page.getKey()),
                     ObjectContent.of(ManifestCodec.encodePage(page.getValue())));
             read(page.getKey());
         }
-        put(
-                keys.manifest(pointer.manifest()),
-                ObjectContent.of(ManifestCodec.encode(draft.manifest())));
-        manifest(pointer);
+        put(keys.manifest(pointer.manifest()), ObjectContent.of(encoded));
+        cached = manifest;
+        cachedName = pointer.manifest();
     }
 
     private void put(String key, ObjectContent content) throws ObjectStoreException {
@@ -124,11 +186,78 @@ final class StoredTier implements Pages<ObjectStoreException> {
         store.put(key, content);
     }
 
-    /** Deletes what this step has tried to write. No commit may have named any of it. */
-    void discardWritten() throws ObjectStoreException {
-        for (String key : written) {
-            store.delete(key);
+    /** The keys that it has tried to write since the last call. */
+    List<String> takeWritten() {
+        List<String> taken = List.copyOf(written);
+        written.clear();
+        return taken;
+    }
+
+    /** Deletes an object, page or manifest that a committed pointer does not need. */
+    void delete(String name, TierPointer committed) throws ObjectStoreException {
+        Invariant.check(
+                TierKeys.sequenceOf(name).orElse(Long.MAX_VALUE) <= committed.sequence()
+                        && !name.equals(committed.manifest())
+                        && (committed.isEmpty() || !manifest(committed).references(name, this)),
+                "%s is deleted only if neither %s nor a later pointer needs it",
+                name,
+                committed);
+        store.delete(
+                TierKeys.baseOffsetOf(name).isPresent()
+                        ? keys.logPrefix() + name
+                        : keys.manifest(name));
+    }
+
+    /**
+     * Why the manifest of a pointer should be rebuilt; empty if it should not.
+     *
+     * @param deep whether to read all pages, and look for the lost objects of holes
+     */
+    Optional<String> reasonToRebuild(TierPointer pointer, boolean deep)
+            throws ObjectStoreException {
+        try {
+            Manifest manifest = manifest(pointer);
+            return deep && canFillHole(manifest, pointer.startOffset())
+                    ? Optional.of("a lost object is back")
+                    : Optional.empty();
+        } catch (ObjectStoreException | DamagedObjectException e) {
+            rethrowUnlessDamage(e);
+            return Optional.of(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Whether the first object of a hole is in the store again. It reads all pages. */
+    public boolean canFillHole(Manifest manifest, long startOffset) throws ObjectStoreException {
+        long offset = startOffset;
+        while (offset < manifest.endOffset()) {
+            TierEntry entry = manifest.objectAt(offset, this).orElseThrow();
+            // The first object can begin before the log start.
+            if (entry.isHole()
+                    && hasObjectFor(
+                            entry,
+                            offset,
+                            offset == startOffset ? keys.logPrefix() : keys.logPrefix(offset))) {
+                return true;
+            }
+            offset = entry.endOffset();
+        }
+        return false;
+    }
+
+    private boolean hasObjectFor(TierEntry hole, long offset, String prefix)
+            throws ObjectStoreException {
+        for (StoredObject object : store.list(prefix, "", ObjectStore.PAGE_MAX)) {
+            if (TierKeys.baseOffsetOf(object.name()).orElse(Long.MAX_VALUE) <= offset) {
+                long end =
+                        FoundObject.read(store, object)
+                                .map(found -> found.entry().endOffset())
+                                .orElse(offset);
+                if (offset < end && end <= hole.endOffset()) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /**

@@ -89,10 +89,6 @@ final class TierPolicy {
     }
 
     private static SegmentFacts facts(TierEntry entry) {
-        long newest =
-                entry.maxTimestampMillis() >= 0
-                        ? entry.maxTimestampMillis()
-                        : entry.uploadedAtMillis();
-        return new SegmentFacts(entry.endOffset(), entry.sizeBytes(), () -> newest);
+        return new SegmentFacts(entry.endOffset(), entry.sizeBytes(), entry::newestMillis);
     }
 }

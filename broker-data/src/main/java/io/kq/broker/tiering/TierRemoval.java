@@ -7,13 +7,18 @@ import io.kq.metadata.decision.TierCommit;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.tier.TierId;
+import io.kq.runtime.Invariant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Empties the prefixes of tiers that have ended, on the first broker that is up. Blocking. */
 final class TierRemoval {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TierRemoval.class);
 
     private static final int DELETIONS_PER_STEP = 200;
 
@@ -72,12 +77,28 @@ final class TierRemoval {
         }
         List<StoredObject> left =
                 services.store().list(TierKeys.prefixOf(tier), "", DELETIONS_PER_STEP);
-        for (StoredObject object : left) {
-            services.store().delete(object.key());
-        }
+        delete(tier, left.stream().map(StoredObject::key).toList(), services);
         if (left.isEmpty()) {
+            LOG.info("Deleted the objects of an ended tier prefix={}", TierKeys.prefixOf(tier));
             since.put(tier, now);
             var unused = services.commits().apply(new TierCommit.Emptied(tier));
+        }
+    }
+
+    static boolean hasEnded(TierId tier, MetadataImage image) {
+        return !image.tiers().tierOf(tier.topicId()).equals(Optional.of(tier));
+    }
+
+    /** Deletes objects of a tier that has ended. */
+    static void delete(TierId tier, List<String> keys, TierServices services)
+            throws ObjectStoreException {
+        for (String key : keys) {
+            Invariant.check(
+                    key.startsWith(TierKeys.prefixOf(tier))
+                            && hasEnded(tier, services.image().get()),
+                    "%s is deleted only after its tier has ended",
+                    key);
+            services.store().delete(key);
         }
     }
 }

@@ -5,11 +5,16 @@ import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.StoredObject;
 import io.kq.log.remote.format.DamagedObjectException;
 import io.kq.log.remote.format.Manifest;
+import io.kq.log.remote.format.TierEntry;
 import io.kq.log.remote.format.TierKeys;
+import io.kq.metadata.restore.RestoredCluster;
 import io.kq.protocol.tier.TierPointer;
 import java.time.Duration;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +31,14 @@ final class TierSweep {
     /** Uploads get their turn in between. */
     private static final int DELETIONS_PER_STEP = 64;
 
+    /** Beyond it, a listing finds the names again. */
+    private static final int REMEMBERED_COMMITS_MAX = 64;
+
     private final TierServices services;
+    private final int leaderEpoch;
+
+    /** What this leader's commits have made unnecessary, by their sequence. */
+    private final NavigableMap<Long, List<String>> superseded = new TreeMap<>();
 
     /** The sweep that waits for its delay or is in progress. */
     private @Nullable Pass pass;
@@ -55,8 +67,16 @@ final class TierSweep {
         }
     }
 
-    TierSweep(TierServices services) {
+    TierSweep(TierServices services, int leaderEpoch) {
         this.services = services;
+        this.leaderEpoch = leaderEpoch;
+    }
+
+    /** Saves the listing after the commit of a sequence. */
+    void expectSuperseded(long sequence, List<String> names) {
+        if (superseded.size() < REMEMBERED_COMMITS_MAX && names.size() <= DELETIONS_PER_STEP) {
+            superseded.put(sequence, names);
+        }
     }
 
     /** An attempt has failed, and may have left objects anywhere. */
@@ -87,20 +107,50 @@ final class TierSweep {
         Pass running = Objects.requireNonNull(pass);
         pass = null;
         try {
-            pass = sweep(running, stored, current);
+            pass =
+                    needsListing(running)
+                            ? sweep(running, stored, current)
+                            : deleteSuperseded(running, stored, current);
         } catch (ObjectStoreException | DamagedObjectException e) {
             expectOrphans();
             throw e;
         }
         if (pass == null) {
             sweptSequence = running.pointer().sequence();
+            superseded.headMap(sweptSequence, true).clear();
         }
+    }
+
+    private boolean needsListing(Pass at) {
+        long last = at.pointer().sequence();
+        return at.full()
+                || superseded.subMap(sweptSequence, false, last, true).size()
+                        < last - sweptSequence;
+    }
+
+    /** Returns where to go on; null at the end. */
+    private @Nullable Pass deleteSuperseded(Pass at, StoredTier stored, TierPointer current)
+            throws ObjectStoreException {
+        int deleted = 0;
+        while (sweptSequence < at.pointer().sequence()) {
+            if (deleted >= DELETIONS_PER_STEP) {
+                return at;
+            }
+            for (String name : Objects.requireNonNull(superseded.get(sweptSequence + 1))) {
+                stored.delete(name, current);
+                deleted++;
+            }
+            sweptSequence++;
+        }
+        return null;
     }
 
     /** Returns where to go on; null at the end. */
     private @Nullable Pass sweep(Pass at, StoredTier stored, TierPointer current)
             throws ObjectStoreException {
-        Manifest manifest = stored.manifest(at.pointer());
+        // Not from the cache, so that the loss of a manifest or page is noticed.
+        StoredTier uncached = new StoredTier(services.store(), stored.keys());
+        Manifest manifest = uncached.manifest(at.pointer());
         String prefix = at.inLog() ? stored.keys().logPrefix() : stored.keys().manifestPrefix();
         List<StoredObject> page =
                 services.store().list(prefix, at.afterKey(), ObjectStore.PAGE_MAX);
@@ -116,8 +166,9 @@ final class TierSweep {
                 expectOrphans();
             } else if (sequence <= manifest.sequence()
                     && !name.equals(at.pointer().manifest())
-                    && !manifest.references(name, stored)) {
-                services.store().delete(object.key());
+                    && !manifest.references(name, uncached)
+                    && !mayBeOnlyCopy(object, manifest, uncached)) {
+                stored.delete(name, current);
                 if (++deleted == DELETIONS_PER_STEP) {
                     return at.at(at.inLog(), object.key());
                 }
@@ -127,5 +178,41 @@ final class TierSweep {
             return at.at(at.inLog(), page.get(page.size() - 1).key());
         }
         return at.inLog() ? null : at.at(true, "");
+    }
+
+    /**
+     * Whether an unlisted object may have retained records that no other has: the object listed in
+     * its place is lost, or it is from before a restore, which may have gone on without it.
+     */
+    private boolean mayBeOnlyCopy(StoredObject object, Manifest manifest, StoredTier stored)
+            throws ObjectStoreException {
+        if (!TierKeys.hasRecords(object.name())) {
+            return false;
+        }
+        long base = TierKeys.baseOffsetOf(object.name()).orElseThrow();
+        long start = manifest.startOffset();
+        Optional<TierEntry> listed = manifest.objectAt(Math.max(base, start), stored);
+        if (listed.filter(TierEntry::isHole).isPresent()
+                || RestoredCluster.wasRestoredBetween(
+                        TierKeys.leaderEpochOf(object.name()), leaderEpoch)) {
+            return base >= start
+                    || FoundObject.read(services.store(), object)
+                            .filter(found -> found.entry().endOffset() > start)
+                            .isPresent();
+        }
+        return listed.isPresent()
+                && listed.get().baseOffset() <= base
+                && !isIntact(listed.get(), stored);
+    }
+
+    private static boolean isIntact(TierEntry object, StoredTier stored)
+            throws ObjectStoreException {
+        try {
+            stored.footer(object);
+            return true;
+        } catch (ObjectStoreException | DamagedObjectException e) {
+            StoredTier.rethrowUnlessDamage(e);
+            return false;
+        }
     }
 }

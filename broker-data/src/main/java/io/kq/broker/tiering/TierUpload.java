@@ -9,6 +9,7 @@ import io.kq.log.remote.format.DamagedObjectException;
 import io.kq.log.remote.format.Manifest;
 import io.kq.log.remote.format.ManifestDraft;
 import io.kq.log.remote.format.ObjectFooter;
+import io.kq.log.remote.format.TierEntry;
 import io.kq.log.remote.format.TierKeys;
 import io.kq.log.slice.LogSlice;
 import io.kq.protocol.ErrorCode;
@@ -18,7 +19,9 @@ import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.tier.TierPointer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +37,7 @@ final class TierUpload {
     private final TierPointer pointer;
     private final TierKeys.Attempt attempt;
     private final long nowMillis;
+    private final Manifest before;
     private final ManifestDraft draft;
     private final int tierEpoch;
     private int lastEpoch;
@@ -45,12 +49,27 @@ final class TierUpload {
             TierKeys.Attempt attempt,
             long nowMillis)
             throws ObjectStoreException {
+        this(
+                stored,
+                pointer,
+                pointer.isEmpty() ? Manifest.none(stored.keys(), topic) : stored.manifest(pointer),
+                attempt,
+                nowMillis);
+    }
+
+    /** Continues {@code before} in place of the pointer's own manifest. */
+    TierUpload(
+            StoredTier stored,
+            TierPointer pointer,
+            Manifest before,
+            TierKeys.Attempt attempt,
+            long nowMillis)
+            throws ObjectStoreException {
         this.stored = stored;
         this.pointer = pointer;
         this.attempt = attempt;
         this.nowMillis = nowMillis;
-        Manifest before =
-                pointer.isEmpty() ? Manifest.none(stored.keys(), topic) : stored.manifest(pointer);
+        this.before = before;
         this.draft = new ManifestDraft(before);
         this.tierEpoch = before.epochAt(pointer.endOffset());
         this.lastEpoch = pointer.lastEpoch();
@@ -184,7 +203,26 @@ final class TierUpload {
                         manifest.endOffset(),
                         lastEpoch,
                         manifest.sizeBytes());
-        stored.write(result, next);
+        stored.write(result, /* pointer= */ next, /* kept= */ pointer);
         return next;
+    }
+
+    /** The names that its commit makes unnecessary; empty if only a listing can tell. */
+    Optional<List<String>> superseded() {
+        if (pointer.isEmpty() || before.sequence() != pointer.sequence()) {
+            return Optional.empty();
+        }
+        List<String> names = new ArrayList<>(List.of(pointer.manifest()));
+        if (before.startOffset() < pointer.startOffset()) {
+            for (TierEntry entry : before.entries()) {
+                if (entry.isPage() && entry.baseOffset() < pointer.startOffset()) {
+                    return Optional.empty();
+                }
+                if (entry.endOffset() <= pointer.startOffset()) {
+                    names.add(entry.name());
+                }
+            }
+        }
+        return Optional.of(names);
     }
 }

@@ -3,6 +3,7 @@ package io.kq.broker.tiering;
 import io.kq.log.io.StorageFaultException;
 import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.format.DamagedObjectException;
+import io.kq.log.remote.format.Manifest;
 import io.kq.log.remote.format.TierKeys;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.log.retention.SegmentFacts;
@@ -14,6 +15,7 @@ import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.protocol.tier.TierPointer;
 import java.io.IOException;
+import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +24,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps one partition's tier in one leader epoch. Each step starts from the pointer in the image
@@ -29,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * until the image shows it or something later. One thread at a time; blocking.
  */
 final class TierWriter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TierWriter.class);
 
     /** Tiering may be turned off and on before the image has shown an accepted commit. */
     private static final Duration RESEND_AFTER = Duration.ofSeconds(10);
@@ -40,9 +46,14 @@ final class TierWriter {
     private final UploadLag lag;
     private final Backoff backoff;
 
+    private final ManifestRepair repair = new ManifestRepair();
     private TierSweep sweep;
+    private SoftReference<StoredTier> cache = new SoftReference<>(null);
     private volatile @Nullable Pending pending;
     private @Nullable Moment retainedAt;
+
+    /** Since when the manifest has listed records before the log start. */
+    private @Nullable Moment untrimmedSince;
 
     /** The pointer as its manifest has it; null until this epoch has checked the store. */
     private @Nullable TierPointer listed;
@@ -66,12 +77,17 @@ final class TierWriter {
         this.retention = retention;
         this.lag = lag;
         this.backoff = new Backoff("update the remote tier partition=" + log.id());
-        this.sweep = new TierSweep(services);
+        this.sweep = new TierSweep(services, log.leaderEpoch());
     }
 
     /** Any thread. */
     Optional<String> lastError() {
         return backoff.error();
+    }
+
+    /** A read has found the manifest or one of its pages unusable. Any thread. */
+    void suspectManifest() {
+        repair.suspect();
     }
 
     /** Whether it waits for the image. Any thread. */
@@ -105,6 +121,9 @@ final class TierWriter {
                 | RejectedException
                 | DamagedObjectException
                 | IllegalArgumentException e) {
+            if (StoredTier.isDamage(e)) {
+                repair.suspect();
+            }
             backoff.failed(e, now);
         }
     }
@@ -146,28 +165,52 @@ final class TierWriter {
         if (deleted > localStart) {
             log.deleteBefore(deleted);
         }
-        if (retainedAt == null
-                || now.isAtLeast(services.config().retentionInterval(), retainedAt)) {
+        if (!repair.isRebuilding()
+                && !repair.isCheckDue(now)
+                && (retainedAt == null
+                        || now.isAtLeast(services.config().retentionInterval(), retainedAt))) {
             retainedAt = now;
-            long start = retainedFrom(retention.apply(topic), pointer, now);
+            RetentionPolicy policy = retention.apply(topic);
+            long start = retainedFrom(policy, pointer, now);
             if (start > pointer.startOffset()) {
+                LOG.info(
+                        "Retention deletes records of a tiered topic topic={} partition={} from={}"
+                                + " to={} retentionMs={} retentionBytes={}",
+                        topic.name(),
+                        log.id().partition(),
+                        pointer.startOffset(),
+                        start,
+                        policy.retentionMillis(),
+                        policy.retentionBytes());
                 advanceStart(start, now);
                 return;
             }
         }
         TierPointer known = listed;
-        if (known == null || known.generation() != pointer.generation()) {
-            checkStore(pointer, now);
+        if (known == null || known.generation() != pointer.generation() || repair.isCheckDue(now)) {
+            checkStore(topic, pointer, now);
             return;
         }
-        boolean upload = isUploadDue(topic, pointer, localStart, now);
-        boolean trim = pointer.sequence() > 0 && known.startOffset() < pointer.startOffset();
-        if (upload || trim || sweep.needsCommit(pointer)) {
+        if (repair.isRebuilding()) {
+            rebuild(pointer, now);
+            return;
+        }
+        boolean uploadDue = isUploadDue(topic, pointer, localStart, now);
+        if (uploadDue || isTrimDue(known, pointer, now) || sweep.needsCommit(pointer)) {
             if (ownership.check(now)) {
+                StoredTier stored = stored(pointer);
+                // Under constant uploads the sweep would otherwise never get its turn.
+                if (sweep.isDue(pointer, now)) {
+                    sweep.step(stored, pointer);
+                }
+                TierUpload upload =
+                        new TierUpload(
+                                stored, pointer, topic.name(), attempt(pointer), now.millis());
                 publish(
-                        topic,
+                        stored,
+                        upload,
                         pointer,
-                        upload ? OptionalLong.of(localStart) : OptionalLong.empty(),
+                        uploadDue ? OptionalLong.of(localStart) : OptionalLong.empty(),
                         now);
             }
         } else if (sweep.isDue(pointer, now) && ownership.check(now)) {
@@ -175,20 +218,63 @@ final class TierWriter {
         }
     }
 
-    private StoredTier stored(TierPointer pointer) {
-        return new StoredTier(services.store(), new TierKeys(log.id(), pointer.generation()));
+    /** An upload that comes soon drops the expired objects too, which saves a manifest. */
+    private boolean isTrimDue(TierPointer known, TierPointer pointer, Moment now) {
+        if (pointer.sequence() == 0 || known.startOffset() >= pointer.startOffset()) {
+            return false;
+        }
+        if (untrimmedSince == null) {
+            untrimmedSince = now;
+        }
+        return pointer.isEmpty() || now.isAtLeast(services.config().deleteDelay(), untrimmedSince);
     }
 
-    private void checkStore(TierPointer pointer, Moment now) throws ObjectStoreException {
-        if (ownership.check(now)) {
-            StoredTier stored = stored(pointer);
-            stored.requireNotAhead(pointer);
-            // An empty tier's manifest is replaced unread: it may be the lost one whose records
-            // an operator has given up.
-            long start = pointer.isEmpty() ? 0 : stored.manifest(pointer).startOffset();
-            listed = TierPointer.initial(pointer.generation(), start);
-            sweep = new TierSweep(services);
+    private StoredTier stored(TierPointer pointer) {
+        StoredTier stored = cache.get();
+        if (stored == null || stored.keys().generation() != pointer.generation()) {
+            stored = new StoredTier(services.store(), new TierKeys(log.id(), pointer.generation()));
+            cache = new SoftReference<>(stored);
         }
+        return stored;
+    }
+
+    private void checkStore(TopicImage topic, TierPointer pointer, Moment now)
+            throws ObjectStoreException {
+        if (!ownership.check(now)) {
+            return;
+        }
+        cache.clear();
+        StoredTier stored = stored(pointer);
+        stored.requireNotAhead(pointer);
+        repair.check(stored, topic.name(), pointer, now);
+        // A rebuilt manifest can list an object that the manifest of a waiting sweep does not.
+        if (listed == null
+                || listed.generation() != pointer.generation()
+                || repair.isRebuilding()) {
+            sweep = new TierSweep(services, log.leaderEpoch());
+        }
+        // An empty tier's manifest is replaced unread: it may be the lost one whose records
+        // an operator has given up.
+        boolean unread = pointer.isEmpty() || repair.isRebuilding();
+        listed =
+                TierPointer.initial(
+                        pointer.generation(), unread ? 0 : stored.manifest(pointer).startOffset());
+    }
+
+    private void rebuild(TierPointer pointer, Moment now) throws IOException {
+        Optional<Manifest> rebuilt = repair.advance(now);
+        if (rebuilt.isPresent() && ownership.check(now)) {
+            StoredTier stored = stored(pointer);
+            TierUpload upload =
+                    new TierUpload(stored, pointer, rebuilt.get(), attempt(pointer), now.millis());
+            publish(stored, upload, pointer, OptionalLong.empty(), now);
+            repair.end();
+        }
+    }
+
+    private TierKeys.Attempt attempt(TierPointer after) {
+        return new TierKeys.Attempt(
+                after.sequence() + 1, log.leaderEpoch(), services.random().nextLong());
     }
 
     private long retainedFrom(RetentionPolicy policy, TierPointer pointer, Moment now)
@@ -238,20 +324,15 @@ final class TierWriter {
     }
 
     /** Writes the next manifest, with an object if there is a local start to upload from. */
-    private void publish(TopicImage topic, TierPointer pointer, OptionalLong localStart, Moment now)
+    private void publish(
+            StoredTier stored,
+            TierUpload upload,
+            TierPointer pointer,
+            OptionalLong localStart,
+            Moment now)
             throws IOException {
-        StoredTier stored = stored(pointer);
-        TierKeys.Attempt attempt =
-                new TierKeys.Attempt(
-                        pointer.sequence() + 1, log.leaderEpoch(), services.random().nextLong());
         TierPointer next = null;
         try {
-            // Under constant uploads the sweep would otherwise never get its turn.
-            if (sweep.isDue(pointer, now)) {
-                sweep.step(stored, pointer);
-            }
-            TierUpload upload =
-                    new TierUpload(stored, pointer, topic.name(), attempt, now.millis());
             if (localStart.isPresent()) {
                 upload.addNext(log, localStart.getAsLong(), services.config().objectBytes());
             }
@@ -260,15 +341,15 @@ final class TierWriter {
             if (next == null) {
                 sweep.expectOrphans();
             }
+            List<String> written = stored.takeWritten();
             // The tier may have ended, and been emptied already.
-            if (!services.image()
-                    .get()
-                    .tiers()
-                    .tierOf(topic.id())
-                    .equals(Optional.of(stored.keys().tier()))) {
-                stored.discardWritten();
+            if (TierRemoval.hasEnded(stored.keys().tier(), services.image().get())) {
+                TierRemoval.delete(stored.keys().tier(), written, services);
             }
         }
+        upload.superseded()
+                .ifPresent(names -> sweep.expectSuperseded(pointer.sequence() + 1, names));
+        untrimmedSince = null;
         listed = next;
         send(
                 new TierCommit.Publish(log.id(), log.leaderEpoch(), next),

@@ -3,14 +3,17 @@ package io.kq.broker.tiering;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.log.remote.MemoryObjectStore;
+import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.format.Manifest;
 import io.kq.log.remote.format.ManifestCodec;
 import io.kq.log.remote.format.TierEntry;
 import io.kq.log.remote.format.TierKeys;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.tier.TierPointer;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -78,6 +81,21 @@ final class TierChecks {
         } catch (NullPointerException missing) {
             throw new AssertionError(key + " is missing", missing);
         }
+    }
+
+    /** Whatever orphans there are, a rebuild finds objects with exactly the committed records. */
+    void checkRebuild(TierPointer pointer) {
+        TierKeys keys = new TierKeys(TierWorld.PARTITION, pointer.generation());
+        ManifestRebuild rebuild = ManifestRebuild.of(store, keys, "t", pointer);
+        try {
+            rebuild.advance(Long.MAX_VALUE);
+        } catch (ObjectStoreException e) {
+            throw new UncheckedIOException(e);
+        }
+        Manifest rebuilt = rebuild.result(0);
+        assertThat(List.of(rebuilt.startOffset(), rebuilt.endOffset()))
+                .containsExactly(pointer.startOffset(), pointer.endOffset());
+        rebuilt.entries().forEach(entry -> read(entry, keys, pointer, new TreeSet<>()));
     }
 
     /** The leader's log and the tier are one log, without a hole. */

@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -224,7 +225,7 @@ final class TierWorld {
     }
 
     private void sweepBy(TierPointer pointer, Term sender) {
-        TierSweep sweep = new TierSweep(sender.services);
+        TierSweep sweep = new TierSweep(sender.services, sender.log.leaderEpoch());
         sweep.isDue(pointer, now());
         try {
             sweep.step(
@@ -251,6 +252,10 @@ final class TierWorld {
     private void apply(MetadataRecord record) {
         image = ImageTransition.applyStrictly(image, List.of(record)).after();
         image.tiers().pointer(PARTITION).ifPresent(checks::read);
+        boolean wasFaulty = faulty;
+        faulty = false;
+        image.tiers().pointer(PARTITION).ifPresent(checks::checkRebuild);
+        faulty = wasFaulty;
     }
 
     /** One random event, and the checks. */
@@ -378,6 +383,13 @@ final class TierWorld {
                         PARTITION, leader().log.leaderEpoch(), pointer.endOffset()));
         // Last, because every change of the image checks the objects.
         store.delete(key);
+        settle();
+    }
+
+    /** Elects a leader, which finds these objects missing. */
+    void lose(Predicate<String> keys) {
+        elect(leader().log);
+        store.keys().stream().filter(keys).forEach(store::remove);
         settle();
     }
 

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.kq.broker.tiering.TierWorld.Bug;
 import io.kq.runtime.Seeds;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -65,6 +66,20 @@ class TieringSimulationTest {
         world.giveUpALostManifest();
 
         assertThat(world.appendWith("remote.log.copy.disable", "false", 2)).isEqualTo(5);
+        world.finish();
+    }
+
+    @Test
+    void aLeaderRebuildsALostManifestAndItsPages() {
+        TierWorld world = new TierWorld(0, Bug.NONE);
+        world.appendWith("remote.log.copy.disable", "false", 19);
+        List<String> objects =
+                world.store.keys().stream().filter(key -> key.endsWith(".batches")).toList();
+
+        world.lose(key -> key.endsWith(".manifest") || key.endsWith(".page"));
+
+        assertThat(world.appendWith("remote.log.copy.disable", "false", 1)).isEqualTo(20);
+        assertThat(world.store.keys()).containsAll(objects);
         world.finish();
     }
 

@@ -10,7 +10,6 @@ import io.kq.protocol.backup.ClusterBackup.Topic;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.tier.TierId;
 import io.kq.protocol.tier.TierPointer;
-import io.kq.runtime.Threads;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -21,9 +20,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Future;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -36,8 +34,6 @@ record BucketSurvey(
         Map<TopicIdPartition, RecoveredTier> tiers,
         List<String> unknownPrefixes) {
 
-    private static final int THREADS = 16;
-
     /** Reads the manifests and lists the objects. Changes nothing. Blocking. */
     static BucketSurvey of(ClusterBackup backup, ObjectStore store, ProgressBar progress)
             throws ObjectStoreException, InterruptedException {
@@ -49,7 +45,7 @@ record BucketSurvey(
         }
         backup.tiers().tombstones().forEach(ended -> unknown.remove(TierKeys.prefixOf(ended)));
         List<Topic> tiered = backup.topics().stream().filter(BucketSurvey::isTiered).toList();
-        List<TierSearch> searches = new ArrayList<>();
+        List<Callable<RecoveredTier>> searches = new ArrayList<>();
         for (Topic topic : tiered) {
             Optional<TierId> tier = tierOf(topic, backup, unknown);
             if (tier.isPresent()) {
@@ -57,7 +53,10 @@ record BucketSurvey(
                 searches.addAll(searches(topic, tier.get(), backup, store));
             }
         }
-        return new BucketSurvey(backup, run(searches, progress), List.copyOf(unknown));
+        Map<TopicIdPartition, RecoveredTier> tiers = new TreeMap<>();
+        StoreTasks.run(searches, progress)
+                .forEach(tier -> tiers.put(tier.keys().partition(), tier));
+        return new BucketSurvey(backup, tiers, List.copyOf(unknown));
     }
 
     static boolean isTiered(Topic topic) {
@@ -88,7 +87,7 @@ record BucketSurvey(
     }
 
     /** Also for the partitions that were added after the backup. */
-    private static List<TierSearch> searches(
+    private static List<Callable<RecoveredTier>> searches(
             Topic topic, TierId tier, ClusterBackup backup, ObjectStore store)
             throws ObjectStoreException {
         Set<Integer> indexes = new TreeSet<>();
@@ -102,57 +101,39 @@ record BucketSurvey(
         Directories.in(store, TierKeys.prefixOf(tier)).stream()
                 .filter(name -> name.matches("0|[1-9]\\d{0,5}"))
                 .forEach(name -> indexes.add(Integer.valueOf(name)));
-        List<TierSearch> searches = new ArrayList<>();
+        List<Callable<RecoveredTier>> searches = new ArrayList<>();
         for (int index : indexes) {
             TopicIdPartition partition = new TopicIdPartition(topic.id(), index);
             TierPointer known =
                     backup.tiers()
                             .pointers()
                             .getOrDefault(partition, TierPointer.initial(tier.generation(), 0));
+            TierKeys keys = new TierKeys(partition, tier.generation());
             searches.add(
-                    new TierSearch(
-                            store,
-                            new TierKeys(partition, tier.generation()),
-                            topic.name(),
-                            known));
+                    () ->
+                            new TierSearch(store, keys, topic.name(), known, backup.takenAtMillis())
+                                    .run());
         }
         return searches;
     }
 
-    private static Map<TopicIdPartition, RecoveredTier> run(
-            List<TierSearch> searches, ProgressBar progress)
-            throws ObjectStoreException, InterruptedException {
-        ExecutorService threads = Threads.refusing("kq-restore", THREADS, searches.size());
-        try {
-            List<Future<RecoveredTier>> results =
-                    searches.stream().map(search -> threads.submit(search::run)).toList();
-            Map<TopicIdPartition, RecoveredTier> tiers = new TreeMap<>();
-            for (Future<RecoveredTier> result : results) {
-                progress.show(tiers.size(), results.size());
-                RecoveredTier tier = result.get();
-                tiers.put(tier.keys().partition(), tier);
-            }
-            progress.show(tiers.size(), results.size());
-            return tiers;
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof ObjectStoreException failure) {
-                throw failure;
-            }
-            throw new IllegalStateException(e);
-        } finally {
-            progress.end();
-            threads.shutdownNow();
-        }
-    }
-
     /** One line for each damaged partition. */
     List<String> damage() {
+        return lines(RecoveredTier::damage);
+    }
+
+    /** One line for each partition that the restore repairs. */
+    List<String> repairs() {
+        return lines(RecoveredTier::repair);
+    }
+
+    private List<String> lines(Function<RecoveredTier, Optional<String>> finding) {
         Map<UUID, String> names = new HashMap<>();
         backup.topics().forEach(topic -> names.put(topic.id(), topic.name()));
         List<String> lines = new ArrayList<>();
         tiers.forEach(
                 (id, tier) ->
-                        tier.damage()
+                        finding.apply(tier)
                                 .ifPresent(
                                         what ->
                                                 lines.add(

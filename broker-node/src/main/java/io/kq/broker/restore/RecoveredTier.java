@@ -1,10 +1,9 @@
 package io.kq.broker.restore;
 
-import io.kq.log.remote.ObjectContent;
+import io.kq.broker.tiering.StoredTier;
 import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.ObjectStoreException;
-import io.kq.log.remote.format.Manifest;
-import io.kq.log.remote.format.ManifestCodec;
+import io.kq.log.remote.format.ManifestDraft;
 import io.kq.log.remote.format.TierKeys;
 import io.kq.protocol.tier.TierPointer;
 import java.util.Optional;
@@ -13,7 +12,8 @@ import java.util.Optional;
  * What the store has of one partition.
  *
  * @param leaderEpoch the highest that has written to it; -1: none
- * @param damage what is missing, for a person
+ * @param damage which records are lost, for a person
+ * @param repair what was wrong without costing a record that the backup knows of
  * @param replacement the manifest that the pointer names, if it is yet to be written
  */
 record RecoveredTier(
@@ -21,14 +21,21 @@ record RecoveredTier(
         TierPointer pointer,
         int leaderEpoch,
         Optional<String> damage,
-        Optional<Manifest> replacement) {
+        Optional<String> repair,
+        Optional<Replacement> replacement) {
+
+    /**
+     * A new manifest.
+     *
+     * @param kept the offsets that the store has objects for, and its highest sequence
+     */
+    record Replacement(ManifestDraft.Result draft, TierPointer kept) {}
 
     /** Blocking. */
     void writeReplacement(ObjectStore store) throws ObjectStoreException {
         if (replacement.isPresent()) {
-            store.put(
-                    keys.manifest(pointer.manifest()),
-                    ObjectContent.of(ManifestCodec.encode(replacement.get())));
+            new StoredTier(store, keys)
+                    .write(replacement.get().draft(), pointer, replacement.get().kept());
         }
     }
 }

@@ -61,7 +61,7 @@ public final class RestoreCommand {
     /** {@code store} is empty without {@code remote.storage.url}. */
     public RestoreCommand(StoppedNode node, Optional<ObjectStore> store, Surroundings outside) {
         this.node = node;
-        this.configured = store;
+        this.configured = store.map(opened -> new RetryingStore(opened, outside));
         this.outside = outside;
     }
 
@@ -206,6 +206,7 @@ public final class RestoreCommand {
                             .toList());
         }
         print("not in the backup, and left alone", survey.unknownPrefixes());
+        survey.repairs().forEach(line -> out.println("  repaired: " + line));
     }
 
     private void print(String label, List<String> items) {
@@ -233,8 +234,7 @@ public final class RestoreCommand {
                             + " lacks intact objects of "
                             + damage.size()
                             + " partition(s)",
-                    "put the objects back; or add --allow-loss, after which the cluster deletes the"
-                            + " objects that it cannot use");
+                    "put the objects back, or add --allow-loss to restore the intact ones");
         }
     }
 

@@ -1,95 +1,107 @@
 package io.kq.broker.restore;
 
+import io.kq.broker.tiering.ManifestRebuild;
+import io.kq.broker.tiering.StoredTier;
 import io.kq.log.producer.ProducerSnapshot;
+import io.kq.log.remote.ObjectListing;
 import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.ObjectStoreException.Kind;
 import io.kq.log.remote.StoredObject;
 import io.kq.log.remote.format.DamagedObjectException;
-import io.kq.log.remote.format.FooterCodec;
 import io.kq.log.remote.format.Manifest;
 import io.kq.log.remote.format.ManifestCodec;
+import io.kq.log.remote.format.ManifestDraft;
 import io.kq.log.remote.format.ObjectFooter;
 import io.kq.log.remote.format.TierEntry;
 import io.kq.log.remote.format.TierKeys;
+import io.kq.metadata.restore.RestoredCluster;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.tier.TierPointer;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.LongStream;
 
 /**
- * Finds the manifest that a restored partition continues from. It need not have been committed:
- * only records below the last stable offset are uploaded. Changes nothing. One use; blocking.
+ * Finds the records that a restored partition continues from: those of its newest manifest and of
+ * later objects, up to the last intact object. They need not have been committed, because only
+ * records below the last stable offset are uploaded. Changes nothing. One use; blocking.
  */
 final class TierSearch {
 
     private final ObjectStore store;
+    private final StoredTier stored;
     private final TierKeys keys;
     private final String topic;
 
     /** As the backup has it. */
     private final TierPointer known;
 
-    /** Of the objects and pages, by name. */
-    private final Map<String, Long> sizes = new HashMap<>();
+    private final long backupMillis;
+    private final List<String> damage = new ArrayList<>();
+    private final List<String> repairs = new ArrayList<>();
 
-    TierSearch(ObjectStore store, TierKeys keys, String topic, TierPointer known) {
+    /** The highest in any name. */
+    private long sequence;
+
+    /** The highest in any name. */
+    private int leaderEpoch = -1;
+
+    /** The object with the highest base offset that is later than the manifest. */
+    private Optional<StoredObject> lastUnlisted = Optional.empty();
+
+    TierSearch(
+            ObjectStore store, TierKeys keys, String topic, TierPointer known, long backupMillis) {
         this.store = store;
+        this.stored = new StoredTier(store, keys);
         this.keys = keys;
         this.topic = topic;
         this.known = known;
+        this.backupMillis = backupMillis;
+        this.sequence = known.sequence();
     }
 
-    /** A manifest whose last object can be read, so that a log can continue it. */
-    private record Usable(Manifest manifest, TierPointer pointer) {}
+    private record Named(String name, Manifest manifest) {}
+
+    /** The end of the last intact object, and the leader epoch of its last record. */
+    private record End(long offset, int epoch) {}
 
     RecoveredTier run() throws ObjectStoreException {
+        Named newest = newestManifest();
+        long start = Math.max(known.startOffset(), newest.manifest().startOffset());
+        Manifest manifest = withUnlistedObjects(newest.manifest(), start);
+        if (sequence == 0) {
+            return result(known, Optional.empty());
+        }
+        End end = intactEnd(manifest, start);
+        if (damage.isEmpty()) {
+            checkNothingFollows(end.offset());
+        }
+        firstHole(manifest, start, end.offset()).ifPresent(damage::add);
+        if (manifest.equals(newest.manifest())
+                && manifest.sequence() == sequence
+                && end.offset() >= manifest.endOffset()) {
+            return result(
+                    pointer(newest.name(), manifest, end).startingAt(start), Optional.empty());
+        }
+        return replaced(manifest, start, end);
+    }
+
+    private Named newestManifest() throws ObjectStoreException {
         List<String> names = manifestsByPreference();
-        store.listAll(keys.logPrefix())
-                .forEach(object -> sizes.put(nameOf(object), object.sizeBytes()));
-        int leaderEpoch = names.stream().mapToInt(TierKeys::leaderEpochOf).max().orElse(-1);
-        // An object is written before its manifest, and after the commit of the one before.
-        long newest =
-                LongStream.concat(
-                                names.stream().mapToLong(TierSearch::sequenceOf),
-                                sizes.keySet().stream().mapToLong(name -> sequenceOf(name) - 1))
-                        .reduce(known.sequence(), Math::max);
-        if (newest == 0) {
-            return new RecoveredTier(keys, known, leaderEpoch, Optional.empty(), Optional.empty());
-        }
-        List<String> problems = new ArrayList<>();
-        if (names.isEmpty() || sequenceOf(names.get(0)) < newest) {
-            problems.add("manifest " + newest + " is missing from " + keys.manifestPrefix());
-        }
+        names.forEach(this::observe);
         for (String name : names) {
-            Optional<Usable> found = read(name, problems);
-            if (found.isPresent()) {
-                Manifest manifest = found.get().manifest();
-                TierPointer pointer = found.get().pointer().startingAt(known.startOffset());
-                return manifest.sequence() == newest
-                        ? new RecoveredTier(
-                                keys,
-                                pointer,
-                                leaderEpoch,
-                                firstHole(manifest.entries(), pointer.startOffset()),
-                                Optional.empty())
-                        : replaced(
-                                new Usable(manifest, pointer),
-                                newest,
-                                leaderEpoch,
-                                problems.get(0));
+            TierPointer named =
+                    new TierPointer(keys.generation(), sequenceOf(name), name, 0, 0, -1, 0);
+            try {
+                return new Named(
+                        name, ManifestCodec.decode(store.get(keys.manifest(name)), keys, named));
+            } catch (ObjectStoreException | DamagedObjectException e) {
+                repairs.add(problem(keys.manifest(name), e));
             }
         }
-        Usable empty =
-                new Usable(
-                        new Manifest(keys, topic, 0, 0, known.endOffset(), List.of(), List.of()),
-                        TierPointer.initial(keys.generation(), known.endOffset()));
-        return replaced(empty, newest, leaderEpoch, problems.get(0));
+        return new Named("", Manifest.none(keys, topic));
     }
 
     /**
@@ -99,56 +111,98 @@ final class TierSearch {
         return store.listAll(keys.manifestPrefix()).stream()
                 .filter(
                         object ->
-                                sequenceOf(nameOf(object)) > 0
-                                        && nameOf(object).endsWith(".manifest"))
+                                sequenceOf(object.name()) > 0
+                                        && object.name().endsWith(".manifest"))
                 .sorted(
-                        Comparator.<StoredObject>comparingLong(object -> sequenceOf(nameOf(object)))
-                                .thenComparing(object -> nameOf(object).equals(known.manifest()))
-                                .thenComparingInt(object -> TierKeys.leaderEpochOf(nameOf(object)))
+                        Comparator.<StoredObject>comparingLong(object -> sequenceOf(object.name()))
+                                .thenComparing(object -> object.name().equals(known.manifest()))
+                                .thenComparingInt(object -> TierKeys.leaderEpochOf(object.name()))
                                 .thenComparingLong(StoredObject::modifiedMillis)
                                 .reversed())
-                .map(TierSearch::nameOf)
+                .map(StoredObject::name)
                 .toList();
     }
 
-    /** Adds to {@code problems} if it is not usable. */
-    private Optional<Usable> read(String name, List<String> problems) throws ObjectStoreException {
-        String key = keys.manifest(name);
-        try {
-            TierPointer named =
-                    new TierPointer(keys.generation(), sequenceOf(name), name, 0, 0, -1, 0);
-            Manifest manifest = ManifestCodec.decode(store.get(key), keys, named);
-            int lastEpoch = -1;
-            if (manifest.endOffset() > Math.max(manifest.startOffset(), known.startOffset())) {
-                TierEntry last =
-                        manifest.objectAt(manifest.endOffset() - 1, this::page).orElseThrow();
-                key = keys.of(last);
-                lastEpoch =
-                        lastEpochOf(
-                                FooterCodec.decode(
-                                        store.get(key, last.sizeBytes(), last.footerBytes()),
-                                        last));
+    private void observe(String name) {
+        sequence = Math.max(sequence, sequenceOf(name));
+        leaderEpoch = Math.max(leaderEpoch, TierKeys.leaderEpochOf(name));
+    }
+
+    /** Continues a manifest with later objects, or rebuilds it if they cannot continue it. */
+    private Manifest withUnlistedObjects(Manifest manifest, long start)
+            throws ObjectStoreException {
+        long firstUnlisted = Long.MAX_VALUE;
+        for (ObjectListing listing = new ObjectListing(store, keys.logPrefix());
+                listing.hasNext(); ) {
+            StoredObject object = listing.next();
+            observe(object.name());
+            if (TierKeys.hasRecords(object.name())
+                    && sequenceOf(object.name()) > manifest.sequence()) {
+                firstUnlisted = Math.min(firstUnlisted, baseOf(object));
+                lastUnlisted = Optional.of(object);
             }
-            return Optional.of(
-                    new Usable(
-                            manifest,
-                            new TierPointer(
-                                    keys.generation(),
-                                    manifest.sequence(),
-                                    name,
-                                    manifest.startOffset(),
-                                    manifest.endOffset(),
-                                    lastEpoch,
-                                    manifest.sizeBytes())));
-        } catch (DamagedObjectException e) {
-            problems.add(key + " is damaged (" + e.getMessage() + ")");
-        } catch (ObjectStoreException e) {
-            if (e.kind() != Kind.NOT_FOUND && e.kind() != Kind.TRUNCATED) {
-                throw e;
-            }
-            problems.add(key + (e.kind() == Kind.NOT_FOUND ? " is missing" : " is truncated"));
         }
-        return Optional.empty();
+        if (manifest.sequence() > 0 && hasUsablePages(manifest, start)) {
+            if (lastUnlisted.isEmpty()) {
+                return manifest;
+            }
+            if (firstUnlisted == manifest.endOffset()) {
+                return ManifestRebuild.extend(store, manifest);
+            }
+        }
+        if (sequence > 0) {
+            repairs.add("the manifest is rebuilt from the objects");
+        }
+        return ManifestRebuild.extend(store, Manifest.emptyAt(keys, topic, start));
+    }
+
+    private boolean hasUsablePages(Manifest manifest, long start) throws ObjectStoreException {
+        try {
+            return !stored.canFillHole(manifest, start);
+        } catch (ObjectStoreException | DamagedObjectException e) {
+            repairs.add(problem("a manifest page", e));
+            return false;
+        }
+    }
+
+    /** A log can continue only an object whose footer it can read. */
+    private End intactEnd(Manifest manifest, long start) throws ObjectStoreException {
+        long end = Math.max(start, manifest.endOffset());
+        int epoch = -1;
+        String problem = "";
+        boolean notCopiedYet = true;
+        while (end > start) {
+            TierEntry last = manifest.objectAt(end - 1, stored).orElseThrow();
+            try {
+                epoch = lastEpochOf(stored.footer(last));
+                break;
+            } catch (ObjectStoreException | DamagedObjectException e) {
+                problem = problem(keys.of(last), e);
+                // A copy of a live bucket lacks what was uploaded while it ran.
+                notCopiedYet &=
+                        isMissing(e)
+                                && last.baseOffset() >= known.endOffset()
+                                && last.uploadedAtMillis() >= backupMillis;
+                end = Math.max(start, last.baseOffset());
+            }
+        }
+        if (!problem.isEmpty()) {
+            (notCopiedYet ? repairs : damage).add(lostFrom(end, problem));
+        }
+        return new End(end, epoch);
+    }
+
+    /** Without the newest manifest, only the backup and the listing can tell of later records. */
+    private void checkNothingFollows(long end) {
+        if (lastUnlisted.isPresent() && baseOf(lastUnlisted.get()) >= end) {
+            damage.add(lostFrom(end, lastUnlisted.get().key() + " is damaged"));
+        } else if (end < known.endOffset()) {
+            damage.add(lostFrom(end, "objects are missing from " + keys.logPrefix()));
+        }
+    }
+
+    private static String lostFrom(long offset, String problem) {
+        return problem + ", so the records from offset " + offset + " on are lost";
     }
 
     /** A batch that stands for lost records does not tell their epoch. */
@@ -160,86 +214,96 @@ final class TierSearch {
         return isGap ? -1 : footer.epochAt(footer.endOffset() - 1);
     }
 
-    private List<TierEntry> page(TierEntry link) throws ObjectStoreException {
-        return ManifestCodec.decodePage(store.get(keys.of(link)), link);
-    }
-
-    /** An older object that is lost does not cost the records after it, so the manifest is kept. */
-    private Optional<String> firstHole(List<TierEntry> entries, long startOffset)
+    /** An older object that is lost does not cost the records after it, so it stays listed. */
+    private Optional<String> firstHole(Manifest manifest, long start, long end)
             throws ObjectStoreException {
-        for (TierEntry entry : entries) {
-            if (entry.endOffset() > startOffset) {
-                Optional<String> hole = holeIn(entry, startOffset);
-                if (hole.isPresent()) {
-                    return hole;
-                }
+        ObjectListing listing = new ObjectListing(store, keys.logPrefix());
+        long offset = start;
+        while (offset < end) {
+            TierEntry entry = manifest.objectAt(offset, stored).orElseThrow();
+            String key = keys.of(entry);
+            while (listing.hasNext() && listing.peek().key().compareTo(key) < 0) {
+                listing.next();
             }
+            boolean exists = listing.hasNext() && listing.peek().key().equals(key);
+            if (!exists || listing.peek().sizeBytes() < entry.sizeBytes() + entry.footerBytes()) {
+                return Optional.of(
+                        (entry.isHole() ? "an object under " + keys.logPrefix() : key)
+                                + (exists ? " is truncated" : " is missing")
+                                + ", so reads of offsets "
+                                + entry.baseOffset()
+                                + " to "
+                                + (entry.endOffset() - 1)
+                                + " will fail");
+            }
+            offset = entry.endOffset();
         }
         return Optional.empty();
     }
 
-    private Optional<String> holeIn(TierEntry entry, long startOffset) throws ObjectStoreException {
-        Long size = sizes.get(entry.name());
-        String problem;
-        if (size == null) {
-            problem = "is missing";
-        } else if (entry.isPage()) {
-            try {
-                return firstHole(page(entry), startOffset);
-            } catch (DamagedObjectException e) {
-                problem = "is damaged (" + e.getMessage() + ")";
-            }
-        } else if (size < entry.sizeBytes() + entry.footerBytes()) {
-            problem = "is truncated";
-        } else {
-            return Optional.empty();
-        }
-        return Optional.of(
-                keys.of(entry)
-                        + " "
-                        + problem
-                        + ", so reads of offsets "
-                        + entry.baseOffset()
-                        + " to "
-                        + (entry.endOffset() - 1)
-                        + " will fail");
-    }
-
-    /** A leader uploads nothing while the store has later manifests than its pointer names. */
-    private RecoveredTier replaced(Usable older, long newest, int leaderEpoch, String problem) {
-        Manifest from = older.manifest();
-        TierPointer at = older.pointer();
-        long sequence = newest + 1;
-        String name = new TierKeys.Attempt(sequence, Math.max(0, leaderEpoch), 0).manifestName();
-        String outcome =
-                at.isEmpty()
-                        ? "no record is restored"
-                        : "the records from offset " + at.endOffset() + " on are lost";
-        return new RecoveredTier(
-                keys,
+    /** Its name has an epoch of the restored cluster, by which a reclaim recognizes it. */
+    private RecoveredTier replaced(Manifest found, long start, End end)
+            throws ObjectStoreException {
+        TierKeys.Attempt attempt =
+                new TierKeys.Attempt(
+                        sequence + 1,
+                        Math.max(leaderEpoch, known.lastEpoch()) + RestoredCluster.EPOCHS_LEFT_OUT,
+                        0);
+        ManifestDraft draft = new ManifestDraft(found);
+        draft.startAt(start, stored);
+        draft.endAt(end.offset(), stored);
+        ManifestDraft.Result result =
+                draft.finish(attempt, ManifestDraft.PAGE_ENTRIES, backupMillis);
+        TierPointer kept =
                 new TierPointer(
                         keys.generation(),
                         sequence,
-                        name,
-                        at.startOffset(),
-                        at.endOffset(),
-                        at.lastEpoch(),
-                        at.sizeBytes()),
-                leaderEpoch,
-                Optional.of(problem + ", so " + outcome),
-                Optional.of(
-                        new Manifest(
-                                keys,
-                                topic,
-                                sequence,
-                                from.writtenAtMillis(),
-                                from.startOffset(),
-                                from.epochs(),
-                                from.entries())));
+                        attempt.manifestName(),
+                        start,
+                        end.offset(),
+                        end.epoch(),
+                        0);
+        return result(
+                pointer(attempt.manifestName(), result.manifest(), end),
+                Optional.of(new RecoveredTier.Replacement(result, kept)));
     }
 
-    private static String nameOf(StoredObject object) {
-        return object.key().substring(object.key().lastIndexOf('/') + 1);
+    private TierPointer pointer(String name, Manifest manifest, End end) {
+        return new TierPointer(
+                keys.generation(),
+                manifest.sequence(),
+                name,
+                manifest.startOffset(),
+                manifest.endOffset(),
+                end.epoch(),
+                manifest.sizeBytes());
+    }
+
+    private RecoveredTier result(
+            TierPointer pointer, Optional<RecoveredTier.Replacement> replacement) {
+        return new RecoveredTier(
+                keys, pointer, leaderEpoch, joined(damage), joined(repairs), replacement);
+    }
+
+    private static Optional<String> joined(List<String> lines) {
+        return lines.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", lines));
+    }
+
+    /** Describes the loss of an object, and rethrows any other failure. */
+    private static String problem(String key, Exception failure) throws ObjectStoreException {
+        StoredTier.rethrowUnlessDamage(failure);
+        if (failure instanceof DamagedObjectException) {
+            return key + " is damaged (" + failure.getMessage() + ")";
+        }
+        return key + (isMissing(failure) ? " is missing" : " is truncated");
+    }
+
+    private static boolean isMissing(Exception failure) {
+        return failure instanceof ObjectStoreException request && request.kind() == Kind.NOT_FOUND;
+    }
+
+    private static long baseOf(StoredObject object) {
+        return TierKeys.baseOffsetOf(object.name()).orElseThrow();
     }
 
     private static long sequenceOf(String name) {

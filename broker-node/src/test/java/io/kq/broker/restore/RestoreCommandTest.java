@@ -72,6 +72,7 @@ class RestoreCommandTest {
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
     private final List<Manifest> manifests = new ArrayList<>();
     private RestoreCommand.Pause pause = duration -> {};
+    private long uploadMillis = 1;
 
     @TempDir private Path directory;
 
@@ -126,7 +127,7 @@ class RestoreCommandTest {
                         List.of(),
                         ProducerSnapshot.unknownAt(base + 10));
         byte[] encoded = FooterCodec.encode(footer);
-        TierEntry object = footer.entry(attempt.objectName(base), encoded.length, 1);
+        TierEntry object = footer.entry(attempt.objectName(base), encoded.length, uploadMillis);
         store.put(
                 before.keys().of(object),
                 ObjectContent.of(new byte[100]).then(ObjectContent.of(encoded)));
@@ -303,14 +304,80 @@ class RestoreCommandTest {
     }
 
     @Test
-    void withoutAnIntactManifestThePartitionIsEmptyAtItsKnownEnd() throws IOException {
-        List.of(1, 2, 3)
-                .forEach(
-                        sequence ->
-                                store.overwrite(KEYS.manifest(nameOf(sequence, 4)), new byte[40]));
-        assertRefused(0, EXECUTE, "BUCKET_DAMAGED", "--allow-loss");
+    void damagedManifestsAreRebuiltFromTheObjectsWithoutLoss() throws IOException {
+        manifestKeys().forEach(key -> store.overwrite(key, new byte[40]));
+
+        run(0, EXECUTE);
+
+        assertThat(List.of(pointer().startOffset(), pointer().endOffset()))
+                .containsExactly(3L, 30L);
+        assertThat(restoredObjects()).containsExactly(objectKey(0), objectKey(1), objectKey(2));
+    }
+
+    private List<String> manifestKeys() {
+        return store.keys().stream().filter(key -> key.endsWith(".manifest")).toList();
+    }
+
+    private List<String> restoredObjects() throws IOException {
+        return ManifestCodec.decode(store.get(KEYS.manifest(pointer().manifest())))
+                .entries()
+                .stream()
+                .map(KEYS::of)
+                .toList();
+    }
+
+    @Test
+    void anOlderManifestIsContinuedByTheObjectsAfterIt() throws IOException {
+        manifestKeys().subList(1, 3).forEach(store::remove);
+
+        run(0, EXECUTE);
+
+        assertThat(restoredObjects()).containsExactly(objectKey(0), objectKey(1), objectKey(2));
+    }
+
+    @Test
+    void aLostLastObjectCostsOnlyItsRecordsAlsoWithoutOlderManifests() throws IOException {
+        manifestKeys().subList(0, 2).forEach(store::remove);
+        store.remove(objectKey(2));
+
         run(0, ALLOW_LOSS);
-        assertThat(List.of(pointer().startOffset(), pointer().endOffset())).containsOnly(10L);
+
+        assertThat(restoredObjects()).containsExactly(objectKey(0), objectKey(1));
+    }
+
+    @Test
+    void aRebuiltManifestKeepsTheObjectsOnBothSidesOfALostOne() throws IOException {
+        manifestKeys().forEach(store::remove);
+        store.remove(objectKey(1));
+
+        assertRefused(0, EXECUTE, "BUCKET_DAMAGED", "--allow-loss");
+        assertThat(output.toString(UTF_8)).contains("reads of offsets 10 to 19 will fail");
+        run(0, ALLOW_LOSS);
+
+        assertThat(restoredObjects()).contains(objectKey(0), objectKey(2));
+    }
+
+    /** A copy in key order has the backups first, and a partition's manifests last. */
+    @Test
+    void aCopyOfALiveBucketNeedsNoConsent() throws IOException {
+        manifestKeys().forEach(store::remove);
+        uploadMillis = 6;
+        Manifest latest = upload(manifests.get(3), 4);
+        store.remove(KEYS.of(latest.entries().get(3)));
+
+        run(0, EXECUTE);
+
+        assertThat(pointer().endOffset()).isEqualTo(30);
+    }
+
+    @Test
+    void throttlingOnlySlowsARestore() throws IOException {
+        RandomSource random = RandomSource.seeded(1);
+        store.faults((request, key) -> random.nextInt(2) == 0 ? Fault.FAIL : Fault.NONE);
+
+        run(0, EXECUTE);
+
+        assertThat(pointer().endOffset()).isEqualTo(30);
     }
 
     @Test

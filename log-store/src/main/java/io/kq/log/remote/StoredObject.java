@@ -5,4 +5,10 @@ package io.kq.log.remote;
  *
  * @param modifiedMillis by the store's clock
  */
-public record StoredObject(String key, long sizeBytes, long modifiedMillis) {}
+public record StoredObject(String key, long sizeBytes, long modifiedMillis) {
+
+    /** The last part of its key. */
+    public String name() {
+        return key.substring(key.lastIndexOf('/') + 1);
+    }
+}

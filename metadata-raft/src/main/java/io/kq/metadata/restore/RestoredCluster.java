@@ -71,7 +71,7 @@ import java.util.stream.Stream;
 public final class RestoredCluster {
 
     /** More than any partition has elections between a backup and the loss of its cluster. */
-    static final int EPOCHS_LEFT_OUT = 1_000_000;
+    public static final int EPOCHS_LEFT_OUT = 1_000_000;
 
     /** Ids are given away in order from 0: no cluster reaches what the clock says, times this. */
     private static final long PRODUCER_IDS_PER_MILLI = 1_000;
@@ -124,6 +124,11 @@ public final class RestoredCluster {
     public static long firstProducerId(MetadataImage image) {
         long first = image.cluster().createdAtMillis() * PRODUCER_IDS_PER_MILLI;
         return first >= UNREACHABLE_PRODUCER_ID && image.nextProducerId() >= first ? first : 0;
+    }
+
+    /** Whether the cluster was restored between two leader epochs of a partition. */
+    public static boolean wasRestoredBetween(int earlierEpoch, int laterEpoch) {
+        return (long) laterEpoch - earlierEpoch > EPOCHS_LEFT_OUT / 2;
     }
 
     /** For the voter that begins it. */

@@ -13,7 +13,27 @@ public final class FooterCodec {
     /** "KQTF". */
     private static final Frame FOOTER = new Frame("object's footer", 0x4b515446);
 
+    /** Keeps a damaged size from exhausting the heap. */
+    private static final int BYTES_MAX = 64 << 20;
+
     private FooterCodec() {}
+
+    /** The size of the footer of an object that ends with {@code tail}. */
+    public static int sizeOf(byte[] tail, long objectBytes) {
+        int size =
+                tail.length < Frame.TAIL_BYTES
+                        ? 0
+                        : ByteBuffer.wrap(tail).getInt(tail.length - Frame.TAIL_BYTES);
+        if (size <= Frame.TAIL_BYTES || size >= Math.min(objectBytes, BYTES_MAX)) {
+            throw FOOTER.damaged("the object does not end with its size");
+        }
+        return size;
+    }
+
+    /** For an object that no manifest describes. */
+    public static ObjectFooter decode(byte[] bytes) {
+        return FOOTER.decode(bytes, FooterCodec::read);
+    }
 
     public static byte[] encode(ObjectFooter footer) {
         return FOOTER.encode(footer, FooterCodec::write);
@@ -21,7 +41,7 @@ public final class FooterCodec {
 
     /** Also checks that it is the footer of the object that the entry describes. */
     public static ObjectFooter decode(byte[] bytes, TierEntry object) {
-        ObjectFooter footer = FOOTER.decode(bytes, FooterCodec::read);
+        ObjectFooter footer = decode(bytes);
         if (footer.baseOffset() != object.baseOffset()
                 || footer.endOffset() != object.endOffset()
                 || footer.sizeBytes() != object.sizeBytes()) {

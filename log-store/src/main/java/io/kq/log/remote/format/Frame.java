@@ -24,7 +24,7 @@ record Frame(String kind, int magic) {
 
     private static final byte VERSION = 1;
     private static final int HEAD_BYTES = 4 + 1;
-    private static final int TAIL_BYTES = 4 + 4;
+    static final int TAIL_BYTES = 4 + 4;
 
     /** Writes one value. */
     interface Writer<T> {

@@ -39,6 +39,11 @@ public record Manifest(
         return new Manifest(keys, topic, 0, 0, 0, List.of(), List.of());
     }
 
+    /** The same for a log that starts at an offset. */
+    public static Manifest emptyAt(TierKeys keys, String topic, long startOffset) {
+        return new Manifest(keys, topic, 0, 0, startOffset, List.of(), List.of());
+    }
+
     /** Exclusive. */
     public long endOffset() {
         return entries.isEmpty() ? startOffset : entries.get(entries.size() - 1).endOffset();

@@ -53,6 +53,29 @@ public final class ManifestDraft {
         }
     }
 
+    /** Drops the objects that end after an offset. A page that loses some is unfolded. */
+    public <X extends Exception> void endAt(long offset, Pages<X> pages) throws X {
+        while (!entries.isEmpty() && entries.get(entries.size() - 1).endOffset() > offset) {
+            TierEntry last = entries.remove(entries.size() - 1);
+            if (last.isPage() && last.baseOffset() < offset) {
+                entries.addAll(pages.read(last));
+            }
+        }
+        epochs.removeIf(epoch -> epoch.startOffset() >= offset);
+    }
+
+    /** The draft so far, without new pages and under the sequence of the manifest before. */
+    public Manifest unpaged() {
+        return new Manifest(
+                before.keys(),
+                before.topic(),
+                before.sequence(),
+                before.writtenAtMillis(),
+                startOffset,
+                epochs,
+                entries);
+    }
+
     /** Adds the next object. In a tier without objects it also sets the start, if that is later. */
     public void append(TierEntry object, List<EpochStart> itsEpochs) {
         if (entries.isEmpty()) {
@@ -98,8 +121,9 @@ public final class ManifestDraft {
 
     /** Where the first run that is too long starts, or -1. */
     private int longRun(int pageEntries) {
-        int from = 0;
-        for (int i = 0; i < entries.size(); i++) {
+        // Retention would unfold a page of the oldest entries again with the next manifest.
+        int from = startOffset > 0 ? pageEntries : 0;
+        for (int i = from; i < entries.size(); i++) {
             if (entries.get(i).level() != entries.get(from).level()) {
                 from = i;
             }

@@ -47,6 +47,27 @@ public record TierEntry(
                 entries.stream().mapToLong(TierEntry::uploadedAtMillis).max().orElseThrow());
     }
 
+    /**
+     * Stands for objects whose names were lost with them. No upload has the sequence 0, so it reads
+     * as a missing object.
+     *
+     * @param timestampMillis no earlier than the lost records, for retention
+     */
+    public static TierEntry hole(long baseOffset, long endOffset, long timestampMillis) {
+        String name = new TierKeys.Attempt(0, 0, 0).objectName(baseOffset);
+        return new TierEntry(
+                0, name, baseOffset, endOffset, 1, 1, timestampMillis, timestampMillis);
+    }
+
+    public boolean isHole() {
+        return TierKeys.sequenceOf(name).orElse(-1) == 0;
+    }
+
+    /** The time from which retention counts. */
+    public long newestMillis() {
+        return maxTimestampMillis >= 0 ? maxTimestampMillis : uploadedAtMillis;
+    }
+
     public boolean isPage() {
         return level > 0;
     }

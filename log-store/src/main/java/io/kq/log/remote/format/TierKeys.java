@@ -70,6 +70,18 @@ public record TierKeys(TopicIdPartition partition, long generation) {
         return logPrefix() + entry.name();
     }
 
+    /** The prefix of the objects and pages that start at an offset. */
+    public String logPrefix(long baseOffset) {
+        return logPrefix() + padded(baseOffset);
+    }
+
+    /** Whether it is the name of an object with records, and not of a page or manifest. */
+    public static boolean hasRecords(String name) {
+        return name.endsWith(".batches")
+                && baseOffsetOf(name).isPresent()
+                && sequenceOf(name).isPresent();
+    }
+
     /** The sequence in a name; empty for a name that kq does not write. */
     public static OptionalLong sequenceOf(String name) {
         OptionalLong ofEntry = number(ENTRY, name, 2);

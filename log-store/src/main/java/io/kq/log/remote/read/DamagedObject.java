@@ -7,7 +7,8 @@ import io.kq.protocol.tier.TierPointer;
 /**
  * An object that a read has found missing or damaged.
  *
- * @param manifest its name if the object is a manifest, else empty
+ * @param manifest the name of the tier's manifest if rebuilding that can repair the damage, else
+ *     empty
  * @param endOffset of the records that cannot be read
  * @param problem names the object
  */

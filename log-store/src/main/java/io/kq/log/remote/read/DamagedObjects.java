@@ -3,6 +3,7 @@ package io.kq.log.remote.read;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +21,14 @@ final class DamagedObjects {
     /** Oldest first. */
     private final Map<Place, DamagedObject> found = new LinkedHashMap<>();
 
+    private Consumer<DamagedObject> listener = damage -> {};
+
+    synchronized void listen(Consumer<DamagedObject> next) {
+        listener = next;
+    }
+
     synchronized void add(String key, long position, DamagedObject damage) {
+        listener.accept(damage);
         if (found.put(new Place(key, position), damage) == null) {
             LOG.warn(
                     "Failed to read an object in remote storage; reads of its records fail"

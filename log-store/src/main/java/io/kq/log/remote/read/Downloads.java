@@ -64,7 +64,7 @@ record Downloads(
                     byte[] bytes = store.get(key);
                     return decoded(ManifestCodec.decodePage(bytes, page), bytes);
                 };
-        Source source = new Source(key, 0, "", page.endOffset());
+        Source source = new Source(key, 0, pointer.manifest(), page.endOffset());
         return new Download<>(Download.Key.of(key), MANIFEST_BYTES, () -> load(source, loader));
     }
 
@@ -75,7 +75,8 @@ record Downloads(
                     byte[] bytes = store.get(key, object.sizeBytes(), object.footerBytes());
                     return decoded(FooterCodec.decode(bytes, object), bytes);
                 };
-        Source source = new Source(key, object.sizeBytes(), "", object.endOffset());
+        String manifest = object.isHole() ? pointer.manifest() : "";
+        Source source = new Source(key, object.sizeBytes(), manifest, object.endOffset());
         return new Download<>(
                 Download.Key.of(key),
                 (long) object.footerBytes() * DECODED_FACTOR,

@@ -10,6 +10,7 @@ import io.kq.runtime.heap.RequestHeap;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -112,6 +113,11 @@ public final class RemoteLogs implements AutoCloseable {
                 first.waitingCount() + second.waitingCount(),
                 second.hitCount(),
                 second.missCount());
+    }
+
+    /** Sets who is told each time that a read finds damage. It must not block. */
+    public void onDamage(Consumer<DamagedObject> listener) {
+        damaged.listen(listener);
     }
 
     /** What reads have found missing or damaged. It forgets the objects that are not needed. */
