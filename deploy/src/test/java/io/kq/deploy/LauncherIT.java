@@ -80,6 +80,30 @@ class LauncherIT {
     }
 
     @Test
+    void findsTheInstallationBehindAStubOrAShim() throws Exception {
+        Path stub = stub("usr/bin/java");
+        Path link = Files.createDirectory(temporary.resolve("linked")).resolve("java");
+        Files.createSymbolicLink(link, stub("manager/bin/manager"));
+
+        for (Path java : List.of(stub, stub("shims/java"), link)) {
+            String path = java.getParent() + ":/usr/bin:/bin";
+            assertThat(kq(Map.of("JAVA_HOME", "", "PATH", path), "--version").lines())
+                    .as(java.toString())
+                    .contains("java of 17");
+        }
+        assertThat(kq(Map.of("JAVA_HOME", temporary + "/usr"), "--version").lines())
+                .contains("java of 17");
+    }
+
+    @Test
+    void namesAStubWithoutAnInstallation() throws Exception {
+        Files.writeString(stub("usr/bin/java"), "#!/bin/sh\nexit 1\n");
+
+        assertThat(kq(Map.of("KQ_JAVA_HOME", temporary + "/usr"), "--version").err())
+                .contains("found a java that does not start (KQ_JAVA_HOME=");
+    }
+
+    @Test
     void aNodeNotesHowItsMethodsRanWhereJavaCan() throws Exception {
         Path java25 = java("25", "25.0.1");
         for (Path java : List.of(java17, java25)) {
@@ -378,6 +402,21 @@ class LauncherIT {
     private static List<String> classPath(Run run) {
         String entries = run.lines().get(run.lines().indexOf("-cp") + 1);
         return List.of(entries.split(":", -1));
+    }
+
+    /** Describes {@link #java17}. It fails with a JAVA_HOME, with which macOS' stub can hang. */
+    private Path stub(String name) throws IOException {
+        Path file = temporary.resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(
+                file,
+                """
+                #!/usr/bin/env bash
+                [[ -z $JAVA_HOME && $0 == */java ]] || exit 1
+                printf '%%s\\n' '    java.home = %s' 'openjdk version "17.0.15"' >&2
+                """
+                        .formatted(java17));
+        return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
     /** A Java installation that says which one it is and what it was asked to do. */
