@@ -60,7 +60,7 @@
     <!-- The node's message classes. Tests use kafka.version, the newest whose own tests are published. -->
     <kafka-messages.version>4.4.0</kafka-messages.version>
     <kubernetes-client.version>27.0.0</kubernetes-client.version>
-    <logback.version>1.5.32</logback.version>
+    <logback.version>1.5.38</logback.version>
     <lz4.version>1.14.1</lz4.version>
     <netty.version>4.2.21.Final</netty.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
@@ -76,7 +76,7 @@
     <sqlite.version>3.53.4.0</sqlite.version>
     <slf4j.version>2.0.17</slf4j.version>
     <snakeyaml.version>2.5</snakeyaml.version>
-    <snappy.version>1.1.10.8</snappy.version>
+    <snappy.version>1.1.10.12</snappy.version>
     <wire.version>7.2.2</wire.version>
     <zstd.version>1.5.7-28</zstd.version>
 
@@ -165,9 +165,6 @@
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId></dependency>
-    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-console</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -258,7 +255,6 @@
             <id>ground-rules</id>
             <goals><goal>enforce</goal></goals>
             <configuration>
-              <skip>${fast}</skip>
               <rules>
                 <requireJavaVersion><version>[17,)</version><message>kq is built with JDK 17 or newer.</message></requireJavaVersion>
                 <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
@@ -272,6 +268,45 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Here and in the modules of the distribution: libraries that ./kq must not download, because only tests use them. -->
+      <id>tests</id>
+      <activation><property><name>maven.test.skip</name><value>!true</value></property></activation>
+      <dependencies>
+        <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-console</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- Maven downloads the libraries of a plugin that is skipped, but not of one without a phase. -->
+      <id>no-tests</id>
+      <activation><property><name>maven.test.skip</name><value>true</value></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+            <executions><execution><id>default-test</id><phase>none</phase></execution></executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+            <executions><execution><id>test-class-path</id><phase>none</phase></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>fast</id>
+      <activation><property><name>fast</name><value>true</value></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId>
+            <executions><execution><id>ground-rules</id><phase>none</phase></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- All tests, also those that take long or need more than a JDK. -->
       <id>slow</id>

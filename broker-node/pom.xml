@@ -27,22 +27,6 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
-    <dependency><groupId>io.kq</groupId><artifactId>kq-runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.kq</groupId><artifactId>kq-log-store</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.kq</groupId><artifactId>kq-broker-data</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>
-    <!-- For KafkaToolsIT, without what only Kafka's servers need. -->
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId><version>${kafka.version}</version><scope>test</scope>
-      <exclusions>
-        <exclusion><groupId>org.apache.kafka</groupId><artifactId>connect-runtime</artifactId></exclusion>
-        <exclusion><groupId>org.apache.kafka</groupId><artifactId>kafka-server</artifactId></exclusion>
-        <exclusion><groupId>org.apache.kafka</groupId><artifactId>kafka-coordinator-common</artifactId></exclusion>
-        <exclusion><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator</artifactId></exclusion>
-        <exclusion><groupId>org.apache.kafka</groupId><artifactId>kafka-share-coordinator</artifactId></exclusion>
-        <exclusion><groupId>org.apache.kafka</groupId><artifactId>kafka-transaction-coordinator</artifactId></exclusion>
-        <exclusion><groupId>com.fasterxml.jackson.jakarta.rs</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId></exclusion>
-      </exclusions></dependency>
   </dependencies>
   <build>
     <resources>
@@ -59,6 +43,28 @@
     </plugins>
   </build>
   <profiles>
+    <profile>
+      <id>tests</id>
+      <activation><property><name>maven.test.skip</name><value>!true</value></property></activation>
+      <dependencies>
+        <dependency><groupId>io.kq</groupId><artifactId>kq-runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>io.kq</groupId><artifactId>kq-log-store</artifactId><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>io.kq</groupId><artifactId>kq-broker-data</artifactId><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>
+        <!-- For KafkaToolsIT, without what only Kafka's servers need. -->
+        <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId><version>${kafka.version}</version><scope>test</scope>
+          <exclusions>
+            <exclusion><groupId>org.apache.kafka</groupId><artifactId>connect-runtime</artifactId></exclusion>
+            <exclusion><groupId>org.apache.kafka</groupId><artifactId>kafka-server</artifactId></exclusion>
+            <exclusion><groupId>org.apache.kafka</groupId><artifactId>kafka-coordinator-common</artifactId></exclusion>
+            <exclusion><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator</artifactId></exclusion>
+            <exclusion><groupId>org.apache.kafka</groupId><artifactId>kafka-share-coordinator</artifactId></exclusion>
+            <exclusion><groupId>org.apache.kafka</groupId><artifactId>kafka-transaction-coordinator</artifactId></exclusion>
+            <exclusion><groupId>com.fasterxml.jackson.jakarta.rs</groupId><artifactId>*</artifactId></exclusion>
+            <exclusion><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId></exclusion>
+          </exclusions></dependency>
+      </dependencies>
+    </profile>
     <profile>
       <!-- That module starts nodes with the fixtures of these tests. -->
       <id>kafka-conformance</id>

@@ -130,7 +130,8 @@ final class CheckoutBuild {
                     "install it, and add its bin directory to the PATH");
         }
         List<String> line = new ArrayList<>(WINDOWS ? List.of("cmd.exe", "/d", "/c") : List.of());
-        line.addAll(List.of(maven, "-B", "-DskipTests", "-Dfast", "-pl", "deploy", "-am", "package"));
+        line.addAll(List.of(maven, "-B", "-Dmaven.test.skip", "-Dfast", "-Ddist.skip"));
+        line.addAll(List.of("-pl", "deploy", "-am", "package"));
         ProcessBuilder builder = new ProcessBuilder(line).directory(root.toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         // With an inherited stream Maven shares the console, and so gets Ctrl-C.

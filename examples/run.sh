@@ -33,8 +33,8 @@ done
 kq_find_java || refuse "the examples need Java $KQ_JAVA_MIN or newer; found ${kq_found:-none}" "set KQ_JAVA_HOME"
 if [[ ! -f $classes/io/kq/examples/$1.class || ! -d $root/examples/target/lib ]]; then
   echo "building the examples ..." >&2
-  (cd "$root" && JAVA_HOME=$kq_java_home mvn -B -q -DskipTests -Dfast -pl examples -am package) </dev/null >&2 ||
-    refuse "the examples could not be built" "mvn -DskipTests -Dfast -pl examples -am package"
+  (cd "$root" && JAVA_HOME=$kq_java_home mvn -B -q -Dmaven.test.skip -Dfast -pl examples -am package) </dev/null >&2 ||
+    refuse "the examples could not be built" "mvn -Dmaven.test.skip -Dfast -pl examples -am package"
 fi
 class_path=$(<"$home/lib/cli.classpath")
 options=(-Dfile.encoding=UTF-8 -XX:TieredStopAtLevel=1 -XX:+UseSerialGC) # as kq's own commands: it takes seconds

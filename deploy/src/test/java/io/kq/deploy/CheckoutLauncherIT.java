@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,12 +23,38 @@ class CheckoutLauncherIT {
                         .filter(jar -> jar.startsWith("kq-"))
                         .map(jar -> jar.substring("kq-".length()).replace(suffix, ""))
                         .toList();
-        List<String> watched =
-                Files.readAllLines(Path.of("../kq")).stream()
-                        .filter(line -> line.startsWith("modules=("))
-                        .flatMap(line -> List.of(line.split("[ ()]", -1)).stream())
-                        .toList();
 
-        assertThat(shipped).isNotEmpty().isSubsetOf(watched);
+        assertThat(shipped).isNotEmpty().isSubsetOf(modules());
+    }
+
+    /** Maven resolves test dependencies even if it compiles no tests. */
+    @Test
+    void downloadsNoLibraryThatOnlyTestsUse() throws IOException {
+        List<String> shipped = new ArrayList<>(Distribution.classPath("server"));
+        shipped.addAll(Distribution.classPath("cli"));
+        List<String> libraries = new ArrayList<>(testLibrariesOutsideProfiles("."));
+        for (String module : modules()) {
+            libraries.addAll(testLibrariesOutsideProfiles(module));
+        }
+
+        assertThat(libraries)
+                .as("test dependencies outside the profile `tests`")
+                .isNotEmpty()
+                .allMatch(name -> shipped.stream().anyMatch(jar -> jar.startsWith(name + "-")));
+    }
+
+    private static List<String> testLibrariesOutsideProfiles(String module) throws IOException {
+        String pom = Files.readString(Path.of("..", module, "pom.xml")).split("<profiles>", -1)[0];
+        return Stream.of(pom.split("<dependency>", -1))
+                .filter(dependency -> dependency.contains("<scope>test</scope>"))
+                .map(dependency -> dependency.split("</?artifactId>", -1)[1])
+                .toList();
+    }
+
+    private static List<String> modules() throws IOException {
+        return Files.readAllLines(Path.of("../kq")).stream()
+                .filter(line -> line.startsWith("modules=("))
+                .flatMap(line -> Stream.of(line.split("[()]", -1)[1].split(" ", -1)))
+                .toList();
     }
 }
