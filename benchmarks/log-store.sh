@@ -2,9 +2,6 @@
 # Benchmarks the log store. Results are printed and stored in benchmarks/results/, with the machine, commit and command.
 #
 #   benchmarks/log-store.sh append [ROUNDS]              appends, compared with a bare loop of CRC32C and FileChannel.write
-#   benchmarks/log-store.sh lookup                       offset lookups in 10 million index entries, and in real logs
-#   benchmarks/log-store.sh preallocate                  appends to files with different kinds of preallocation
-#   benchmarks/log-store.sh idle [PARTITIONS]            memory, files and threads of open partitions, and heap by class
 #   benchmarks/log-store.sh fill DIRECTORY PARTITIONS GIB    creates the data for `open`
 #   benchmarks/log-store.sh open DIRECTORY PARTITIONS    time to open it after a clean shutdown and after kill -9
 #
@@ -16,7 +13,7 @@ classes=$root/benchmarks/jmh/target/classes
 results=$root/benchmarks/results
 java=${KQ_JAVA_HOME:+$KQ_JAVA_HOME/bin/}java
 class_path="$classes:$root/benchmarks/jmh/target/lib/*"
-usage() { sed -n '4,9s/^# *//p' "${BASH_SOURCE[0]}" >&2 && exit 2; }
+usage() { sed -n '4,6s/^# *//p' "${BASH_SOURCE[0]}" >&2 && exit 2; }
 (($# > 0)) || usage
 if [[ ! -d $classes/META-INF || ! -d $root/benchmarks/jmh/target/lib ]]; then
   printf 'error: the benchmarks are not built\n  next: mvn -q -Dfast -DskipTests -pl benchmarks/jmh -am package\n' >&2
@@ -72,26 +69,6 @@ append() { # append ROUNDS
       }
     }' "$work/all.csv" | { IFS= read -r title && echo "$title" && sort -k1,1r -k2,2n; }
 }
-lookup() {
-  jmh 'IndexLookupBenchmark|ReadBenchmark' | awk -F, '
-    $1 ~ /:p/ {
-      sub(/.*\.benchmark\./, "", $1)
-      split($1, is, /:.*:?p/)
-      if (is[2] ~ /^0\.(50|99|999)0*$/) rows[is[1]] = rows[is[1]] sprintf("   p%-5s %8.2f us", is[2] * 100, $5)
-    }
-    END {for (r in rows) printf "%-36s%s\n", r, rows[r]}' | sort
-}
-preallocate() {
-  jmh 'PreallocationBenchmark.(write|prepare)$' >"$work/all.csv"
-  jmh 'PreallocationBenchmark.writeAndSync' >>"$work/all.csv"
-  awk -F, '
-    $1 ~ /\.write$/ {printf "write, no sync     %-9s batch %6d   %8.0f MiB/s\n", $9, $8, 256000000 / $5}
-    $1 ~ /\.prepare$/ && $8 == 4096 {printf "preparation        %-9s 256 MiB       %8.1f ms\n", $9, $5 / 1000}
-    $1 ~ /:p(.*p)?0\.(50|99)0*$/ {
-      sub(/.*p0\./, "p", $1)
-      printf "write and sync     %-9s batch %6d   %s %8.0f us\n", $9, $8, $1, $5
-    }' "$work/all.csv" | sort -s -k1,3
-}
 data_in() { awk '/^(Dirty|Cached):/ {printf "%s %d MiB  ", $1, $2 / 1024}' /proc/meminfo; }
 drop_caches() { sync && { echo 3 >/proc/sys/vm/drop_caches; } 2>/dev/null; }
 kill_a_writer() { # kill_a_writer DIRECTORY PARTITIONS: after 20 s at 100 MiB/s, within the interval of syncs
@@ -132,9 +109,6 @@ keep() { # keep NAME COMMAND...: into a results file
 given=("$@")
 case $1 in
   append) keep append append "${2:-3}" ;;
-  lookup) keep lookup lookup ;;
-  preallocate) keep preallocate preallocate ;;
-  idle) keep idle process IdleProcess "$work/store" "${2:-10000}" 40 ;;
   fill) process StoreProcess fill "$2" "$3" $(($4 * 1024)) ;;
   open) keep "open-$3-partitions-$(($(du -sm "$2" | cut -f 1) / 1000))-gb" open "$2" "$3" ;;
   *) usage ;;

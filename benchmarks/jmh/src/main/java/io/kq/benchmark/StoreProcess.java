@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -115,7 +116,7 @@ public final class StoreProcess {
     }
 
     private void open() throws IOException {
-        long readBefore = ProcessFigures.now().diskReadBytes();
+        long readBefore = diskReadBytes();
         long begun = System.nanoTime();
         LogStore store = openStore();
         long storeOpen = System.nanoTime();
@@ -134,11 +135,21 @@ public final class StoreProcess {
                         millis(done - begun),
                         bytes >> 20,
                         scanned >> 20,
-                        (ProcessFigures.now().diskReadBytes() - readBefore) >> 20));
+                        (diskReadBytes() - readBefore) >> 20));
         store.close();
     }
 
     private static long millis(long nanos) {
         return Duration.ofNanos(nanos).toMillis();
+    }
+
+    /** What this process has read from a disk, and not from the page cache. */
+    private static long diskReadBytes() throws IOException {
+        String field = "read_bytes: ";
+        return Files.readAllLines(Path.of("/proc/self/io")).stream()
+                .filter(line -> line.startsWith(field))
+                .mapToLong(line -> Long.parseLong(line.substring(field.length())))
+                .findFirst()
+                .orElseThrow();
     }
 }
