@@ -17,6 +17,8 @@ import io.kq.client.admin.NewTopic;
 import io.kq.protocol.TopicPartition;
 import io.kq.system.harness.Cluster;
 import io.kq.system.harness.NodeProcess;
+import io.kq.system.harness.Ran;
+import io.kq.system.harness.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +78,18 @@ class RealInputIT {
             node.start(Map.of());
             node.awaitReady();
             assertThat(readAll(cluster, "lines", 1, lines.size()).get(0)).isEqualTo(lines);
+            assertCommandsPipeTheSameBytes(cluster, directory, lines);
         }
+    }
+
+    private static void assertCommandsPipeTheSameBytes(
+            Cluster cluster, Path directory, List<String> lines) throws Exception {
+        Files.write(directory.resolve("in"), lines);
+        create(cluster, new NewTopic("piped", 1, 1, List.of(), Map.of(), false, false));
+        String pipe = "kq produce piped <in && kq consume piped --from-beginning --until-end >out";
+        Ran ran = Shell.in(directory).against(cluster).run(pipe);
+        assertThat(ran.exitCode()).as(ran.err()).isZero();
+        assertThat(directory.resolve("out")).hasSameBinaryContentAs(directory.resolve("in"));
     }
 
     private static void create(Cluster cluster, NewTopic topic) throws Exception {
