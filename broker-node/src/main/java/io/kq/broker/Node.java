@@ -166,6 +166,9 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
                     if (delta.after().cluster().hasDefaultsOf(FeatureLevel.METADATA_0_3)) {
                         settings.addDefaults(KeyCatalog.DEFAULTS_SINCE_0_3);
                     }
+                    if (delta.after().cluster().hasDefaultsOf(FeatureLevel.METADATA_0_4)) {
+                        settings.addDefaults(KeyCatalog.DEFAULTS_SINCE_0_4);
+                    }
                 });
     }
 

@@ -33,8 +33,13 @@ final class NodeQueues {
                 new DeadLetterRequests(
                         shares::deadLetterTopic,
                         groups.share().membership(),
-                        caller -> new DelegatedLog(node.born().server().inner(), caller),
-                        node.environment().clock());
+                        caller ->
+                                new DelegatedLog(
+                                        node.born().server().inner(),
+                                        caller,
+                                        node.environment().clock()),
+                        node.environment().clock(),
+                        node.environment().random());
         stop.add(StopSequence.Stage.LEAVE, "redrives", deadLetters);
         ShareGroupService service =
                 new ShareGroupService(

@@ -1,5 +1,6 @@
 package io.kq.broker;
 
+import static io.kq.protocol.acl.AclOperation.ALTER_CONFIGS;
 import static io.kq.protocol.acl.AclOperation.READ;
 import static io.kq.protocol.acl.AclOperation.WRITE;
 import static io.kq.protocol.acl.ResourceType.GROUP;
@@ -75,6 +76,38 @@ class DeadLetterAccessIT {
         }
     }
 
+    @Test
+    void aForgedLetterReachesNoOtherTopic(@TempDir Path directory) {
+        try (GuardedNode node = new GuardedNode(directory)) {
+            addDeadLetter(node);
+            node.createTopic("payments");
+            produce(
+                    node.as(GuardedNode.ROOT),
+                    "dlq.jobs",
+                    letterOf("payments").setValue(ByteString.copyFromUtf8("forged")));
+            var root = stub(node, GuardedNode.ROOT);
+            var one = REDRIVE.toBuilder().setMaxRecords(1).setSkipFailed(true).build();
+
+            assertThat(root.redriveDeadLetters(one).getSentCount()).isOne();
+            assertThat(root.redriveDeadLetters(one).getSkippedList())
+                    .singleElement()
+                    .asString()
+                    .contains("does not consume");
+        }
+    }
+
+    @Test
+    void namingADeadLetterTopicNeedsWriteOnIt(@TempDir Path directory) {
+        try (GuardedNode node = new GuardedNode(directory)) {
+            node.add(List.of(GuardedNode.allows("worker", ALTER_CONFIGS, GROUP, "workers")));
+            assertThatThrownBy(() -> nameTopic(node.as("worker")))
+                    .hasMessageContainingAll("PERMISSION_DENIED", "dlq.jobs");
+
+            node.add(List.of(GuardedNode.allows("worker", WRITE, TOPIC, "dlq.jobs")));
+            nameTopic(node.as("worker"));
+        }
+    }
+
     private static ShareGroupServiceBlockingStub stub(GuardedNode node, String user) {
         return ShareGroupServiceGrpc.newBlockingStub(node.as(user));
     }
@@ -84,26 +117,8 @@ class DeadLetterAccessIT {
         node.createTopic("jobs");
         node.createTopic("dlq.jobs");
         produce(root, "jobs", Record.newBuilder().setValue(ByteString.copyFromUtf8("job")));
-        Record.Builder letter = Record.newBuilder();
-        Map.of(
-                        DeadLetterHeaders.GROUP, "workers",
-                        DeadLetterHeaders.TOPIC, "jobs",
-                        DeadLetterHeaders.PARTITION, "0",
-                        DeadLetterHeaders.OFFSET, "0")
-                .forEach(
-                        (key, value) ->
-                                letter.addHeadersBuilder()
-                                        .setKey(key)
-                                        .setValue(ByteString.copyFromUtf8(value)));
-        produce(root, "dlq.jobs", letter);
-        AlterConfigsRequest.Builder configs = AlterConfigsRequest.newBuilder();
-        configs.getResourceBuilder()
-                .setType(ConfigResourceType.CONFIG_RESOURCE_TYPE_GROUP)
-                .setName("workers");
-        configs.addChangesBuilder()
-                .setName("errors.deadletterqueue.topic.name")
-                .setValue("dlq.jobs");
-        var unused = ConfigServiceGrpc.newBlockingStub(root).alterConfigs(configs.build());
+        produce(root, "dlq.jobs", letterOf("jobs"));
+        nameTopic(root);
         AlterShareOffsetsRequest.Builder creation =
                 AlterShareOffsetsRequest.newBuilder().setGroup("workers");
         creation.addOffsetsBuilder().setTopic("jobs");
@@ -126,5 +141,31 @@ class DeadLetterAccessIT {
                                 .produceOnce(request.build())
                                 .getResults(0)
                                 .hasError());
+    }
+
+    private static Record.Builder letterOf(String source) {
+        Record.Builder letter = Record.newBuilder();
+        Map.of(
+                        DeadLetterHeaders.GROUP, "workers",
+                        DeadLetterHeaders.TOPIC, source,
+                        DeadLetterHeaders.PARTITION, "0",
+                        DeadLetterHeaders.OFFSET, "0")
+                .forEach(
+                        (key, value) ->
+                                letter.addHeadersBuilder()
+                                        .setKey(key)
+                                        .setValue(ByteString.copyFromUtf8(value)));
+        return letter;
+    }
+
+    private static void nameTopic(Channel user) {
+        AlterConfigsRequest.Builder configs = AlterConfigsRequest.newBuilder();
+        configs.getResourceBuilder()
+                .setType(ConfigResourceType.CONFIG_RESOURCE_TYPE_GROUP)
+                .setName("workers");
+        configs.addChangesBuilder()
+                .setName("errors.deadletterqueue.topic.name")
+                .setValue("dlq.jobs");
+        var unused = ConfigServiceGrpc.newBlockingStub(user).alterConfigs(configs.build());
     }
 }

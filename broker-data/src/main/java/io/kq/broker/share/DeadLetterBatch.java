@@ -5,11 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.kq.broker.partition.core.share.Range;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.protocol.DeadLetterHeaders;
-import io.kq.protocol.MessageLimits;
 import io.kq.protocol.record.BatchRecord;
 import io.kq.protocol.record.CompressionCodec;
 import io.kq.protocol.record.RecordBatchBuilder;
 import io.kq.protocol.record.RecordReader;
+import io.kq.runtime.heap.HeapLimit;
+import io.kq.runtime.heap.MemoryPlan;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -22,8 +23,8 @@ final class DeadLetterBatch {
     /** Unless its only record is larger. */
     private static final int BYTES_MAX = 256 << 10;
 
-    /** A larger copy might not fit into a message between nodes. */
-    private static final int COPY_BYTES_MAX = MessageLimits.ORDINARY_BATCH_BYTES_MAX - (64 << 10);
+    private static final long COPY_BYTES_MAX =
+            MemoryPlan.PROCESS.limit(HeapLimit.DEAD_LETTER_COPY_BYTES);
 
     private final ShareKey key;
     private final String topic;
@@ -121,5 +122,14 @@ final class DeadLetterBatch {
 
     ByteBuffer build() {
         return builder.build(codec);
+    }
+
+    /** For a topic whose limit the {@link #build usual} batch exceeds. */
+    ByteBuffer buildCompressed() {
+        return builder.build(CompressionCodec.ZSTD);
+    }
+
+    boolean isSingle() {
+        return builder.recordCount() == 1;
     }
 }

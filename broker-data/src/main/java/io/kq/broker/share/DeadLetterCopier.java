@@ -18,6 +18,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads the records that a group gave up on, and writes their dead letters. */
 record DeadLetterCopier(
@@ -28,6 +31,8 @@ record DeadLetterCopier(
         Executor thread,
         Clock clock)
         implements DeadLetterWriter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DeadLetterCopier.class);
 
     @Override
     public CompletableFuture<Long> write(List<Range> records) {
@@ -49,9 +54,41 @@ record DeadLetterCopier(
             copyNextBatch(batch);
         }
         batch.addWithoutCopiesBefore(Long.MAX_VALUE);
-        ByteBuffer bytes = batch.build();
         long end = batch.offset();
-        return topics.append(target, key.partition().partition(), bytes).thenApply(done -> end);
+        CompletableFuture<Void> written = append(target, batch.build());
+        // After the failure of a batch with several letters, they are tried one by one.
+        if (target.copyRecord() && batch.isSingle()) {
+            written = ifTooLarge(written, () -> append(target, batch.buildCompressed()));
+            written = ifTooLarge(written, () -> append(target, withoutCopy(records, end)));
+        }
+        return written.thenApply(done -> end);
+    }
+
+    private CompletableFuture<Void> append(ShareGroupConfig.DeadLetters target, ByteBuffer batch) {
+        return topics.append(target, key.partition().partition(), batch);
+    }
+
+    private CompletableFuture<Void> ifTooLarge(
+            CompletableFuture<Void> attempt, Supplier<CompletableFuture<Void>> smaller) {
+        return attempt.exceptionallyComposeAsync(
+                failure ->
+                        Failures.rejection(failure).code() == ErrorCode.MESSAGE_TOO_LARGE
+                                ? smaller.get()
+                                : attempt,
+                thread);
+    }
+
+    private ByteBuffer withoutCopy(List<Range> records, long end) {
+        LOG.warn(
+                "Failed to copy a record into its dead letter, which exceeds max.message.bytes; a"
+                        + " redrive will read the source group={} partition={} offset={}",
+                key.groupId(),
+                leader.partition(),
+                end - 1);
+        DeadLetterBatch batch =
+                new DeadLetterBatch(key, leader.partition().topic(), records, clock.epochMillis());
+        batch.addWithoutCopiesBefore(end);
+        return batch.build();
     }
 
     /** A record that is deleted or cannot be decoded gets a dead letter without a copy. */

@@ -63,12 +63,7 @@ public enum GroupConfig {
             "",
             "The topic for records that a share group rejects, or that reach its delivery limit. If"
                     + " empty, they are archived."),
-    DEAD_LETTER_COPY(
-            "errors.deadletterqueue.copy.record.enable",
-            ConfigType.flag(),
-            "false",
-            "Whether a dead letter has the key, value and headers of its record, and not only its"
-                    + " position.");
+    DEAD_LETTER_COPY(ShareGroupKeys.DEAD_LETTER_COPY.name(), ShareGroupKeys.DEAD_LETTER_COPY);
 
     /** A member must be able to lose two heartbeats. */
     static final int HEARTBEATS_PER_SESSION_MIN = 3;

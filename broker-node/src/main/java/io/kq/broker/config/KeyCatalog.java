@@ -196,6 +196,10 @@ public final class KeyCatalog {
                     SchemaKeys.MAX_BYTES,
                     Long.toString(MemoryPlan.PROCESS.limit(HeapLimit.SCHEMA_REGISTRY_BYTES)));
 
+    /** The same for 0.4.0. */
+    public static final Map<ConfigKey<?>, String> DEFAULTS_SINCE_0_4 =
+            Map.of(ShareGroupKeys.DEAD_LETTER_COPY, "true");
+
     private KeyCatalog() {}
 
     /** The setting of this name, which may have a listener's prefix. */

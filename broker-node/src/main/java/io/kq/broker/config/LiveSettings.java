@@ -64,7 +64,10 @@ public final class LiveSettings {
         Map<ConfigKey<?>, List<Setting>> missing = new HashMap<>();
         defaults.forEach(
                 (key, text) -> {
-                    if (started.find(key).isEmpty()) {
+                    Setting set = started.all().get(key);
+                    if (set == null
+                            || started.find(key).isEmpty()
+                            || (set.origin() == Origin.DEFAULT && !set.text().equals(text))) {
                         missing.put(key, List.of(new Setting(text, Origin.DEFAULT)));
                     }
                 });

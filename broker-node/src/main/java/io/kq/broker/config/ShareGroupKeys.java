@@ -153,6 +153,15 @@ public final class ShareGroupKeys {
                     "Whether a share group's dead-letter topic is created when it is first"
                             + " needed.");
 
+    static final ConfigKey<Boolean> DEAD_LETTER_COPY =
+            ConfigKey.of(
+                    "errors.deadletterqueue.copy.record.enable",
+                    ConfigType.flag(),
+                    "false",
+                    "Whether a dead letter has the key, value and headers of its record, and not"
+                            + " only its position. The default is `true` in a cluster that was"
+                            + " bootstrapped by 0.4.0 or later.");
+
     /** In the order of the reference. */
     static final List<ConfigKey<?>> ALL =
             Stream.concat(
@@ -166,7 +175,8 @@ public final class ShareGroupKeys {
                                     STATE_TOPIC_MIN_ISR,
                                     STATE_TOPIC_SEGMENT_BYTES,
                                     DEAD_LETTER_PREFIX,
-                                    DEAD_LETTER_AUTO_CREATE))
+                                    DEAD_LETTER_AUTO_CREATE,
+                                    DEAD_LETTER_COPY))
                     .toList();
 
     private ShareGroupKeys() {}

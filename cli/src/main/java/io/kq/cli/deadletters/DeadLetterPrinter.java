@@ -8,6 +8,7 @@ import io.kq.cli.shell.Session;
 import io.kq.cli.shell.TextTable;
 import io.kq.client.admin.DeadLetter;
 import io.kq.protocol.record.BatchRecord;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -19,19 +20,25 @@ final class DeadLetterPrinter {
 
     private DeadLetterPrinter() {}
 
-    static void print(Session session, String group, boolean all, long countMax) {
-        DeadLetter.Page first = page(session, group, all, countMax, "");
+    static void print(
+            Session session, String group, boolean all, long countMax, LetterSelection selection) {
+        long pageSize = selection.isAll() ? countMax : Long.MAX_VALUE;
+        DeadLetter.Page first = page(session, group, all, pageSize, "");
         AtomicLong count = new AtomicLong();
         Consumer<Consumer<DeadLetter>> letters =
                 each -> {
                     DeadLetter.Page page = first;
                     while (true) {
-                        page.letters().forEach(each);
-                        long left = countMax - count.addAndGet(page.letters().size());
+                        List<DeadLetter> shown =
+                                selection.from(page).stream()
+                                        .limit(countMax - count.get())
+                                        .toList();
+                        shown.forEach(each);
+                        long left = countMax - count.addAndGet(shown.size());
                         if (left == 0 || page.nextToken().isEmpty()) {
                             return;
                         }
-                        page = page(session, group, all, left, page.nextToken());
+                        page = page(session, group, all, pageSize, page.nextToken());
                     }
                 };
         if (session.format() == OutputFormat.JSONL) {
@@ -48,14 +55,17 @@ final class DeadLetterPrinter {
             letters.accept(letter -> table.row(row(letter)));
             if (count.get() == 0) {
                 session.notice(
-                        "There are no dead letters" + (all ? "." : " that were not sent back."));
+                        (selection.isAll()
+                                        ? "There are no dead letters"
+                                        : "There are no such dead letters")
+                                + (all ? "." : " that were not sent back."));
             } else {
                 table.print(session.terminal());
             }
         }
     }
 
-    private static DeadLetter.Page page(
+    static DeadLetter.Page page(
             Session session, String group, boolean all, long countMax, String token) {
         int count = (int) Math.min(Integer.MAX_VALUE, countMax);
         return session.await(

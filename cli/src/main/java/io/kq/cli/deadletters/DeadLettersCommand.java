@@ -8,11 +8,15 @@ import io.kq.cli.shell.JsonText;
 import io.kq.cli.shell.OutputFormat;
 import io.kq.cli.shell.Session;
 import io.kq.cli.shell.Shell;
+import io.kq.client.admin.DeadLetter;
 import io.kq.client.admin.RedriveStep;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -46,8 +50,17 @@ public final class DeadLettersCommand implements Callable<Integer> {
 
     private final Shell shell;
 
+    /** Null until a redrive has got a response. */
+    private @Nullable String topic;
+
+    private long sent;
+    private long skipped;
+
     @ArgGroup(validate = false, heading = "%nOptions:%n", order = 1)
     private Options options = new Options();
+
+    @ArgGroup(validate = false, heading = "%nSelection:%n", order = 2)
+    private LetterSelection selection = new LetterSelection();
 
     @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)
     private GlobalOptions global = new GlobalOptions();
@@ -90,7 +103,8 @@ public final class DeadLettersCommand implements Callable<Integer> {
                         shell, global, OutputFormat.TABLE, OutputFormat.JSON, OutputFormat.JSONL)) {
             try {
                 if (options.list) {
-                    DeadLetterPrinter.print(session, group, options.all, options.countMax);
+                    DeadLetterPrinter.print(
+                            session, group, options.all, options.countMax, selection);
                 } else {
                     redrive(session, group);
                 }
@@ -143,34 +157,74 @@ public final class DeadLettersCommand implements Callable<Integer> {
         var interrupts = session.terminal().interrupts();
         // Ending in the middle of a step would not count what it has sent.
         interrupts.onInterrupt(interrupts::awaitCommandEnd);
-        RedriveStep step = step(session, group, Map.of(), options.countMax);
-        long sent = 0;
-        long skipped = 0;
         try {
-            while (true) {
-                step.skipped().forEach(why -> session.warn(why.getMessage()));
-                sent += step.sentCount();
-                skipped += step.skipped().size();
-                RejectedException failure = step.failure().orElse(null);
-                // The client retries the next call for as long as it fails without any effect.
-                if (failure != null && !(failure.definite() && failure.code().isRetriable())) {
-                    throw failure;
-                }
-                long left = options.countMax - sent - skipped;
-                if (!step.more() || left == 0 || interrupts.requested()) {
-                    return;
-                }
-                step = step(session, group, step.ends(), left);
+            if (selection.isAll()) {
+                repeat(
+                        session,
+                        ends ->
+                                session.admin()
+                                        .shareGroups()
+                                        .redrive(group, ends, stepCount(), options.skipFailed));
+            } else {
+                redriveSelected(session, group);
             }
         } finally {
-            printOutcome(session, step.topic(), group, sent, skipped);
+            if (topic != null) {
+                printOutcome(session, topic, group, sent, skipped);
+            }
         }
     }
 
-    private RedriveStep step(Session session, String group, Map<Integer, Long> ends, long left) {
-        int count = (int) Math.min(STEP_COUNT, left);
-        return session.await(
-                session.admin().shareGroups().redrive(group, ends, count, options.skipFailed));
+    private void redriveSelected(Session session, String group) {
+        DeadLetter.Page page = DeadLetterPrinter.page(session, group, false, STEP_COUNT, "");
+        topic = page.topic();
+        // A record that fails again gets a letter beyond these.
+        Map<Integer, Long> ends = page.ends();
+        while (true) {
+            List<DeadLetter> letters =
+                    selection.from(page).stream()
+                            .filter(one -> one.offset() < ends.getOrDefault(one.partition(), 0L))
+                            .limit(stepCount())
+                            .toList();
+            if (!letters.isEmpty()) {
+                repeat(
+                        session,
+                        unused ->
+                                session.admin()
+                                        .shareGroups()
+                                        .redriveSelected(group, letters, options.skipFailed));
+            }
+            if (page.nextToken().isEmpty() || mustStop(session)) {
+                return;
+            }
+            page = DeadLetterPrinter.page(session, group, false, STEP_COUNT, page.nextToken());
+        }
+    }
+
+    /** {@code call} takes the ends of the previous step. */
+    private void repeat(
+            Session session, Function<Map<Integer, Long>, CompletableFuture<RedriveStep>> call) {
+        RedriveStep step = null;
+        do {
+            step = session.await(call.apply(step == null ? Map.of() : step.ends()));
+            step.skipped().forEach(why -> session.warn(why.getMessage()));
+            topic = step.topic();
+            sent += step.sentCount();
+            skipped += step.skipped().size();
+            RejectedException failure = step.failure().orElse(null);
+            // The client retries the next call for as long as it fails without any effect.
+            if (failure != null && !(failure.definite() && failure.code().isRetriable())) {
+                throw failure;
+            }
+        } while (step.more() && !mustStop(session));
+    }
+
+    private boolean mustStop(Session session) {
+        return stepCount() == 0 || session.terminal().interrupts().requested();
+    }
+
+    private int stepCount() {
+        return (int) Math.min(STEP_COUNT, options.countMax - sent - skipped);
     }
 
     private static void printOutcome(

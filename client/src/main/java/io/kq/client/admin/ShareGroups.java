@@ -1,6 +1,9 @@
 package io.kq.client.admin;
 
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -39,8 +42,9 @@ public interface ShareGroups {
 
     /**
      * Produces the originals of some dead letters to their source partitions, where every consumer
-     * sees them as new records. Call it again while the result has more. A crash, or two calls at
-     * once, can send a record twice. A call that has changed nothing fails with its error.
+     * sees them as new records. Call it again while the result has more. Simultaneous calls take
+     * turns, but a crash can send a record twice. A call that has changed nothing fails with its
+     * error.
      *
      * @param ends empty at first, and then those of the result, so that a record that fails again
      *     is not sent again
@@ -50,4 +54,16 @@ public interface ShareGroups {
      */
     CompletableFuture<RedriveStep> redrive(
             String group, Map<Integer, Long> ends, int countMax, boolean skipFailed);
+
+    /**
+     * As {@link #redrive}, for 1 to 1,000 of the {@linkplain #listDeadLetters listed} dead letters.
+     * Those that are sent back already are passed over, so repeat the call while the result has
+     * more. Nodes before 0.4.0 reject it.
+     */
+    default CompletableFuture<RedriveStep> redriveSelected(
+            String group, List<DeadLetter> letters, boolean skipFailed) {
+        return CompletableFuture.failedFuture(
+                new RejectedException(
+                        ErrorCode.UNSUPPORTED, "This implementation cannot select dead letters."));
+    }
 }

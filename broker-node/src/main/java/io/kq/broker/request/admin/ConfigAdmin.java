@@ -382,6 +382,11 @@ public final class ConfigAdmin {
                         });
         Map<String, String> after =
                 new TreeMap<>(image.groupConfigs().of(GroupLimits.groupId(groupId)));
+        String topicKey = GroupConfig.DEAD_LETTER_TOPIC.key();
+        // Nodes write the dead letters with their own identity.
+        values.getOrDefault(topicKey, Optional.empty())
+                .filter(topic -> !topic.isEmpty() && !topic.equals(after.get(topicKey)))
+                .ifPresent(topic -> context.require(Operation.PRODUCE, Resource.topic(topic)));
         after.keySet().removeAll(values.keySet());
         after.putAll(present(values));
         GroupConfig.requireConsistent(after, settings.now());

@@ -82,6 +82,16 @@ public final class GroupOffsets {
             String groupId,
             List<PartitionOffset> offsets,
             boolean validateOnly) {
+        return reset(context, groupId, offsets, List.of(), validateOnly);
+    }
+
+    /** The same as a compare-and-set. See {@link OffsetCondition}. */
+    public CompletableFuture<Void> reset(
+            RequestContext context,
+            String groupId,
+            List<PartitionOffset> offsets,
+            List<PartitionOffset> expected,
+            boolean validateOnly) {
         TopicChecks topics = TopicChecks.afterGroup(context, Operation.COMMIT_OFFSETS, groupId);
         offsets.forEach(offset -> topics.require(offset.partition()));
         Map<TopicIdPartition, Commit> commits = new HashMap<>();
@@ -89,9 +99,15 @@ public final class GroupOffsets {
             TopicIdPartition partition = partitions.resolve(offset);
             commits.put(partition, partitions.commitInKnownEpoch(partition, offset));
         }
+        expected.forEach(offset -> topics.require(offset.partition()));
+        OffsetCondition condition = new OffsetCondition(groupId, expected, offsets, partitions);
         Function<CoordinatorLoop, CompletableFuture<Void>> here =
                 loop ->
-                        loop.submit(loop.decisions().setOffsets(groupId, commits, validateOnly))
+                        loop.submit(
+                                        condition.guard(
+                                                loop.decisions()
+                                                        .setOffsets(
+                                                                groupId, commits, validateOnly)))
                                 .thenAccept(changed -> {});
         return context.audited(
                 topics.change(() -> "", validateOnly),
@@ -102,7 +118,7 @@ public final class GroupOffsets {
                                 here,
                                 (remote, target) ->
                                         remote.resetOffsets(
-                                                target, groupId, offsets, validateOnly)));
+                                                target, groupId, offsets, expected, validateOnly)));
     }
 
     /** Commits for a member of any group type, or for a caller outside an empty group. */

@@ -23,7 +23,11 @@ public interface RemoteCoordinator {
     boolean isAddressable(int nodeId);
 
     CompletableFuture<Void> resetOffsets(
-            Target target, String groupId, List<PartitionOffset> offsets, boolean validateOnly);
+            Target target,
+            String groupId,
+            List<PartitionOffset> offsets,
+            List<PartitionOffset> expected,
+            boolean validateOnly);
 
     /** The offsets of {@code partitions}, or of all partitions if it is empty. */
     CompletableFuture<List<PartitionOffset>> fetchOffsets(

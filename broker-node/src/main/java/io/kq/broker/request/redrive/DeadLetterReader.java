@@ -1,5 +1,6 @@
 package io.kq.broker.request.redrive;
 
+import io.kq.broker.request.redrive.ClientLog.Commit;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
@@ -32,6 +33,7 @@ final class DeadLetterReader {
     private final ClientLog log;
     private final String groupId;
     private final String topic;
+    private final Set<String> sources;
     private final BooleanSupplier timeIsUp;
 
     /** A call that has read nothing goes on whatever the time is, so that calls always advance. */
@@ -43,7 +45,13 @@ final class DeadLetterReader {
     private record SourceBatch(
             TopicPartition partition, Optional<UUID> topicId, List<BatchRecord> records) {}
 
-    DeadLetterReader(ClientLog log, String groupId, String topic, BooleanSupplier timeIsUp) {
+    DeadLetterReader(
+            ClientLog log,
+            String groupId,
+            String topic,
+            Set<String> sources,
+            BooleanSupplier timeIsUp) {
+        this.sources = sources;
         this.log = log;
         this.groupId = groupId;
         this.topic = topic;
@@ -59,7 +67,7 @@ final class DeadLetterReader {
         return groupId + ".redrive";
     }
 
-    Map<Integer, Long> positions() {
+    Map<Integer, Commit> positions() {
         return log.committed(positionGroup(), topic);
     }
 
@@ -81,10 +89,11 @@ final class DeadLetterReader {
     }
 
     /** Where each partition continues: at its position, unless retention has passed that. */
-    SortedMap<Integer, Long> starts(Map<Integer, Long> ends, Map<Integer, Long> positions) {
+    SortedMap<Integer, Long> starts(Map<Integer, Long> ends, Map<Integer, Commit> positions) {
         SortedMap<Integer, Long> starts = ends.isEmpty() ? new TreeMap<>() : log.starts(topic);
         starts.replaceAll(
-                (partition, first) -> Math.max(first, positions.getOrDefault(partition, 0L)));
+                (partition, first) ->
+                        Math.max(first, positions.getOrDefault(partition, Commit.NONE).offset()));
         return starts;
     }
 
@@ -130,9 +139,20 @@ final class DeadLetterReader {
     /**
      * The dead letter's copy, or else the record in the source.
      *
-     * @throws RejectedException NOT_FOUND if that is gone
+     * @throws RejectedException NOT_FOUND if that is gone; INVALID_RECORD if the source is not a
+     *     topic of the group
      */
     BatchRecord original(StoredLetter letter) {
+        // Any producer to the dead-letter topic can write the headers that name a source.
+        if (!sources.contains(letter.source().topic())) {
+            throw new RejectedException(
+                    ErrorCode.INVALID_RECORD,
+                    "The dead letter names the source "
+                            + letter.source()
+                            + ", which share group '"
+                            + groupId
+                            + "' does not consume.");
+        }
         return letter.copy()
                 .or(() -> inLastSource(letter))
                 .or(() -> inSource(letter))

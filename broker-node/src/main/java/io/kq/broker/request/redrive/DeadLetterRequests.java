@@ -8,9 +8,11 @@ import io.kq.broker.request.group.ShareGroupMembership;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.Clock;
+import io.kq.runtime.RandomSource;
 import io.kq.runtime.Threads;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -35,6 +37,7 @@ public final class DeadLetterRequests implements AutoCloseable {
     private final ShareGroupMembership groups;
     private final Function<RequestContext, ClientLog> logs;
     private final Clock clock;
+    private final RandomSource random;
     private final ExecutorService workers =
             Threads.refusing("kq-redrive", THREAD_COUNT, WAITING_MAX);
 
@@ -43,7 +46,9 @@ public final class DeadLetterRequests implements AutoCloseable {
             Function<String, Optional<String>> topics,
             ShareGroupMembership groups,
             Function<RequestContext, ClientLog> logs,
-            Clock clock) {
+            Clock clock,
+            RandomSource random) {
+        this.random = random;
         this.topics = topics;
         this.groups = groups;
         this.logs = logs;
@@ -69,7 +74,17 @@ public final class DeadLetterRequests implements AutoCloseable {
         context.require(
                 Operation.REDRIVE_DEAD_LETTERS, Resource.group(GroupLimits.groupId(groupId)));
         ClientLog log = logs.apply(context);
-        return run(context, groupId, log, reader -> new Redrive(log, reader, request).run());
+        if (request.selected().size() > COUNT_MAX) {
+            throw new RejectedException(
+                    ErrorCode.LIMIT_EXCEEDED,
+                    "The call selects "
+                            + request.selected().size()
+                            + " dead letters; the limit is "
+                            + COUNT_MAX
+                            + ".");
+        }
+        RedriveLease.Owner owner = new RedriveLease.Owner(random.nextLong(), log, clock);
+        return run(context, groupId, log, reader -> new Redrive(owner, reader, request).run());
     }
 
     private <T> CompletableFuture<T> run(
@@ -77,19 +92,25 @@ public final class DeadLetterRequests implements AutoCloseable {
             String groupId,
             ClientLog log,
             Function<DeadLetterReader, T> work) {
+        return groups.topics(context, groupId)
+                .thenCompose(sources -> run(context, groupId, sources, log, work))
+                .whenComplete((result, failure) -> log.close());
+    }
+
+    private <T> CompletableFuture<T> run(
+            RequestContext context,
+            String groupId,
+            Set<String> sources,
+            ClientLog log,
+            Function<DeadLetterReader, T> work) {
         String topic =
                 topics.apply(groupId)
                         .filter(name -> context.mayDescribe(Resource.topic(name)))
-                        .orElse(null);
-        if (topic == null) {
-            // The first error to report is the one that says that there is no such share group.
-            return groups.describe(context, groupId)
-                    .thenCompose(group -> CompletableFuture.<T>failedFuture(noTopic(groupId)));
-        }
+                        .orElseThrow(() -> noTopic(groupId));
         long deadlineNanos = clock.nanoTime() + context.timeLeft(CALL_MAX).toNanos();
         DeadLetterReader reader =
                 new DeadLetterReader(
-                        log, groupId, topic, () -> clock.nanoTime() - deadlineNanos >= 0);
+                        log, groupId, topic, sources, () -> clock.nanoTime() - deadlineNanos >= 0);
         try {
             return CompletableFuture.supplyAsync(
                     () -> {

@@ -1,5 +1,6 @@
 package io.kq.broker.request.redrive;
 
+import io.kq.broker.request.redrive.ClientLog.Commit;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.MessageLimits;
 import io.kq.protocol.RejectedException;
@@ -61,7 +62,7 @@ public final class Listing {
 
     Page read() {
         Map<Integer, Long> ends = reader.ends();
-        Map<Integer, Long> positions = reader.positions();
+        Map<Integer, Commit> positions = reader.positions();
         Place first = request.from();
         var starts = reader.starts(ends, request.includeRedriven() ? Map.of() : positions);
         for (var start : starts.tailMap(first.partition()).entrySet()) {
@@ -69,7 +70,8 @@ public final class Listing {
             long from =
                     Math.max(start.getValue(), partition == first.partition() ? first.offset() : 0);
             long end = ends.getOrDefault(partition, 0L);
-            long position = positions.getOrDefault(partition, 0L);
+            RedrivePosition position =
+                    RedrivePosition.of(positions.getOrDefault(partition, Commit.NONE));
             long reached =
                     reader.scan(partition, from, end, letter -> add(partition, letter, position));
             if (reached < end) {
@@ -80,7 +82,11 @@ public final class Listing {
         return new Page(reader.topic(), entries, Optional.empty(), ends);
     }
 
-    private boolean add(int partition, StoredLetter letter, long position) {
+    private boolean add(int partition, StoredLetter letter, RedrivePosition position) {
+        boolean redriven = position.isDone(letter.offset());
+        if (redriven && !request.includeRedriven()) {
+            return true;
+        }
         if (entries.size() >= request.countMax()) {
             return false;
         }
@@ -100,7 +106,7 @@ public final class Listing {
             return false;
         }
         pageBytes += bytes;
-        entries.add(new Entry(partition, letter, letter.offset() < position, original, problem));
+        entries.add(new Entry(partition, letter, redriven, original, problem));
         return true;
     }
 

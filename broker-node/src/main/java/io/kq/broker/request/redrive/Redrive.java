@@ -1,8 +1,10 @@
 package io.kq.broker.request.redrive;
 
+import io.kq.broker.request.redrive.ClientLog.Commit;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
+import io.kq.protocol.record.BatchRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +14,8 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step of a redrive. Records go one at a time, so that what was sent is always a prefix of a
- * partition's dead letters, and one offset describes it. Blocking.
+ * One step of a redrive. Records go one at a time, so that after a failure the position says
+ * exactly what was sent. Blocking.
  */
 public final class Redrive {
 
@@ -35,8 +37,13 @@ public final class Redrive {
      *
      * @param ends of the dead-letter topic's partitions; empty: the current ones
      * @param countMax how many to send back or skip
+     * @param selected the only letters to send; empty: all
      */
-    public record Request(Map<Integer, Long> ends, int countMax, boolean skipFailed) {}
+    public record Request(
+            Map<Integer, Long> ends,
+            int countMax,
+            boolean skipFailed,
+            List<Listing.Place> selected) {}
 
     /**
      * What the step did.
@@ -52,20 +59,18 @@ public final class Redrive {
             Map<Integer, Long> ends,
             Optional<RejectedException> failure) {}
 
-    private final ClientLog log;
+    private final RedriveLease.Owner owner;
     private final DeadLetterReader reader;
     private final Request request;
     private final List<RejectedException> skipped = new ArrayList<>();
     private int sentCount;
     private @Nullable RejectedException failure;
 
-    /** In the current partition: the offset after the last dead letter that is done. */
-    private long position;
+    /** In the current partition. */
+    private RedrivePosition position = RedrivePosition.of(Commit.NONE);
 
-    private long committed;
-
-    Redrive(ClientLog log, DeadLetterReader reader, Request request) {
-        this.log = log;
+    Redrive(RedriveLease.Owner owner, DeadLetterReader reader, Request request) {
+        this.owner = owner;
         this.reader = reader;
         this.request = request;
     }
@@ -77,12 +82,21 @@ public final class Redrive {
             ends.replaceAll(
                     (partition, end) -> Math.min(end, request.ends().getOrDefault(partition, 0L)));
         }
+        for (Listing.Place place : request.selected()) {
+            if (place.offset() < 0 || place.offset() >= ends.getOrDefault(place.partition(), 0L)) {
+                throw noLetter(place.partition(), place.offset());
+            }
+        }
         boolean more = false;
-        for (var start : reader.starts(ends, reader.positions()).entrySet()) {
-            long end = ends.getOrDefault(start.getKey(), 0L);
-            if (!more && start.getValue() < end) {
-                send(new TopicPartition(reader.topic(), start.getKey()), start.getValue(), end);
-                more = position < end || failure != null;
+        Map<Integer, Commit> positions = reader.positions();
+        for (var start : reader.starts(ends, positions).entrySet()) {
+            int partition = start.getKey();
+            long end = ends.getOrDefault(partition, 0L);
+            Commit seen = positions.getOrDefault(partition, Commit.NONE);
+            position = RedrivePosition.of(seen).advancedTo(start.getValue());
+            if (!more && hasWork(partition, end)) {
+                send(new TopicPartition(reader.topic(), partition), seen, end);
+                more = hasWork(partition, end) || failure != null;
             }
         }
         if (failure != null && failure.definite() && doneCount() == 0) {
@@ -96,18 +110,45 @@ public final class Redrive {
         return sentCount + skipped.size();
     }
 
-    private void send(TopicPartition id, long from, long to) {
-        position = from;
-        committed = from;
+    private boolean hasWork(int partition, long end) {
+        return request.selected().isEmpty()
+                ? position.offset() < end
+                : !pendingSelected(partition).isEmpty();
+    }
+
+    private List<Long> pendingSelected(int partition) {
+        return request.selected().stream()
+                .filter(place -> place.partition() == partition && !position.isDone(place.offset()))
+                .map(Listing.Place::offset)
+                .sorted()
+                .toList();
+    }
+
+    private void send(TopicPartition id, Commit seen, long end) {
+        RedriveLease lease;
         try {
-            // A caller that may not commit would send the same records with every call.
-            log.commit(reader.positionGroup(), id, from, true);
-            position = reader.scan(id.partition(), from, to, letter -> take(id, letter));
+            lease = RedriveLease.acquire(owner, reader.positionGroup(), id, seen);
+        } catch (RejectedException rejection) {
+            failure = rejection;
+            return;
+        }
+        try {
+            if (request.selected().isEmpty()) {
+                long reached =
+                        reader.scan(
+                                id.partition(),
+                                position.offset(),
+                                end,
+                                letter -> take(id, lease, letter));
+                position = position.advancedTo(reached);
+            } else {
+                sendSelected(id, lease);
+            }
         } catch (RejectedException rejection) {
             failure = rejection;
         }
         try {
-            commit(id);
+            lease.release(position);
         } catch (RejectedException rejection) {
             failure =
                     new RejectedException(
@@ -119,26 +160,63 @@ public final class Redrive {
         }
     }
 
-    private void commit(TopicPartition id) {
-        if (position > committed) {
-            log.commit(reader.positionGroup(), id, position, false);
-            committed = position;
+    private void sendSelected(TopicPartition id, RedriveLease lease) {
+        for (long offset : pendingSelected(id.partition())) {
+            if (!position.with(offset).fitsACommit()) {
+                throw new RejectedException(
+                        ErrorCode.LIMIT_EXCEEDED,
+                        "The position in "
+                                + id
+                                + " has no room for more than its "
+                                + position.runs().size()
+                                + " runs of selected dead letters. Send back the letters between"
+                                + " them first.");
+            }
+            if (reader.scan(id.partition(), offset, offset + 1, letter -> take(id, lease, letter))
+                    == offset) {
+                return;
+            }
+            if (!position.isDone(offset)) {
+                throw noLetter(id.partition(), offset);
+            }
         }
     }
 
-    private boolean take(TopicPartition id, StoredLetter letter) {
+    private RejectedException noLetter(int partition, long offset) {
+        return new RejectedException(
+                ErrorCode.NOT_FOUND,
+                "Offset "
+                        + offset
+                        + " of "
+                        + reader.topic()
+                        + "-"
+                        + partition
+                        + " is not a dead letter of this group.");
+    }
+
+    private boolean take(TopicPartition id, RedriveLease lease, StoredLetter letter) {
+        if (position.isDone(letter.offset())) {
+            return true;
+        }
         if (doneCount() >= request.countMax()) {
             return false;
         }
         try {
-            log.produce(letter.source(), reader.original(letter));
+            BatchRecord original = reader.original(letter);
+            if (lease.needsRenewal()) {
+                lease.renew(position);
+            }
+            owner.log().produce(letter.source(), original);
             sentCount++;
         } catch (RejectedException rejection) {
             skipOrStop(id, letter.offset(), rejection);
         }
-        position = letter.offset() + 1;
+        position =
+                request.selected().isEmpty()
+                        ? position.advancedTo(letter.offset() + 1)
+                        : position.with(letter.offset());
         if (doneCount() % UNCOMMITTED_MAX == 0) {
-            commit(id);
+            lease.renew(position);
         }
         return true;
     }

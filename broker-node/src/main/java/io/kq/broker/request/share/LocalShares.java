@@ -15,12 +15,9 @@ import io.kq.broker.share.state.StateCommand;
 import io.kq.broker.statelog.StateLog;
 import io.kq.metadata.group.ShareStart;
 import io.kq.metadata.image.TopicImage;
-import io.kq.protocol.ErrorCode;
-import io.kq.protocol.RejectedException;
 import io.kq.protocol.ShareStateTopic;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.TopicPartition;
-import io.kq.protocol.config.TopicConfig;
 import io.kq.runtime.Threads;
 import io.kq.runtime.heap.HeapLimit;
 import io.kq.runtime.heap.MemoryPlan;
@@ -129,17 +126,7 @@ final class LocalShares implements ShareNode, AutoCloseable {
     public CompletableFuture<Void> appendDeadLetters(TopicPartition partition, ByteBuffer batch) {
         PartitionLeader leader = host.leader(partition.topic(), partition.partition(), null);
         TopicImage topic = host.metadata().image().topic(leader.topicId()).orElse(null);
-        if (topic == null
-                || topic.internal()
-                || !TopicConfig.DEAD_LETTER_ENABLE.flag(topic.configs())) {
-            throw new RejectedException(
-                    ErrorCode.INVALID_CONFIG,
-                    "The dead-letter topic '"
-                            + partition.topic()
-                            + "' does not have "
-                            + TopicConfig.DEAD_LETTER_ENABLE.key()
-                            + "=true.");
-        }
+        ShareRouter.requireOptIn(partition.topic(), topic);
         // Validation may decompress and recompress the batch.
         return completedFuture(batch)
                 .thenComposeAsync(new StateLog(leader, host.clock())::append, deadLetters);

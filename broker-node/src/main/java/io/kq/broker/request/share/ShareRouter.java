@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes state commands, dead letters and queries to the leader of their partition, and creates the
@@ -143,10 +144,26 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
             return createDeadLetterTopic(target)
                     .thenCompose(created -> append(target, sourcePartition, batch));
         }
+        requireOptIn(name, topic);
         TopicPartition partition =
                 new TopicPartition(name, sourcePartition % topic.partitions().size());
         return atLeader(
                 name, partition.partition(), node -> node.appendDeadLetters(partition, batch));
+    }
+
+    /** The sender checks it too, because a large batch arrives as an ordinary write. */
+    static void requireOptIn(String name, @Nullable TopicImage topic) {
+        if (topic == null
+                || topic.internal()
+                || !TopicConfig.DEAD_LETTER_ENABLE.flag(topic.configs())) {
+            throw new RejectedException(
+                    ErrorCode.INVALID_CONFIG,
+                    "The dead-letter topic '"
+                            + name
+                            + "' does not have "
+                            + TopicConfig.DEAD_LETTER_ENABLE.key()
+                            + "=true.");
+        }
     }
 
     private CompletableFuture<?> createDeadLetterTopic(ShareGroupConfig.DeadLetters target) {
@@ -161,7 +178,7 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
                             + "=true.");
         }
         // A dead letter is larger than its record.
-        String bytesMax = Integer.toString(MessageLimits.ORDINARY_BATCH_BYTES_MAX);
+        String bytesMax = Integer.toString(MessageLimits.BATCH_BYTES_MAX);
         Map<String, String> configs =
                 Map.of(optIn, "true", TopicConfig.MAX_MESSAGE_BYTES.key(), bytesMax);
         return create(new CreateTopic(target.topic(), 0, 0, List.of(), configs, false, true));

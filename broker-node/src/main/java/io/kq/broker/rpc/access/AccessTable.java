@@ -265,6 +265,10 @@ final class AccessTable {
                 ShareGroupServiceGrpc.getRedriveDeadLettersMethod(),
                 Operation.REDRIVE_DEAD_LETTERS,
                 request -> request.getGroup());
+        group(
+                ShareGroupServiceGrpc.getRedriveSelectedDeadLettersMethod(),
+                Operation.REDRIVE_DEAD_LETTERS,
+                request -> request.getGroup());
     }
 
     private static void transactions() {

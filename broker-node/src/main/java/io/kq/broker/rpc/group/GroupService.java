@@ -84,6 +84,7 @@ public final class GroupService extends GroupServiceImplBase {
     @Override
     public void commitOffsets(
             CommitOffsetsRequest request, StreamObserver<CommitOffsetsResponse> observer) {
+        List<PartitionOffset> expected = GroupCodec.offsetsFromProto(request.getExpectedList());
         List<PartitionOffset> offsets = GroupCodec.offsetsFromProto(request.getOffsetsList());
         Answers.unary(
                 observer,
@@ -93,6 +94,7 @@ public final class GroupService extends GroupServiceImplBase {
                                         context(),
                                         request.getGroup(),
                                         offsets,
+                                        expected,
                                         request.getValidateOnly()),
                 done -> CommitOffsetsResponse.getDefaultInstance());
     }

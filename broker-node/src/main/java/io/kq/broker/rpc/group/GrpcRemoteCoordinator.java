@@ -45,11 +45,16 @@ public final class GrpcRemoteCoordinator implements RemoteCoordinator {
 
     @Override
     public CompletableFuture<Void> resetOffsets(
-            Target target, String groupId, List<PartitionOffset> offsets, boolean validateOnly) {
+            Target target,
+            String groupId,
+            List<PartitionOffset> offsets,
+            List<PartitionOffset> expected,
+            boolean validateOnly) {
         CommitOffsetsRequest request =
                 CommitOffsetsRequest.newBuilder()
                         .setGroup(groupId)
                         .addAllOffsets(GroupCodec.offsetsToProto(offsets))
+                        .addAllExpected(GroupCodec.offsetsToProto(expected))
                         .setValidateOnly(validateOnly)
                         .build();
         return send(target, GroupServiceGrpc.getCommitOffsetsMethod(), request)

@@ -5,6 +5,8 @@ import io.kq.broker.request.redrive.Listing;
 import io.kq.broker.request.redrive.Redrive;
 import io.kq.broker.request.redrive.StoredLetter;
 import io.kq.broker.rpc.PageToken;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.RecordMessages;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.v1.DeadLetter;
@@ -12,6 +14,9 @@ import io.kq.v1.ListDeadLettersRequest;
 import io.kq.v1.ListDeadLettersResponse;
 import io.kq.v1.RedriveDeadLettersRequest;
 import io.kq.v1.RedriveDeadLettersResponse;
+import io.kq.v1.RedriveSelectedDeadLettersRequest;
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -78,7 +83,22 @@ final class DeadLetterMessages {
         return new Redrive.Request(
                 request.getEndOffsetsMap(),
                 DeadLetterRequests.count(Integer.toUnsignedLong(request.getMaxRecords())),
-                request.getSkipFailed());
+                request.getSkipFailed(),
+                List.of());
+    }
+
+    static Redrive.Request selectionFromProto(RedriveSelectedDeadLettersRequest request) {
+        if (request.getLettersCount() == 0) {
+            throw new RejectedException(ErrorCode.INVALID_ARGUMENT, "No dead letter is selected.")
+                    .with("field", "letters");
+        }
+        return new Redrive.Request(
+                Map.of(),
+                request.getLettersCount(),
+                request.getSkipFailed(),
+                request.getLettersList().stream()
+                        .map(one -> new Listing.Place(one.getPartition(), one.getOffset()))
+                        .toList());
     }
 
     static RedriveDeadLettersResponse outcomeToProto(Redrive.Outcome outcome) {

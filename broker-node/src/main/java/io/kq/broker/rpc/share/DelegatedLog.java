@@ -7,16 +7,23 @@ import io.grpc.MethodDescriptor;
 import io.grpc.stub.MetadataUtils;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.redrive.ClientLog;
+import io.kq.broker.rpc.PackedProduce;
 import io.kq.broker.rpc.UnaryCall;
 import io.kq.broker.rpc.access.Access;
+import io.kq.log.compaction.BatchLook;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
+import io.kq.protocol.memory.HeapBudget;
 import io.kq.protocol.record.BatchRecord;
+import io.kq.protocol.record.CompressionCodec;
+import io.kq.protocol.record.RecordBatchBuilder;
+import io.kq.protocol.record.RecordReader;
 import io.kq.protocol.rpc.RecordMessages;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.protocol.rpc.TopicIds;
-import io.kq.v1.Acks;
+import io.kq.runtime.Clock;
+import io.kq.runtime.heap.RequestHeap;
 import io.kq.v1.CommitOffsetsRequest;
 import io.kq.v1.FetchData;
 import io.kq.v1.FetchOffsetsRequest;
@@ -29,17 +36,18 @@ import io.kq.v1.ListOffsetsRequest;
 import io.kq.v1.LogServiceGrpc;
 import io.kq.v1.OffsetAnswer;
 import io.kq.v1.OffsetQuery;
-import io.kq.v1.ProduceOnceRequest;
-import io.kq.v1.ProduceResult;
-import io.kq.v1.Records;
+import io.kq.v1.RecordFormat;
 import io.kq.v1.TopicServiceGrpc;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /** Calls this node's public services, which find the leaders, in a client's name. Blocking. */
@@ -50,10 +58,21 @@ public final class DelegatedLog implements ClientLog {
     /** A fetch from remote storage is empty until its download has ended. */
     private static final int DOWNLOAD_WAIT_MILLIS = 5_000;
 
+    /** A record is uncompressed unless only compression lets it fit into its topic. */
+    private static final List<CompressionCodec> CODECS =
+            List.of(CompressionCodec.NONE, CompressionCodec.ZSTD, CompressionCodec.GZIP);
+
+    /** Of a large record: as fetched, decoded, and in its new batch. */
+    private static final int COPY_COUNT = 3;
+
     private final Channel channel;
+    private final Clock clock;
+    private final HeapBudget.Reservation largest =
+            HeapBudget.within(RequestHeap.PROCESS).open("Reading a large dead letter");
 
     /** {@code services} is an in-process channel to what the client port serves. */
-    public DelegatedLog(Channel services, RequestContext caller) {
+    public DelegatedLog(Channel services, RequestContext caller, Clock clock) {
+        this.clock = clock;
         Metadata headers = new Metadata();
         Access.DELEGATOR.put(headers, caller);
         this.channel =
@@ -62,8 +81,12 @@ public final class DelegatedLog implements ClientLog {
     }
 
     private <Q, A> A ask(MethodDescriptor<Q, A> method, Q request) {
+        return await(UnaryCall.ask(channel, method, request, TIMEOUT));
+    }
+
+    private static <T> T await(CompletableFuture<T> call) {
         try {
-            return UnaryCall.ask(channel, method, request, TIMEOUT).join();
+            return call.join();
         } catch (CompletionException failure) {
             throw RejectionCodec.fromThrowable(failure);
         }
@@ -109,6 +132,39 @@ public final class DelegatedLog implements ClientLog {
                         .setMaxBytes(bytesMax)
                         .setForbidStale(true);
         topicId.ifPresent(id -> subscription.setTopicId(TopicIds.toBytes(id)));
+        try {
+            FetchData data = fetch(subscription);
+            return new Fetched(
+                    data.getPlain().getRecordsList().stream()
+                            .map(RecordMessages::fromProto)
+                            .toList(),
+                    data.getNextOffset());
+        } catch (RejectedException rejection) {
+            if (rejection.code() != ErrorCode.MESSAGE_TOO_LARGE) {
+                throw rejection;
+            }
+        }
+        FetchData data =
+                fetch(subscription.setFormat(RecordFormat.RECORD_FORMAT_PACKED).setMaxBytes(1));
+        return data.getPacked().isEmpty()
+                ? new Fetched(List.of(), data.getNextOffset())
+                : BatchLook.into(
+                        data.getPacked().asReadOnlyByteBuffer(), batch -> first(batch, offset));
+    }
+
+    private Fetched first(RecordReader batch, long offset) {
+        while (!batch.isControl() && batch.advance()) {
+            if (batch.offset() >= offset) {
+                largest.add(
+                        Math.max(0, (long) COPY_COUNT * batch.recordSizeBytes() - largest.bytes()));
+                return new Fetched(List.of(batch.record()), batch.offset() + 1);
+            }
+        }
+        return new Fetched(List.of(), batch.header().nextOffset());
+    }
+
+    private FetchData fetch(FetchSubscription.Builder subscription) {
+        long offset = subscription.getOffset();
         FetchOnceRequest request =
                 FetchOnceRequest.newBuilder()
                         .addSubscriptions(subscription)
@@ -121,40 +177,37 @@ public final class DelegatedLog implements ClientLog {
         if (data.hasError()) {
             throw RejectionCodec.fromProto(data.getError());
         }
-        return new Fetched(
-                data.getPlain().getRecordsList().stream().map(RecordMessages::fromProto).toList(),
-                data.getNextOffset());
+        return data;
     }
 
     @Override
     public void produce(TopicPartition partition, BatchRecord record) {
-        ProduceOnceRequest.Builder request = ProduceOnceRequest.newBuilder();
+        RecordBatchBuilder batch = new RecordBatchBuilder(0);
         // With its old timestamp, retention could delete the record before it is read.
-        request.addBatchesBuilder()
-                .setTopic(partition.topic())
-                .setPartition(partition.partition())
-                .setAcks(Acks.ACKS_ALL)
-                .setPlain(
-                        Records.newBuilder()
-                                .addRecords(
-                                        RecordMessages.toProto(record).toBuilder()
-                                                .clearTimestampMs()));
-        ProduceResult result =
-                ask(LogServiceGrpc.getProduceOnceMethod(), request.build()).getResults(0);
-        if (result.hasError()) {
-            throw RejectionCodec.fromProto(result.getError());
+        batch.append(clock.epochMillis(), record.key(), record.value(), record.headers());
+        for (Iterator<CompressionCodec> codecs = CODECS.iterator(); ; ) {
+            try {
+                await(PackedProduce.send(channel, partition, batch.build(codecs.next()), TIMEOUT));
+                return;
+            } catch (RejectedException rejection) {
+                if (rejection.code() != ErrorCode.MESSAGE_TOO_LARGE || !codecs.hasNext()) {
+                    throw rejection;
+                }
+            }
         }
     }
 
     @Override
-    public Map<Integer, Long> committed(String groupId, String topic) {
-        Map<Integer, Long> offsets = new HashMap<>();
+    public Map<Integer, Commit> committed(String groupId, String topic) {
+        Map<Integer, Commit> offsets = new HashMap<>();
         FetchOffsetsRequest request = FetchOffsetsRequest.newBuilder().setGroup(groupId).build();
         try {
             for (GroupOffset offset :
                     ask(GroupServiceGrpc.getFetchOffsetsMethod(), request).getOffsetsList()) {
                 if (offset.getTopic().equals(topic)) {
-                    offsets.put(offset.getPartition(), offset.getOffset());
+                    offsets.put(
+                            offset.getPartition(),
+                            new Commit(offset.getOffset(), offset.getMetadata()));
                 }
             }
         } catch (RejectedException rejection) {
@@ -168,14 +221,27 @@ public final class DelegatedLog implements ClientLog {
     }
 
     @Override
-    public void commit(
-            String groupId, TopicPartition partition, long offset, boolean validateOnly) {
-        CommitOffsetsRequest.Builder request =
-                CommitOffsetsRequest.newBuilder().setGroup(groupId).setValidateOnly(validateOnly);
-        request.addOffsetsBuilder()
+    public void commit(String groupId, TopicPartition partition, Commit expected, Commit next) {
+        CommitOffsetsRequest request =
+                CommitOffsetsRequest.newBuilder()
+                        .setGroup(groupId)
+                        .addExpected(toProto(partition, expected))
+                        .addOffsets(toProto(partition, next))
+                        .build();
+        var unused = ask(GroupServiceGrpc.getCommitOffsetsMethod(), request);
+    }
+
+    private static GroupOffset toProto(TopicPartition partition, Commit commit) {
+        return GroupOffset.newBuilder()
                 .setTopic(partition.topic())
                 .setPartition(partition.partition())
-                .setOffset(offset);
-        var unused = ask(GroupServiceGrpc.getCommitOffsetsMethod(), request.build());
+                .setOffset(commit.offset())
+                .setMetadata(commit.metadata())
+                .build();
+    }
+
+    @Override
+    public void close() {
+        largest.close();
     }
 }

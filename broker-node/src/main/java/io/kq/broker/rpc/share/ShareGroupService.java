@@ -30,6 +30,8 @@ import io.kq.v1.ReceiveRequest;
 import io.kq.v1.ReceiveResponse;
 import io.kq.v1.RedriveDeadLettersRequest;
 import io.kq.v1.RedriveDeadLettersResponse;
+import io.kq.v1.RedriveSelectedDeadLettersRequest;
+import io.kq.v1.RedriveSelectedDeadLettersResponse;
 import io.kq.v1.ShareGroupServiceGrpc.ShareGroupServiceImplBase;
 import io.kq.v1.ShareOffset;
 import java.time.Duration;
@@ -220,6 +222,23 @@ public final class ShareGroupService extends ShareGroupServiceImplBase implement
                                 request.getGroup(),
                                 DeadLetterMessages.redriveFromProto(request)),
                 DeadLetterMessages::outcomeToProto);
+    }
+
+    @Override
+    public void redriveSelectedDeadLetters(
+            RedriveSelectedDeadLettersRequest request,
+            StreamObserver<RedriveSelectedDeadLettersResponse> observer) {
+        Answers.unary(
+                observer,
+                () ->
+                        deadLetters.redrive(
+                                context(),
+                                request.getGroup(),
+                                DeadLetterMessages.selectionFromProto(request)),
+                outcome ->
+                        RedriveSelectedDeadLettersResponse.newBuilder()
+                                .setOutcome(DeadLetterMessages.outcomeToProto(outcome))
+                                .build());
     }
 
     private static RejectedException stopped() {

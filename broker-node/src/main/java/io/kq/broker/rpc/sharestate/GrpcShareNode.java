@@ -1,9 +1,11 @@
 package io.kq.broker.rpc.sharestate;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
 import io.kq.broker.request.share.ShareNode;
 import io.kq.broker.rpc.NodeChannels;
+import io.kq.broker.rpc.PackedProduce;
 import io.kq.broker.rpc.UnaryCall;
 import io.kq.broker.rpc.UuidBytes;
 import io.kq.broker.share.ShareDescription;
@@ -13,6 +15,7 @@ import io.kq.internal.v1.ApplyShareStateRequest;
 import io.kq.internal.v1.DescribeSharePartitionsRequest;
 import io.kq.internal.v1.ShareStateServiceGrpc;
 import io.kq.metadata.group.ShareStart;
+import io.kq.protocol.MessageLimits;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.TopicPartition;
 import java.nio.ByteBuffer;
@@ -21,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Calls the {@link ShareStateService} of one other node. */
@@ -73,6 +77,10 @@ public record GrpcShareNode(NodeChannels channels, int nodeId) implements ShareN
 
     @Override
     public CompletableFuture<Void> appendDeadLetters(TopicPartition partition, ByteBuffer batch) {
+        Optional<? extends Channel> channel = channels.toNode(nodeId);
+        if (batch.remaining() > MessageLimits.ORDINARY_BATCH_BYTES_MAX && channel.isPresent()) {
+            return PackedProduce.send(channel.get(), partition, batch, TIMEOUT);
+        }
         AppendDeadLettersRequest request =
                 AppendDeadLettersRequest.newBuilder()
                         .setTopic(partition.topic())

@@ -25,8 +25,12 @@ final class DirectRemoteCoordinator implements RemoteCoordinator {
 
     @Override
     public CompletableFuture<Void> resetOffsets(
-            Target target, String groupId, List<PartitionOffset> offsets, boolean validateOnly) {
-        return node.get().offsets().reset(trusted, groupId, offsets, validateOnly);
+            Target target,
+            String groupId,
+            List<PartitionOffset> offsets,
+            List<PartitionOffset> expected,
+            boolean validateOnly) {
+        return node.get().offsets().reset(trusted, groupId, offsets, expected, validateOnly);
     }
 
     @Override

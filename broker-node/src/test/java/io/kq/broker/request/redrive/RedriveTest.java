@@ -7,18 +7,23 @@ import static io.kq.protocol.DeadLetterHeaders.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kq.broker.request.redrive.ClientLog.Commit;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.record.BatchRecord;
+import io.kq.runtime.ManualClock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -56,28 +61,38 @@ class RedriveTest {
                 throw new RejectedException(ErrorCode.MESSAGE_TOO_LARGE, "Too large.");
             }
             sent.add(length);
+            Runnable once = afterSend;
+            afterSend = () -> {};
+            once.run();
         }
 
         @Override
-        public Map<Integer, Long> committed(String groupId, String topic) {
+        public Map<Integer, Commit> committed(String groupId, String topic) {
             return Map.copyOf(positions);
         }
 
         @Override
-        public void commit(
-                String groupId, TopicPartition partition, long offset, boolean validateOnly) {
-            if (!validateOnly && commitsFail) {
+        public void commit(String groupId, TopicPartition partition, Commit expected, Commit next) {
+            if (commitsFail) {
                 throw new RejectedException(ErrorCode.NOT_READY, "No coordinator.");
-            } else if (!validateOnly) {
-                positions.put(partition.partition(), offset);
             }
+            if (!positions.getOrDefault(partition.partition(), Commit.NONE).equals(expected)) {
+                throw new RejectedException(ErrorCode.FAILED_PRECONDITION, "Changed.");
+            }
+            positions.put(partition.partition(), next);
         }
+
+        @Override
+        public void close() {}
     }
 
     private final List<List<BatchRecord>> letters = List.of(new ArrayList<>(), new ArrayList<>());
-    private final Map<Integer, Long> positions = new HashMap<>();
+    private final Map<Integer, Commit> positions = new HashMap<>();
     private final List<Integer> sent = new ArrayList<>();
     private final ClientLog log = new SimulatedLog();
+    private final ManualClock clock = new ManualClock();
+    private Runnable afterSend = () -> {};
+    private int callCount;
     private int unsendable = -1;
     private boolean commitsFail;
     private boolean timeIsUp;
@@ -101,11 +116,21 @@ class RedriveTest {
     }
 
     private DeadLetterReader reader() {
-        return new DeadLetterReader(log, "workers", "dlq.jobs", () -> timeIsUp);
+        return new DeadLetterReader(log, "workers", "dlq.jobs", Set.of("jobs"), () -> timeIsUp);
     }
 
     private Redrive.Outcome redrive(Map<Integer, Long> ends, int countMax, boolean skipFailed) {
-        return new Redrive(log, reader(), new Redrive.Request(ends, countMax, skipFailed)).run();
+        return redrive(new Redrive.Request(ends, countMax, skipFailed, List.of()));
+    }
+
+    private Redrive.Outcome redrive(Redrive.Request request) {
+        return new Redrive(new RedriveLease.Owner(++callCount, log, clock), reader(), request)
+                .run();
+    }
+
+    private Redrive.Outcome select(long offset) {
+        return redrive(
+                new Redrive.Request(Map.of(), 1, false, List.of(new Listing.Place(0, offset))));
     }
 
     private List<List<Integer>> pages(int countMax) {
@@ -173,13 +198,73 @@ class RedriveTest {
         addLetter(0, "workers", null);
         assertThatThrownBy(() -> redrive(Map.of(), 100, true))
                 .hasMessageContaining("cannot be read yet");
-        assertThat(positions).isEmpty();
+        assertThat(positions).containsEntry(0, new Commit(0, ""));
     }
 
     @Test
     void aPositionThatIsNotStoredMakesTheFailureIndefinite() {
         add(0, "workers", 1);
-        commitsFail = true;
+        afterSend = () -> commitsFail = true;
         assertThat(redrive(Map.of(), 100, false).failure().orElseThrow().definite()).isFalse();
+    }
+
+    @Test
+    void aSecondRedriveWaitsForTheFirst() {
+        add(0, "workers", 1, 2);
+        afterSend =
+                () ->
+                        assertThatThrownBy(() -> redrive(Map.of(), 100, true))
+                                .hasMessageContaining("Another redrive");
+
+        assertThat(redrive(Map.of(), 100, false).failure()).isEmpty();
+        assertThat(sent).containsExactly(1, 2);
+    }
+
+    @Test
+    void aRedriveThatOutlivesItsLeaseSendsNoMore() {
+        add(0, "workers", 1, 2, 3);
+        afterSend =
+                () -> {
+                    clock.advance(RedriveLease.DURATION);
+                    assertThat(redrive(Map.of(), 100, false).sentCount()).isEqualTo(3);
+                };
+
+        assertThat(redrive(Map.of(), 100, true).failure().orElseThrow().definite()).isFalse();
+        assertThat(sent).containsExactly(1, 1, 2, 3);
+    }
+
+    @Test
+    void anyMixOfSelectionsAndStepsSendsEachLetterOnce() {
+        add(0, "workers", IntStream.range(0, 30).toArray());
+        for (int seed = 0; seed < 50; seed++) {
+            Random random = new Random(seed);
+            positions.clear();
+            sent.clear();
+            while (sent.size() < 30) {
+                Redrive.Outcome outcome =
+                        random.nextInt(5) == 0
+                                ? redrive(Map.of(), 2, false)
+                                : select(random.nextInt(30));
+                assertThat(outcome.failure()).isEmpty();
+                List<Integer> all = new ArrayList<>(sent);
+                pages(100).forEach(all::addAll);
+                assertThat(all).as("seed %d", seed).hasSize(30).doesNotHaveDuplicates();
+            }
+        }
+    }
+
+    @Test
+    void aSelectionThatCannotBeStoredOrFoundIsRejected() {
+        add(0, "others", 9);
+        add(0, "workers", new int[2002]);
+        for (long offset : new long[] {-1, 0, 2003}) {
+            assertThatThrownBy(() -> select(offset)).hasMessageContaining("not a dead letter");
+        }
+        for (int run = 1; run <= 1000; run++) {
+            assertThat(select(2L * run).sentCount()).isOne();
+        }
+
+        assertThatThrownBy(() -> select(2002)).hasMessageContaining("no room");
+        assertThat(sent).hasSize(1000);
     }
 }

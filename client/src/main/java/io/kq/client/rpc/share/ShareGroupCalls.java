@@ -17,8 +17,10 @@ import io.kq.v1.ListDeadLettersRequest;
 import io.kq.v1.ListDeadLettersResponse;
 import io.kq.v1.RedriveDeadLettersRequest;
 import io.kq.v1.RedriveDeadLettersResponse;
+import io.kq.v1.RedriveSelectedDeadLettersRequest;
 import io.kq.v1.ShareGroupServiceGrpc;
 import io.kq.v1.SharePartition;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -152,6 +154,24 @@ public final class ShareGroupCalls implements ShareGroups {
                                 .setSkipFailed(skipFailed)
                                 .build())
                 .thenApply(ShareGroupCalls::step);
+    }
+
+    @Override
+    public CompletableFuture<RedriveStep> redriveSelected(
+            String group, List<DeadLetter> letters, boolean skipFailed) {
+        var request =
+                RedriveSelectedDeadLettersRequest.newBuilder()
+                        .setGroup(group)
+                        .setSkipFailed(skipFailed);
+        letters.forEach(
+                one ->
+                        request.addLettersBuilder()
+                                .setPartition(one.partition())
+                                .setOffset(one.offset()));
+        return calls.callNewer(
+                        ShareGroupServiceGrpc.getRedriveSelectedDeadLettersMethod(),
+                        request.build())
+                .thenApply(response -> step(response.getOutcome()));
     }
 
     private static RedriveStep step(RedriveDeadLettersResponse proto) {
