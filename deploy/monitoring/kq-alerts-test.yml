@@ -433,7 +433,7 @@ tests:
     input_series:
       - series: kq_share_dead_letter_records_total{job="kq", instance="a", group="workers", topic="jobs"}
         values: '0x4 1x35'
-      - series: kq_share_dead_letter_failing_partitions{job="kq", instance="a", group="workers", topic="jobs"}
+      - series: kq_share_dead_letter_failing_partitions{job="kq", instance="a"}
         values: '0x29 1x10'
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
@@ -447,5 +447,32 @@ tests:
       - expr: ALERTS{alertstate="firing"}
         eval_time: 36m
         exp_samples:
-          - labels: ALERTS{alertname="KqDeadLettersStuck", alertstate="firing", job="kq", group="workers", topic="jobs", severity="warning"}
+          - labels: ALERTS{alertname="KqDeadLettersStuck", alertstate="firing", job="kq", instance="a", severity="warning"}
+            value: 1
+
+  - name: a queue stalls, falls behind and loses jobs
+    interval: 1m
+    input_series:
+      - series: kq_share_oldest_record_age_seconds{job="kq", instance="a", group="workers", topic="jobs"}
+        values: '0x4 4000x10'
+      - series: kq_share_archived_records_total{job="kq", instance="a", group="workers", topic="jobs"}
+        values: '0x4 4000x10'
+      - series: kq_share_deleted_records_total{job="kq", instance="a", group="workers", topic="jobs"}
+        values: '0x4 4000x10'
+      - series: kq_health_findings{job="kq", instance="a", finding="queue_stalled"}
+        values: '0x4 4000x10'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 4m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 11m
+        exp_samples:
+          - labels: ALERTS{alertname="KqQueueBehind", alertstate="firing", job="kq", group="workers", topic="jobs", severity="warning"}
+            value: 1
+          - labels: ALERTS{alertname="KqJobsArchived", alertstate="firing", job="kq", group="workers", topic="jobs", severity="warning"}
+            value: 1
+          - labels: ALERTS{alertname="KqJobsDeleted", alertstate="firing", job="kq", group="workers", topic="jobs", severity="warning"}
+            value: 1
+          - labels: ALERTS{alertname="KqQueueStalled", alertstate="firing", job="kq", instance="a", finding="queue_stalled", severity="warning"}
             value: 1

@@ -249,14 +249,52 @@ spec:
             command: "kq dead-letters --list --group GROUP"
 
         - alert: KqDeadLettersStuck
-          expr: sum by (job, group, topic) (kq_share_dead_letter_failing_partitions) > 0
+          expr: kq_share_dead_letter_failing_partitions > 0
           for: 5m
           labels:
             severity: warning
           annotations:
-            summary: "Share group {{ $labels.group }} cannot write its dead letters for {{ $labels.topic }}"
+            summary: "{{ $labels.instance }} cannot write the dead letters of a share group"
             runbook: "The records are kept, and count against the partition's limit of unfinished records. Check that the dead-letter topic exists, has errors.deadletterqueue.group.enable=true and accepts writes."
             command: "kq cluster health"
+
+        - alert: KqQueueBehind
+          expr: max by (job, group, topic) (kq_share_oldest_record_age_seconds) > 3600
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "The oldest job of share group {{ $labels.group }} in {{ $labels.topic }} is {{ $value | humanizeDuration }} old"
+            runbook: "Replace GROUP with the group in the summary. Check that it has members, and add some if the backlog grows. Raise the threshold for a group whose jobs run or wait longer on purpose."
+            command: "kq groups --describe --group GROUP -o wide"
+
+        - alert: KqQueueStalled
+          expr: kq_health_findings{finding="queue_stalled"} > 0
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "A share group gets no new records from a partition on {{ $labels.instance }}"
+            runbook: "The finding names the group and the limit that it has reached."
+            command: "kq cluster health"
+
+        - alert: KqJobsArchived
+          expr: sum by (job, group, topic) (increase(kq_share_archived_records_total[15m])) > 0
+          labels:
+            severity: warning
+          annotations:
+            summary: "Share group {{ $labels.group }} has archived records of {{ $labels.topic }} without a dead letter"
+            runbook: "Replace GROUP with the group in the summary. Its workers rejected them or kept failing. Set errors.deadletterqueue.topic.name for the group to keep such records."
+            command: "kq groups --describe --group GROUP -o wide"
+
+        - alert: KqJobsDeleted
+          expr: sum by (job, group, topic) (increase(kq_share_deleted_records_total[15m])) > 0
+          labels:
+            severity: warning
+          annotations:
+            summary: "Records of {{ $labels.topic }} were deleted before share group {{ $labels.group }} finished them"
+            runbook: "Replace GROUP with the group in the summary. Raise the topic's retention, or add members."
+            command: "kq groups --describe --group GROUP -o wide"
 
         - alert: KqProduceSlow
           expr: |

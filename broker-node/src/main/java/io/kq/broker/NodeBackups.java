@@ -35,6 +35,7 @@ final class NodeBackups {
                 new BackupUploader(
                         () ->
                                 Optional.of(metadata.image())
+                                        .filter(image -> !image.cluster().id().isEmpty())
                                         .filter(image -> metadata.controller().nodeId() == nodeId),
                         new ClusterExport(
                                 metadata::image, requests.groups(), requests.schemas(), clock),

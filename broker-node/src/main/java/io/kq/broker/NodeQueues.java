@@ -6,6 +6,7 @@ import io.kq.broker.kafka.share.ShareApis;
 import io.kq.broker.request.group.GroupRequests;
 import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.redrive.DeadLetterRequests;
+import io.kq.broker.request.share.BacklogPoll;
 import io.kq.broker.request.share.PlainShareFetch;
 import io.kq.broker.request.share.ShareRequests;
 import io.kq.broker.rpc.GrpcServices;
@@ -14,6 +15,7 @@ import io.kq.broker.rpc.share.ShareGroupService;
 import io.kq.broker.rpc.share.ShareLeaderService;
 import io.kq.broker.rpc.share.ShareServices;
 import io.kq.broker.rpc.sharestate.ShareStateService;
+import io.kq.metadata.MetadataQuorum;
 import io.kq.runtime.RandomSource;
 import java.util.List;
 
@@ -54,6 +56,11 @@ final class NodeQueues {
                                 RandomSource.secure()),
                         deadLetters);
         stop.add(StopSequence.Stage.LEAVE, "share group members", service);
+        new BacklogPoll(
+                        () -> node.knowledge().quorum().map(MetadataQuorum::coordination),
+                        shares.progress(),
+                        logs.timers())
+                .start();
         GrpcServices grpc =
                 new GrpcServices(
                         List.of(service),

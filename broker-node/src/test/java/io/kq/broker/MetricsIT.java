@@ -4,7 +4,9 @@ import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.kq.broker.admin.ShippedQueries;
 import io.kq.runtime.FreePorts;
+import io.kq.v1.AlterShareOffsetsRequest;
 import io.kq.v1.CommitOffsetsRequest;
 import io.kq.v1.CreateTopicRequest;
 import io.kq.v1.GroupOffset;
@@ -14,8 +16,8 @@ import io.kq.v1.ProduceBatch;
 import io.kq.v1.ProduceOnceRequest;
 import io.kq.v1.Record;
 import io.kq.v1.Records;
+import io.kq.v1.ShareGroupServiceGrpc;
 import io.kq.v1.TopicServiceGrpc;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -31,12 +33,13 @@ class MetricsIT {
 
     private final int port = FreePorts.next();
 
-    private List<String> metrics() throws IOException, InterruptedException {
+    private List<String> metrics() {
         return HttpClient.newHttpClient()
-                .send(
+                .sendAsync(
                         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/metrics"))
                                 .build(),
                         BodyHandlers.ofString())
+                .join()
                 .body()
                 .lines()
                 .toList();
@@ -95,6 +98,37 @@ class MetricsIT {
                             line ->
                                     line.startsWith("kq_request_duration_seconds_count")
                                             && line.contains("CreateTopic"));
+            assertThat(node.faults()).isEmpty();
+        }
+    }
+
+    @Test
+    void aQueueWithoutWorkersHasItsSeriesAfterARestart(@TempDir Path directory) throws Exception {
+        try (InJvmNode node = InJvmNode.start(directory)) {
+            work(node);
+            AlterShareOffsetsRequest.Builder reset =
+                    AlterShareOffsetsRequest.newBuilder().setGroup("workers");
+            reset.addOffsetsBuilder().setTopic("t");
+            var unused =
+                    ShareGroupServiceGrpc.newBlockingStub(node.channel())
+                            .alterShareOffsets(reset.build());
+        }
+        try (InJvmNode node = InJvmNode.start(directory, "admin.listener=127.0.0.1:" + port)) {
+            String labels = "{group=\"workers\",partition=\"0\",topic=\"t\"} ";
+            eventually(
+                    "the backlog and its age",
+                    () -> {
+                        List<String> lines = metrics();
+                        return lines.contains("kq_share_backlog_records" + labels + "2.0")
+                                && lines.stream()
+                                        .anyMatch(
+                                                line ->
+                                                        line.matches(
+                                                                "kq_share_oldest_record_age_seconds.*"
+                                                                    + " [1-9]\\d{0,2}\\.0"));
+                    });
+
+            assertThat(ShippedQueries.problems(String.join("\n", metrics()) + "\n")).isEmpty();
             assertThat(node.faults()).isEmpty();
         }
     }

@@ -36,6 +36,13 @@ public final class ShareMetrics {
         this.omitted = target.omitted();
         this.labelsMax = target.labelsMax();
         gauge("backlog", "Records that a share group has not finished", ShareBacklog::backlog);
+        scraped.gauges(
+                "kq_share_oldest_record_age_seconds",
+                "The age of the oldest record that a share group has not finished, by its"
+                        + " timestamp",
+                () -> rows,
+                ShareMetrics::labels,
+                row -> row.oldestAge().toSeconds());
         gauge("acquired", "Records that members of a share group hold", ShareBacklog::acquired);
         gauge("waiting", "Records that wait for the end of their backoff", ShareBacklog::waiting);
         gauge(

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.kq.broker.capacity.Store;
 import io.kq.broker.capacity.StoreBudget;
 import io.kq.broker.partition.PartitionLeader;
+import io.kq.broker.share.ObservedShares;
 import io.kq.broker.share.ShareBacklog;
 import io.kq.broker.share.ShareDescription;
 import io.kq.broker.share.ShareEnvironment;
@@ -41,6 +42,7 @@ final class LocalShares implements ShareNode, AutoCloseable {
     private final LedStates states;
     private final ShareRouter router;
     private final SharePartitions partitions;
+    private final ObservedShares observed;
 
     LocalShares(ShareHost host) {
         this.host = host;
@@ -51,6 +53,7 @@ final class LocalShares implements ShareNode, AutoCloseable {
                         budget(Store.SHARE_STATES, Long.MAX_VALUE),
                         disk,
                         host.clock());
+        this.observed = new ObservedShares(memory, disk, host.clock());
         this.router = new ShareRouter(host, this);
         ShareEnvironment environment =
                 new ShareEnvironment(
@@ -82,6 +85,10 @@ final class LocalShares implements ShareNode, AutoCloseable {
 
     SharePartitions partitions() {
         return partitions;
+    }
+
+    ObservedShares observed() {
+        return observed;
     }
 
     LedStates states() {
@@ -118,8 +125,18 @@ final class LocalShares implements ShareNode, AutoCloseable {
 
     private CompletableFuture<ShareBacklog> describe(ShareKey key, ShareStart start) {
         TopicIdPartition id = key.partition();
-        return partitions.describe(
-                key, host.leader(host.topicName(id), id.partition(), id.topicId()), start);
+        PartitionLeader leader = host.leader(host.topicName(id), id.partition(), id.topicId());
+        CompletableFuture<ShareBacklog> described = partitions.describe(key, leader, start);
+        var unused =
+                described.thenAccept(
+                        backlog ->
+                                observed.observe(
+                                        key.groupId(),
+                                        leader,
+                                        host.group(key.groupId()),
+                                        backlog,
+                                        partitions.find(key).isPresent()));
+        return described;
     }
 
     @Override

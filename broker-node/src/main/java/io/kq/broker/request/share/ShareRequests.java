@@ -279,7 +279,7 @@ public final class ShareRequests implements AutoCloseable {
 
     /** The share partitions that are loaded on this node. */
     public List<ShareReport> reports() {
-        return local.partitions().reports();
+        return local.observed().complete(local.partitions().reports());
     }
 
     /** {@link ShareRouter#oldestStateCall} */
@@ -320,6 +320,7 @@ public final class ShareRequests implements AutoCloseable {
     void cleanUp() {
         sessions.expireIdle();
         local.states().dropResigned();
+        local.observed().expire();
         local.partitions()
                 .cleanUp(
                         (groupId, ids) ->

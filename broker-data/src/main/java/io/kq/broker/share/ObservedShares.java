@@ -1,0 +1,174 @@
+package io.kq.broker.share;
+
+import io.kq.broker.capacity.StoreBudget;
+import io.kq.broker.fetch.BatchScan;
+import io.kq.broker.partition.Isolation;
+import io.kq.broker.partition.PartitionLeader;
+import io.kq.broker.partition.core.share.ShareTotals;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicPartition;
+import io.kq.protocol.record.RecordBatchHeader;
+import io.kq.runtime.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last description of each share partition that this node leads. With it the metrics cover
+ * queues without workers, which are not loaded, and have the age of the oldest job. Any thread;
+ * never blocks.
+ */
+public final class ObservedShares {
+
+    /** Coordinators describe their groups far more often, so after this the group is gone. */
+    private static final Duration EXPIRY = Duration.ofMinutes(2);
+
+    private static final int ENTRY_BYTES = 512;
+
+    /** Enough to look past markers and aborted batches. */
+    private static final int SCAN_BYTES = 16 << 10;
+
+    private static final long NO_TIMESTAMP = -1;
+
+    private record Key(String groupId, TopicPartition partition) {}
+
+    /**
+     * One description.
+     *
+     * @param oldestMillis the timestamp of the oldest unfinished record's batch
+     * @param deletedBefore the total of deleted records when the partition became idle
+     */
+    private record Observation(
+            PartitionLeader leader,
+            ShareBacklog backlog,
+            long atMillis,
+            long oldestMillis,
+            long deletedBefore) {
+
+        /** The age stops growing once the record is finished: the next one's is not known yet. */
+        Duration age(ShareBacklog current, long nowMillis) {
+            if (current.backlog() <= 0 || oldestMillis == NO_TIMESTAMP) {
+                return Duration.ZERO;
+            }
+            long untilMillis =
+                    current.startOffset() == backlog.startOffset() ? nowMillis : atMillis;
+            return Duration.ofMillis(Math.max(0, untilMillis - oldestMillis));
+        }
+
+        ShareReport asIdle(Key key) {
+            long deleted = Math.max(0, backlog.totals().deleted() - deletedBefore);
+            return new ShareReport(
+                    key.groupId(),
+                    key.partition(),
+                    backlog,
+                    new ShareTotals(0, 0, 0, 0, deleted),
+                    Optional.empty(),
+                    Optional.empty());
+        }
+    }
+
+    private final StoreBudget memory;
+    private final Executor disk;
+    private final Clock clock;
+    private final Map<Key, Observation> observations = new ConcurrentHashMap<>();
+
+    public ObservedShares(StoreBudget memory, Executor disk, Clock clock) {
+        this.memory = memory;
+        this.disk = disk;
+        this.clock = clock;
+    }
+
+    /** Takes effect after a read of the log. */
+    public void observe(
+            String groupId,
+            PartitionLeader leader,
+            GroupRules group,
+            ShareBacklog backlog,
+            boolean loaded) {
+        if (backlog.backlog() < 0) {
+            return;
+        }
+        Key key = new Key(groupId, leader.partition());
+        disk.execute(
+                () -> {
+                    Observation last = observations.get(key);
+                    long deletedBefore =
+                            (loaded || last == null)
+                                    ? backlog.totals().deleted()
+                                    : last.deletedBefore();
+                    Observation next =
+                            new Observation(
+                                    leader,
+                                    backlog,
+                                    clock.epochMillis(),
+                                    oldestMillis(leader, group.isolation(), backlog, last),
+                                    deletedBefore);
+                    observations.compute(
+                            key,
+                            (same, old) ->
+                                    (old != null || memory.tryAdd(ENTRY_BYTES)) ? next : null);
+                });
+    }
+
+    private static long oldestMillis(
+            PartitionLeader leader,
+            Isolation isolation,
+            ShareBacklog backlog,
+            @Nullable Observation last) {
+        if (backlog.backlog() == 0) {
+            return NO_TIMESTAMP;
+        }
+        if (last != null
+                && last.oldestMillis() != NO_TIMESTAMP
+                && last.leader().equals(leader)
+                && last.backlog().startOffset() == backlog.startOffset()) {
+            return last.oldestMillis();
+        }
+        try (BatchScan scan =
+                BatchScan.read(
+                        leader.readReplica(), backlog.startOffset(), isolation, SCAN_BYTES)) {
+            return scan.headers().stream()
+                    .filter(batch -> !batch.isControl() && batch.recordCount() > 0)
+                    .mapToLong(RecordBatchHeader::maxTimestamp)
+                    .findFirst()
+                    .orElse(NO_TIMESTAMP);
+        } catch (RejectedException unreadable) {
+            // The leadership or the log start has moved. The next description reads again.
+            return NO_TIMESTAMP;
+        }
+    }
+
+    /** The reports of the loaded share partitions and of the idle ones, with their ages. */
+    public List<ShareReport> complete(List<ShareReport> loaded) {
+        expire();
+        long nowMillis = clock.epochMillis();
+        Map<Key, Observation> idle = new HashMap<>(observations);
+        List<ShareReport> all = new ArrayList<>();
+        for (ShareReport report : loaded) {
+            Observation seen = idle.remove(new Key(report.groupId(), report.partition()));
+            all.add(seen == null ? report : report.withAge(seen.age(report.backlog(), nowMillis)));
+        }
+        idle.forEach(
+                (key, seen) ->
+                        all.add(seen.asIdle(key).withAge(seen.age(seen.backlog(), nowMillis))));
+        return all;
+    }
+
+    /** Forgets deleted groups, and partitions that this node no longer leads. */
+    public void expire() {
+        long oldestKept = clock.epochMillis() - EXPIRY.toMillis();
+        observations.forEach(
+                (key, seen) -> {
+                    if ((!seen.leader().isLeading() || seen.atMillis() < oldestKept)
+                            && observations.remove(key, seen)) {
+                        memory.add(-ENTRY_BYTES);
+                    }
+                });
+    }
+}
