@@ -14,6 +14,7 @@ import io.kq.runtime.RandomSource;
 import io.kq.runtime.Seeds;
 import io.kq.schema.avro.AvroSchema;
 import io.kq.schema.format.ParsedSchema;
+import io.kq.schema.format.WorkBudget;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -267,5 +268,22 @@ class LogicalTypesTest {
     })
     void aReaderMustGiveAValueItsMeaning(String reader, String writer, @Nullable String reason) {
         assertVerdict(problems(schema(reader), schema(writer)), reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "int date, -1, 1969-12-31",
+        "int time-millis, 1, 00:00:00.001",
+        "long timestamp-millis, 1772323200000, 2026-03-01T00:00:00Z",
+        "long timestamp-millis, 9223372036854775807, +292278994-08-17T07:12:55.807Z",
+        "long timestamp-micros, -1, 1969-12-31T23:59:59.999999Z",
+        "long local-timestamp-nanos, 1, 1970-01-01T00:00:00.000000001"
+    })
+    void timesAreDecodedAsTextOnRequest(String description, String count, String text) {
+        ParsedSchema schema = schema(description);
+        ByteBuffer payload = ByteBuffer.wrap(schema.encode(json("{'v':" + count + "}"), ""));
+
+        assertThat(schema.decodeWithTimes(payload, WorkBudget.unlimited()))
+                .isEqualTo(json("{'v':'" + text + "'}"));
     }
 }
