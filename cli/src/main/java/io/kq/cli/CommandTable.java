@@ -8,6 +8,7 @@ import io.kq.cli.cluster.ClusterBackupCommand;
 import io.kq.cli.cluster.ClusterBrokersCommand;
 import io.kq.cli.cluster.ClusterHealthCommand;
 import io.kq.cli.cluster.ClusterIdCommand;
+import io.kq.cli.cluster.ClusterPingCommand;
 import io.kq.cli.cluster.ClusterQuorumCommand;
 import io.kq.cli.cluster.ClusterRemoveVoterCommand;
 import io.kq.cli.cluster.ClusterReplaceVoterCommand;
@@ -270,6 +271,11 @@ final class CommandTable {
                             CLUSTER,
                             "Print the id of the cluster",
                             ClusterIdCommand::new),
+                    new Entry(
+                            "cluster ping",
+                            CLUSTER,
+                            "Check that a node serves requests",
+                            ClusterPingCommand::new),
                     new Entry(
                             "cluster backup",
                             CLUSTER,

@@ -31,6 +31,7 @@ final class ToolNames {
                     entry("delete-records", "records"),
                     entry("leader-election", "leaders"),
                     entry("reassign-partitions", "reassign"),
+                    entry("broker-api-versions", "cluster ping"),
                     entry("cluster cluster-id", "cluster id"),
                     entry("cluster unregister", "node unregister"),
                     entry("transactions describe-producers", "describe-producers"),
@@ -51,7 +52,6 @@ final class ToolNames {
     /** Programs of a Kafka installation that kq has no counterpart of. */
     private static final Set<String> KAFKA_PROGRAMS =
             Set.of(
-                    "broker-api-versions",
                     "streams-application-reset",
                     "verifiable-producer",
                     "verifiable-consumer",

@@ -36,6 +36,14 @@ class ClusterCommandsTest {
     }
 
     @Test
+    void kafkasHealthCheckListsTheBrokers() {
+        CommandRun run = run("kafka-broker-api-versions.sh --bootstrap-server a:1");
+
+        assertThat(run.exitCode()).isZero();
+        assertThat(run.out()).containsPattern(":\\d+ \\(id: 0 rack: ");
+    }
+
+    @Test
     void statusShowsTheClusterOnOneScreenAndNeverFails() {
         cluster.addBroker(1, true);
         cluster.addBroker(2, false);
@@ -147,7 +155,7 @@ class ClusterCommandsTest {
                 .startsWith(
                         "error: kq cluster requires one of: status, health, brokers, balance,"
                                 + " quorum, add-voter, remove-voter, replace-voter, upgrade, id,"
-                                + " backup, import\n");
+                                + " ping, backup, import\n");
         assertThat(run("cluster stauts").err()).contains("did you mean: cluster status");
         assertThat(run("cluster --help").out()).contains("cluster status");
     }
