@@ -14,9 +14,12 @@ RUN --mount=type=cache,target=/root/.m2 \
 FROM eclipse-temurin:25-jre
 LABEL org.opencontainers.image.title="kq" \
       org.opencontainers.image.licenses="Apache-2.0"
-COPY --from=build /image/opt/kq /opt/kq
+COPY --from=build /image/opt /opt
+COPY --from=build /image/etc /etc
 COPY --from=build /image/usr/local /usr/local
 COPY --from=build --chown=10001:10001 /image/var/lib/kq /var/lib/kq
+COPY --from=build --chown=10001:10001 /image/var/lib/kafka /var/lib/kafka
+COPY --from=build --chown=10001:10001 /image/bitnami /bitnami
 ENV PATH=/opt/kq/bin:$PATH \
     HOME=/var/lib/kq
 USER 10001:10001

@@ -150,8 +150,8 @@ blob() {
 }
 
 archive 0 -C "$system" -cf "$work/system.tar" .
-archive 0 -C "$application" -cf "$work/application.tar" opt usr
-archive 10001 -C "$application" -rf "$work/application.tar" var/lib/kq
+archive 0 -C "$application" -cf "$work/application.tar" etc opt usr
+archive 10001 -C "$application" -rf "$work/application.tar" bitnami var/lib/kafka var/lib/kq
 contents=
 layers=
 for layer in system application; do

@@ -13,6 +13,15 @@ rm -f "$root"/opt/kq/lib/*.jsa # class archives of another Java
 chmod -R a+rX "$root/opt/kq"
 
 # Links and modes are set here, because a clone on Windows has neither.
-for tool in "$here"/../src/main/dist/bin/kafka-*.sh; do ln -sf kq "$root/opt/kq/bin/${tool##*/}"; done
-install -m 755 "$here/kq-entrypoint" "$here/kq-health" "$root/usr/local/bin"
+# The paths are those of Apache's, Bitnami's and Confluent's images.
+mkdir -p "$root"/{opt/{,bitnami/}kafka/bin,etc/{kafka,confluent}/docker,etc/kafka/secrets,var/lib/kafka/data,bitnami/kafka/data}
+for tool in "$here"/../src/main/dist/bin/kafka-*.sh kafka-broker-api-versions.sh kafka-cluster.sh; do
+  tool=${tool##*/}
+  ln -sf kq "$root/opt/kq/bin/$tool"
+  ln -sf kq "$root/opt/kq/bin/${tool%.sh}"
+  ln -sf ../../kq/bin/kq "$root/opt/kafka/bin/$tool"
+  ln -sf ../../../kq/bin/kq "$root/opt/bitnami/kafka/bin/$tool"
+done
+for vendor in kafka confluent; do ln -sf ../../../usr/local/bin/kq-entrypoint "$root/etc/$vendor/docker/run"; done
+install -m 755 "$here/kq-entrypoint" "$here/kq-health" "$here/nc" "$root/usr/local/bin"
 install -m 644 "$here/development.properties" "$root/usr/local/share/kq"

@@ -2,6 +2,8 @@
 
 import http.client
 import json
+import os
+import re
 import signal
 import subprocess
 import sys
@@ -10,6 +12,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from engine import Container, Engine, eventually, run
+from kafka_images import KAFKA_CHECKS
 from sources import Spec, compose, docker_run, dockerfile, documented
 
 WARNING = "this development node is not secured"
@@ -204,8 +207,10 @@ CHECKS = (
 def main(archive: str, directory: str) -> int:
     engine = Engine(Path(archive), Path(directory))
     status = 0
-    for check in CHECKS:
+    for check in (*CHECKS, *KAFKA_CHECKS):
         name = check.__name__.replace("_", " ")
+        if not re.search(os.environ.get("ONLY", ""), name):
+            continue
         try:
             check(engine)
             print(f"ok   {name}", flush=True)

@@ -4,6 +4,7 @@
 #
 #   system-tests/container/run.sh [OCI_ARCHIVE]     default: the image of deploy/dist.sh && deploy/image.sh
 #
+# ONLY=REGEX selects checks by name.
 # KEEP=1 keeps the logs and volumes. Needs root, Java, npm and micromamba, and installs the rest.
 # Exit code 0: all passed, 1: a check failed, 2: not checked.
 set -euo pipefail

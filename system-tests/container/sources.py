@@ -75,9 +75,9 @@ def docker_run(words: list[str]) -> Spec:
     )
 
 
-def compose(variables: dict[str, str]) -> list[Spec]:
+def compose(variables: dict[str, str], file: Path = CHECKOUT / "compose.yaml") -> list[Spec]:
     """Compose itself validates the file and substitutes the variables."""
-    command = ["docker-compose", "--file", str(CHECKOUT / "compose.yaml"), "config", "--format", "json"]
+    command = ["docker-compose", "--file", str(file), "config", "--format", "json"]
     config = subprocess.run(command, env={"PATH": os.environ["PATH"], **variables}, capture_output=True, text=True, check=False)
     assert config.returncode == 0 and not config.stderr, config.stderr
     return [
@@ -86,14 +86,18 @@ def compose(variables: dict[str, str]) -> list[Spec]:
             hostname=service.get("hostname"),
             arguments=service.get("command") or [],
             environment=service["environment"],
-            ports=[Port(port["host_ip"], int(port["published"]), port["target"]) for port in service["ports"]],
-            volumes={volume["source"]: volume["target"] for volume in service["volumes"]},
-            tmpfs=_tmpfs(service["tmpfs"]),
-            health=service["healthcheck"]["test"][1:],
-            stop_seconds=_seconds(service["stop_grace_period"]),
+            ports=[Port(port.get("host_ip", "0.0.0.0"), int(port["published"]), port["target"]) for port in service["ports"]],
+            volumes={volume["source"]: volume["target"] for volume in service.get("volumes", [])},
+            tmpfs=_tmpfs(service.get("tmpfs", ["/tmp:exec"])),
+            health=_health(*service["healthcheck"]["test"]),
+            stop_seconds=_seconds(service.get("stop_grace_period", "10s")),
         )
         for name, service in json.loads(config.stdout)["services"].items()
     ]
+
+
+def _health(form: str, *words: str) -> list[str]:
+    return ["sh", "-c", *words] if form == "CMD-SHELL" else list(words)
 
 
 def _port(mapping: str) -> Port:

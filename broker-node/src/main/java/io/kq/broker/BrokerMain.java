@@ -2,6 +2,7 @@ package io.kq.broker;
 
 import io.kq.broker.config.ConfigKey;
 import io.kq.broker.config.ConfigSources;
+import io.kq.broker.config.ContainerSettings;
 import io.kq.broker.config.Host;
 import io.kq.broker.config.KernelKeys;
 import io.kq.broker.config.NativeCheck;
@@ -131,7 +132,10 @@ public final class BrokerMain {
 
     private static void withSettings(Arguments arguments, PrintStream out, PrintStream err) {
         Map<String, String> environment = System.getenv();
-        SettingsFile file = ConfigSources.load(arguments.config());
+        SettingsFile file =
+                arguments.config().isEmpty() && ContainerSettings.areWanted(environment)
+                        ? ContainerSettings.read(environment, note -> err.println("note: " + note))
+                        : ConfigSources.load(arguments.config());
         for (String warning : file.warnings()) {
             err.println("warning: " + warning + " [DUPLICATE_CONFIG]");
         }
@@ -153,6 +157,7 @@ public final class BrokerMain {
         }
         Host host = Host.local(environment);
         NodeConfig config = NodeConfig.from(settings, host);
+        config.dataDirectories().forEach(FileCheck::refuseKafkasDirectory);
         if (arguments.mode() == Arguments.Mode.CHECK_CONFIG) {
             FileCheck.requireFiles(config, ambiguities(err));
             FileCheck.requireDirectories(config);
@@ -311,6 +316,9 @@ public final class BrokerMain {
                         + " client="
                         + client);
         out.flush();
+        if (ContainerSettings.areWanted(System.getenv())) {
+            err.println(ContainerSettings.READY_NOTE);
+        }
         if (settings.get(KernelKeys.MEMORY_LOCK)) {
             MemoryAdvice.start();
         }

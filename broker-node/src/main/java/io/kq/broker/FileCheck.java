@@ -2,18 +2,28 @@ package io.kq.broker;
 
 import io.kq.broker.access.TokenVerifier;
 import io.kq.broker.admin.AdminServer;
+import io.kq.broker.birth.IdentityFile;
 import io.kq.broker.config.StartRefusedException;
 import io.kq.broker.login.FirstUsers;
 import io.kq.broker.net.PortTls;
 import io.kq.runtime.Clock;
+import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Whether what the settings name can be used, before anything is started or written. Blocking. */
 final class FileCheck {
+
+    /** Kafka writes one of these when it formats a directory or starts on it. */
+    private static final List<String> KAFKAS_FILES =
+            List.of(
+                    "bootstrap.checkpoint",
+                    "__cluster_metadata-0",
+                    "recovery-point-offset-checkpoint");
 
     private FileCheck() {}
 
@@ -47,6 +57,29 @@ final class FileCheck {
                                         "log directory " + log,
                                         log,
                                         "logging.directory"));
+    }
+
+    /** Runs before a lock file or a native library is put there. */
+    static void refuseKafkasDirectory(Path directory) {
+        if (KAFKAS_FILES.stream().anyMatch(name -> Files.exists(directory.resolve(name)))
+                && !belongsToANode(directory)) {
+            throw StartRefusedException.failed(
+                    "DATA_DIRECTORY_UNUSABLE",
+                    "the data directory "
+                            + directory
+                            + " has Kafka's data, which kq cannot open; nothing was changed",
+                    "use an empty directory or a new volume, and copy the topics as"
+                            + " docs/migration.md describes");
+        }
+    }
+
+    /** Earlier versions started beside Kafka's files once its {@code meta.properties} was gone. */
+    private static boolean belongsToANode(Path directory) {
+        try {
+            return new IdentityFile(directory).written().isPresent();
+        } catch (StartRefusedException | UncheckedIOException kafkas) {
+            return false;
+        }
     }
 
     private static void require(String reason, String what, Path path, String setting) {

@@ -256,4 +256,17 @@ class BrokerMainIT {
             assertThat(node.log()).contains("Stopped");
         }
     }
+
+    @Test
+    void kafkasVolumeIsRefusedUntouched() throws IOException {
+        Path data = Files.createDirectory(directory.resolve("data"));
+        Files.writeString(data.resolve("meta.properties"), "version=1\nnode.id=1\ncluster.id=a\n");
+        Files.createFile(data.resolve("bootstrap.checkpoint"));
+
+        Outcome outcome = run(Map.of("KQ_KAFKA_ENV", "true", "KAFKA_LOG_DIRS", data.toString()));
+
+        assertThat(outcome.exitCode()).isEqualTo(1);
+        assertThat(outcome.err()).contains("has Kafka's data");
+        assertThat(data.toFile().list()).hasSize(2);
+    }
 }

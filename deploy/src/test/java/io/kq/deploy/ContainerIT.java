@@ -33,7 +33,9 @@ class ContainerIT {
 
     @BeforeEach
     void installKqThatPrintsItsArguments() throws IOException {
-        Path kq = Files.writeString(bin.resolve("kq"), "#!/bin/sh\nprintf '%s\\n' \"$@\"\n");
+        Path kq =
+                Files.writeString(
+                        bin.resolve("kq"), "#!/bin/sh\nprintf '%s\\n' \"$@\" $KQ_KAFKA_ENV\n");
         assertThat(kq.toFile().setExecutable(true)).isTrue();
     }
 
@@ -114,6 +116,48 @@ class ContainerIT {
         assertThat(run.exitCode()).isEqualTo(2);
         assertThat(run.out()).isEmpty();
         assertThat(run.err()).contains("KQ_DEV is 'no', but must be true or false");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"KAFKA_LISTENERS", "KAFKA_CFG_NODE_ID", "KAFKA_LOG_RETENTION_HOURS"})
+    void kafkasVariableIsTranslatedOrNamed(String name) throws Exception {
+        assertThat(entryPoint(Map.of(name, "1")).lines())
+                .containsExactly("server", "start", "true");
+
+        Run own = entryPoint(Map.of(name, "1", "KQ_CONF_NODE_ID", "0"));
+        assertConfigured(own);
+        assertThat(own.err()).contains("ignores " + name);
+        assertThat(entryPoint(Map.of(name, "1", "KQ_DEV", "true")).err())
+                .contains("ignores " + name);
+    }
+
+    @Test
+    void serviceNamedKafkaConfiguresNothing() throws Exception {
+        assertDevelopment(
+                entryPoint(
+                        Map.of(
+                                "KAFKA_PORT",
+                                "tcp://a:1",
+                                "KAFKA_SERVICE_HOST",
+                                "a",
+                                "KAFKA_PORT_1_TCP_PORT",
+                                "1")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"development", "kq-data"})
+    void kafkasVariablesDoNotHideAnotherNodesData(String directory) throws Exception {
+        create(directory + "/meta.properties");
+
+        Run run = entryPoint(Map.of("KAFKA_NODE_ID", "1"));
+
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.err()).contains(directory, "KAFKA_NODE_ID");
+    }
+
+    @Test
+    void shellCommandRunsAsItIs() throws Exception {
+        assertThat(entryPoint(Map.of(), "sh", "-c", "echo a").lines()).containsExactly("a");
     }
 
     /** The Dockerfile copies one distribution into the images of both architectures. */

@@ -35,12 +35,12 @@ import java.util.stream.Stream;
  */
 public final class ConfigSources {
 
-    private static final String UNRESOLVED = "UNRESOLVED_CONFIG";
+    static final String UNRESOLVED = "UNRESOLVED_CONFIG";
 
     private static final String REMOVE_OR_CORRECT =
             "remove or correct it; docs/reference/config.md lists all settings";
 
-    private static final NodeSettings CATALOG =
+    static final NodeSettings CATALOG =
             new NodeSettings() {
                 @Override
                 public boolean has(String key) {

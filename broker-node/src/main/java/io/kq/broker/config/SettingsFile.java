@@ -1,5 +1,6 @@
 package io.kq.broker.config;
 
+import io.kq.broker.config.translation.ImageTranslation;
 import io.kq.runtime.text.InputException;
 import io.kq.runtime.text.PropertiesFile;
 import io.kq.runtime.text.Property;
@@ -10,9 +11,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Collectors;
 
 /**
- * A settings file, which may be that of a Kafka broker.
+ * A settings file, which may be that of a Kafka broker or its container.
  *
  * @param warnings one for each value that a later line overrides with another
  * @param asKafkaReads the same bytes as {@link Properties} reads them
@@ -23,8 +25,21 @@ public record SettingsFile(
     static final SettingsFile NONE = new SettingsFile(List.of(), List.of(), Map.of());
 
     static SettingsFile parse(String name, byte[] content) throws InputException {
-        PropertiesFile file = PropertiesFile.parse(TextFile.of(name, content));
+        TextFile text = TextFile.of(name, content);
+        List<Property> variables = VariablesFile.parse(text);
+        if (!variables.isEmpty()) {
+            return of(ImageTranslation.kafkaLines(variables, ContainerFiles.LOCAL));
+        }
+        PropertiesFile file = PropertiesFile.parse(text);
         return new SettingsFile(file.properties(), file.warnings(), asKafkaReads(content));
+    }
+
+    /** For lines that were generated, and so have only one reading. */
+    static SettingsFile of(List<Property> lines) {
+        return new SettingsFile(
+                lines,
+                List.of(),
+                lines.stream().collect(Collectors.toMap(Property::key, Property::value)));
     }
 
     private static Map<String, String> asKafkaReads(byte[] content) {

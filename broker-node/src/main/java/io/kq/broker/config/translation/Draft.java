@@ -3,6 +3,7 @@ package io.kq.broker.config.translation;
 import io.kq.runtime.text.Property;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +17,8 @@ import java.util.Set;
  */
 final class Draft {
 
+    static final String NEAREST = " is out of kq's range, so the nearest valid value applies";
+
     private record Entry(Set<String> settings, Set<String> notes, Set<String> problems) {}
 
     private record Source(Property line, String value) {}
@@ -23,7 +26,7 @@ final class Draft {
     private final Map<String, Entry> byLine = new HashMap<>();
     private final Map<String, Source> bySetting = new HashMap<>();
     private final Set<String> withheld = new HashSet<>();
-
+    private final Map<String, Property> properties = new LinkedHashMap<>();
     private final NodeSettings node;
 
     Draft(NodeSettings node) {
@@ -43,6 +46,7 @@ final class Draft {
     /** Adds a setting in place of the line. */
     void set(Property line, String key, String value) {
         if (SecuritySettings.isSecret(key)) {
+            properties.putIfAbsent(key, at(line, key, value));
             String variable = "KQ_CONF_" + key.toUpperCase(Locale.ROOT).replace('.', '_');
             note(line, "secrets are not copied; set " + key + " or " + variable);
             return;
@@ -56,7 +60,9 @@ final class Draft {
         }
         Source earlier = bySetting.putIfAbsent(key, new Source(line, value));
         if (earlier == null) {
-            entry(line).settings().add(key + "=" + inRange(line, key, value));
+            String accepted = inRange(line, key, value);
+            entry(line).settings().add(key + "=" + accepted);
+            properties.put(key, at(line, key, accepted));
         } else if (!earlier.value().equals(value)) {
             refuse(line, earlier.line() + " gives " + key + " another value; keep one of the two");
         } else if (!earlier.line().equals(line)) {
@@ -79,7 +85,7 @@ final class Draft {
         String wanted = unlimited ? String.valueOf(Long.MAX_VALUE) : value;
         String nearest = node.exceededLimit(key, wanted).map(String::valueOf).orElse(wanted);
         if (!nearest.equals(value)) {
-            note(line, value + " is out of kq's range; this is the nearest valid value");
+            note(line, value + NEAREST);
         }
         return nearest;
     }
@@ -106,6 +112,15 @@ final class Draft {
     /** Explains those of the lines that nothing has become of. */
     void noteRest(List<Property> lines, String text) {
         lines.stream().filter(line -> !has(line)).forEach(line -> note(line, text));
+    }
+
+    private static Property at(Property line, String key, String value) {
+        return new Property(key, value, line.place(), Optional.empty(), value);
+    }
+
+    /** All settings with the places of their lines. Unlike the printed result, it has secrets. */
+    Map<String, Property> settings() {
+        return new LinkedHashMap<>(properties);
     }
 
     boolean has(Property line) {

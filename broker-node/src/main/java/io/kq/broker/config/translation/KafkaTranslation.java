@@ -218,18 +218,24 @@ public final class KafkaTranslation {
         return draft.of(key).filter(found -> known && !found.settings().equals(unchanged));
     }
 
+    Draft draft() {
+        return draft;
+    }
+
     /** For each line that could not be translated safely: its place, its key and the reason. */
     public List<String> unresolved() {
-        if (!isKafkas()) {
-            return List.of();
-        }
+        return isKafkas() ? allProblems() : List.of();
+    }
+
+    List<String> allProblems() {
         return Stream.concat(file.lines().stream().flatMap(this::problems), overlooked.stream())
                 .toList();
     }
 
     private Stream<String> problems(Property line) {
+        String source = line.key().startsWith(UNRESOLVED_PREFIX) ? line.place() : line.toString();
         return draft.of(line.key()).orElseThrow().problems().stream()
-                .map(problem -> printable(line + ": " + problem));
+                .map(problem -> printable(source + ": " + problem));
     }
 
     /**

@@ -1,5 +1,9 @@
 package io.kq.broker.config.translation;
 
+import java.io.IOException;
+import java.io.StreamTokenizer;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,5 +34,23 @@ final class PlainUsers {
             }
         }
         return users;
+    }
+
+    /** The same without their quotes and escapes, as Kafka's parser reads them. */
+    static SortedMap<String, String> passwords(String jaas) {
+        SortedMap<String, String> users = of(jaas);
+        users.replaceAll(
+                (user, written) -> written.matches("(?s)[\"'].*") ? unquote(written) : written);
+        return users;
+    }
+
+    private static String unquote(String quoted) {
+        StreamTokenizer tokens = new StreamTokenizer(new StringReader(quoted));
+        try {
+            tokens.nextToken();
+            return tokens.sval;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -14,7 +14,7 @@ final class SaslTranslation {
     static final String HANDLER = "sasl.server.callback.handler.class";
     static final String JAAS = "sasl.jaas.config";
 
-    private static final String MECHANISMS = "sasl.enabled.mechanisms";
+    static final String MECHANISMS = "sasl.enabled.mechanisms";
     private static final String REAUTH = "connections.max.reauth.ms";
     private static final String USERS_FILE = "auth.bootstrap.users.file";
     private static final String PLAIN = "PLAIN";
@@ -150,6 +150,12 @@ final class SaslTranslation {
     private void plainUsers(KafkaListener listener, List<KafkaListener> plain, boolean onlyPlain) {
         Optional<Property> jaas = file.findOwn(listener, PLAIN, JAAS);
         Property line = jaas.orElse(lineOf(listener));
+        if (jaas.isEmpty()
+                && file.find(ImageSecrets.USERS).isPresent()
+                && !mechanisms(listener).contains(OAuthTranslation.MECHANISM)) {
+            // The file itself has one set of users.
+            return;
+        }
         if (!onlyPlain) {
             draft.refuse(
                     line,

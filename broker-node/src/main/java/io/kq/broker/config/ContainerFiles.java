@@ -1,0 +1,86 @@
+package io.kq.broker.config;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.kq.broker.config.translation.ImageFiles;
+import io.kq.runtime.io.FileProblem;
+import io.kq.runtime.text.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.NoSuchAlgorithmException;
+import java.security.URIParameter;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import javax.security.auth.login.Configuration;
+
+/**
+ * Reads what is mounted into a container. Blocking.
+ *
+ * @param root the directory that stands for {@code /}
+ */
+record ContainerFiles(Path root) implements ImageFiles {
+
+    static final ContainerFiles LOCAL = new ContainerFiles(Path.of("/"));
+
+    private static final String SECTION = "KafkaServer";
+    private static final String USER_OPTION = "user_";
+
+    Path resolve(String path) {
+        return root.resolve(path.replaceFirst("^/+", ""));
+    }
+
+    @Override
+    public boolean exists(String path) {
+        return Files.exists(resolve(path));
+    }
+
+    @Override
+    public boolean isMountPoint(String path) {
+        try {
+            return Files.readAllLines(resolve("/proc/self/mounts"), ISO_8859_1).stream()
+                    .anyMatch(line -> line.startsWith(" " + path + " ", line.indexOf(' ')));
+        } catch (IOException e) {
+            // A guess could put the records outside of the volume.
+            throw StartRefusedException.config(
+                    "MISSING_CONFIG",
+                    "the container's volumes cannot be listed: " + FileProblem.of(e),
+                    "set KAFKA_LOG_DIRS");
+        }
+    }
+
+    @Override
+    public String password(String path) throws IOException {
+        return TextFile.read(resolve(path)).onlyLine("the password");
+    }
+
+    @Override
+    public Map<String, String> plainUsers(String path, String listener) throws IOException {
+        Configuration jaas;
+        try {
+            jaas =
+                    Configuration.getInstance(
+                            "JavaLoginConfig", new URIParameter(resolve(path).toUri()));
+        } catch (NoSuchAlgorithmException unreadable) {
+            throw new IOException(unreadable);
+        }
+        Map<String, String> users = new TreeMap<>();
+        Stream.of(listener.toLowerCase(Locale.ROOT) + "." + SECTION, SECTION)
+                .map(jaas::getAppConfigurationEntry)
+                .filter(Objects::nonNull)
+                .limit(1)
+                .flatMap(Stream::of)
+                .filter(module -> module.getLoginModuleName().endsWith(".PlainLoginModule"))
+                .flatMap(module -> module.getOptions().entrySet().stream())
+                .filter(option -> option.getKey().startsWith(USER_OPTION))
+                .forEach(
+                        option ->
+                                users.putIfAbsent(
+                                        option.getKey().substring(USER_OPTION.length()),
+                                        String.valueOf(option.getValue())));
+        return users;
+    }
+}

@@ -1,0 +1,165 @@
+package io.kq.broker.config.translation;
+
+import io.kq.runtime.text.Property;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds key stores, their passwords and the users where Kafka's images keep them. */
+final class ImageSecrets {
+
+    static final String USERS = "auth.bootstrap.users";
+
+    private static final String SECRETS = "/etc/kafka/secrets/";
+    private static final List<String> BITNAMI_CERTIFICATES =
+            List.of("/bitnami/kafka/config/certs/", "/opt/bitnami/kafka/config/certs/");
+    private static final Pattern JAAS_FILE =
+            Pattern.compile("-Djava\\.security\\.auth\\.login\\.config==?([^\\s\"']+)");
+
+    private final ImageLines lines;
+    private final ImageFiles files;
+    private final List<KafkaListener> listeners;
+
+    ImageSecrets(ImageLines lines, ImageFiles files) {
+        this.lines = lines;
+        this.files = files;
+        this.listeners = new KafkaListeners(lines.file()).clients();
+    }
+
+    void run() {
+        for (String store : List.of("ssl.keystore", "ssl.truststore", "ssl.key")) {
+            lines.take(store + ".filename")
+                    .ifPresent(
+                            line -> lines.put(line, store + ".location", SECRETS + line.value()));
+            lines.take(store + ".credentials").ifPresent(line -> password(line, store));
+        }
+        if (lines.isBitnami()) {
+            bitnamiStores();
+            bitnamiUsers();
+        }
+        jaasUsers();
+    }
+
+    private void password(Property line, String store) {
+        try {
+            lines.put(line, store + ".password", files.password(SECRETS + line.value()));
+        } catch (IOException e) {
+            // A likely mistake is the password in place of the file's name.
+            lines.refuse(line, "it must name a readable file in " + SECRETS + " with one line");
+        }
+    }
+
+    private void bitnamiStores() {
+        Optional<Property> type = lines.take("tls.type");
+        Optional<Property> password = lines.take("certificate.password");
+        Optional<Property> clientAuth = lines.take("tls.client.auth");
+        if (listeners.stream().noneMatch(KafkaListener::hasTls)) {
+            return;
+        }
+        type.filter(line -> !line.value().equalsIgnoreCase("JKS"))
+                .ifPresent(
+                        line ->
+                                lines.refuse(
+                                        line,
+                                        "name a PEM file in KAFKA_CFG_SSL_KEYSTORE_LOCATION"
+                                                + " instead"));
+        lines.putDefault("ssl.client.auth", clientAuth.map(Property::value).orElse("required"));
+        for (String store : List.of("keystore", "truststore")) {
+            BITNAMI_CERTIFICATES.stream()
+                    .map(directory -> directory + "kafka." + store + ".jks")
+                    .filter(files::exists)
+                    .forEach(path -> lines.putDefault("ssl." + store + ".location", path));
+            password.ifPresent(
+                    line -> lines.putDefault("ssl." + store + ".password", line.value()));
+        }
+    }
+
+    private void bitnamiUsers() {
+        Optional<Property> line = lines.take("client.users");
+        List<String> names = entries(line);
+        List<String> passwords = entries(lines.take("client.passwords"));
+        if (listeners.stream().noneMatch(KafkaListener::hasSasl)) {
+            return;
+        }
+        lines.putDefault(SaslTranslation.MECHANISMS, "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512");
+        if (line.isEmpty()) {
+            return;
+        }
+        if (names.size() != passwords.size()) {
+            lines.refuse(line.get(), "KAFKA_CLIENT_PASSWORDS must have one password for each user");
+            return;
+        }
+        Map<String, String> users = new TreeMap<>();
+        for (int i = 0; i < names.size(); i++) {
+            users.put(names.get(i), passwords.get(i));
+        }
+        bootstrap(line.get(), users);
+    }
+
+    private static List<String> entries(Optional<Property> line) {
+        return KafkaFile.list(line.map(Property::value).orElse("").replaceAll("[;\\s]", ","));
+    }
+
+    /** A listener's own JAAS line takes precedence over the JVM's file. */
+    private void jaasUsers() {
+        Optional<Property> options = lines.take("opts");
+        KafkaFile file = lines.file();
+        Map<Map<String, String>, Property> sources = new LinkedHashMap<>();
+        for (KafkaListener listener : listeners) {
+            if (!listener.hasSasl()
+                    || !entries(file.find(listener, SaslTranslation.MECHANISMS))
+                            .contains("PLAIN")) {
+                continue;
+            }
+            file.findOwn(listener, "PLAIN", SaslTranslation.JAAS)
+                    .ifPresentOrElse(
+                            line -> sources.put(PlainUsers.passwords(line.value()), line),
+                            () ->
+                                    options.ifPresent(
+                                            line -> sources.put(inFile(line, listener), line)));
+        }
+        if (sources.size() == 1) {
+            sources.forEach((users, line) -> bootstrap(line, users));
+        } else {
+            sources.values()
+                    .forEach(
+                            line ->
+                                    lines.refuse(
+                                            line,
+                                            "the listeners have different users, and kq has one set"
+                                                    + " for all"));
+        }
+    }
+
+    private Map<String, String> inFile(Property options, KafkaListener listener) {
+        Matcher path = JAAS_FILE.matcher(options.value());
+        try {
+            return path.find() ? files.plainUsers(path.group(1), listener.kafkaName()) : Map.of();
+        } catch (IOException e) {
+            lines.refuse(options, path.group(1) + " is missing, unreadable or not a JAAS file");
+            return Map.of();
+        }
+    }
+
+    private void bootstrap(Property source, Map<String, String> users) {
+        KafkaFile file = lines.file();
+        if (users.isEmpty()
+                || file.find(USERS).isPresent()
+                || file.find(USERS + ".file").isPresent()) {
+            return;
+        }
+        List<String> entries = new ArrayList<>();
+        users.forEach((user, password) -> entries.add(user + "=" + password));
+        if (entries.stream().anyMatch(one -> one.lines().count() > 1 || !one.equals(one.strip()))) {
+            lines.refuse(source, "a password has a line break, or ends with a space");
+        } else {
+            lines.put(source, USERS, String.join("\n", entries));
+        }
+    }
+}

@@ -1,0 +1,228 @@
+package io.kq.broker.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kq.broker.NodeConfig;
+import io.kq.runtime.RandomSource;
+import io.kq.runtime.text.Property;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The variables of Kafka's images take effect, or stop the node and are named. */
+class ContainerSettingsTest {
+
+    private static final String SASL =
+            """
+            KAFKA_NODE_ID=1
+            KAFKA_PROCESS_ROLES=broker,controller
+            KAFKA_CONTROLLER_QUORUM_VOTERS=1@kafka:9093
+            KAFKA_LISTENERS=MY_APP://:9092,CONTROLLER://:9093
+            KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=MY_APP:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT
+            KAFKA_SASL_ENABLED_MECHANISMS=PLAIN
+            KAFKA_LOG_RETENTION_HOURS=-1
+            """;
+
+    private static final String JAAS =
+            "KAFKA_LISTENER_NAME_MY__APP_PLAIN_SASL_JAAS_CONFIG=M required ";
+
+    private final List<String> notes = new ArrayList<>();
+
+    @TempDir private Path root;
+
+    @BeforeEach
+    void mountNothing() throws IOException {
+        write("proc/self/mounts", "overlay / overlay rw 0 0\n");
+    }
+
+    private void write(String path, String text) throws IOException {
+        Files.createDirectories(root.resolve(path).resolveSibling(""));
+        Files.writeString(root.resolve(path), text);
+    }
+
+    /** The translated settings, which a node has to accept. */
+    private List<String> settings(String variables) {
+        Map<String, String> environment = new HashMap<>();
+        variables
+                .lines()
+                .map(line -> line.split("=", 2))
+                .forEach(parts -> environment.put(parts[0], parts[1]));
+        List<Property> lines =
+                ContainerSettings.read(environment, new ContainerFiles(root), notes::add)
+                        .properties();
+        var unused =
+                NodeConfig.from(
+                        ConfigSources.ofNode().resolve(lines, environment, List.of()),
+                        Host.local(Map.of()));
+        assertThat(notes.toString()).doesNotContain("hunter2");
+        return lines.stream().map(line -> line.key() + "=" + line.value()).toList();
+    }
+
+    @Test
+    void securedSingleNodeKeepsItsUsersAndHidesItsNodePorts() {
+        assertThat(settings(SASL + JAAS + "user_a=\"hunter2 ;x\" /* user_b=\"b\" */;"))
+                .contains(
+                        "listener.security.protocol.map=MY_APP:SASL_PLAINTEXT",
+                        "auth.bootstrap.users=a=hunter2 ;x",
+                        "log.retention=-1",
+                        "node.listener=127.0.0.1:9194",
+                        "metadata.listener=127.0.0.1:9193");
+    }
+
+    @Test
+    void usersComeFromTheServerSectionOfAJaasFile() throws IOException {
+        write(
+                "jaas",
+                """
+                KafkaServer { a.PlainLoginModule required user_a="hunter2"
+                  /*
+                  user_gone="x" */; };
+                Server { a.PlainLoginModule required user_zookeeper="x"; };
+                """);
+
+        assertThat(settings(SASL + "KAFKA_OPTS=-Djava.security.auth.login.config=/jaas -Da=b"))
+                .contains("auth.bootstrap.users=a=hunter2");
+    }
+
+    @Test
+    void bitnamisUsersStoresAndVolumeApply() throws IOException {
+        write("proc/self/mounts", "/dev/a /bitnami ext4 rw 0 0\n");
+        write("opt/bitnami/kafka/config/certs/kafka.keystore.jks", "");
+
+        assertThat(
+                        settings(
+                                """
+                                KAFKA_CFG_LISTENERS=SASL_SSL://:9092
+                                KAFKA_CFG_ZOOKEEPER_CONNECT=zookeeper:2181
+                                KAFKA_CLIENT_USERS=a,b
+                                KAFKA_CLIENT_PASSWORDS=hunter2,other
+                                KAFKA_CERTIFICATE_PASSWORD=hunter2
+                                KAFKA_INTER_BROKER_PASSWORD=hunter2
+                                """))
+                .contains(
+                        "auth.bootstrap.users=a=hunter2\nb=other",
+                        "ssl.keystore.password=hunter2",
+                        "data.dirs=/bitnami/kafka/data");
+    }
+
+    @Test
+    void storesAndPasswordsComeFromTheSecretsDirectory() throws IOException {
+        write("etc/kafka/secrets/creds", "hunter2\n");
+
+        assertThat(
+                        settings(
+                                """
+                                KAFKA_ADVERTISED_LISTENERS=SSL://kafka:9093
+                                KAFKA_SSL_KEYSTORE_FILENAME=k.jks
+                                KAFKA_SSL_KEYSTORE_CREDENTIALS=creds
+                                """))
+                .contains(
+                        "listeners=0.0.0.0:9093",
+                        "ssl.keystore.location=/etc/kafka/secrets/k.jks",
+                        "ssl.keystore.password=hunter2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {9092, 9094})
+    void peersDoNotDependOnANodesOwnPorts(int port) {
+        assertThat(
+                        settings(
+                                "KAFKA_NODE_ID=2\n"
+                                    + "KAFKA_CONTROLLER_QUORUM_VOTERS=1@a:9093,2@b:9093,3@c:9093\n"
+                                    + "KAFKA_LISTENERS=CONTROLLER://:9093,PLAINTEXT://:"
+                                        + port))
+                .contains(
+                        "metadata.peers=1@a:9194,2@b:9194,3@c:9194", "node.listener=0.0.0.0:9194");
+    }
+
+    @Test
+    void ownPeersResolveAZooKeeperCluster() {
+        String variables = "KAFKA_BROKER_ID=2\nKAFKA_ZOOKEEPER_CONNECT=zookeeper:2181\n";
+
+        assertThatThrownBy(() -> settings(variables))
+                .hasMessageContaining("KAFKA_ZOOKEEPER_CONNECT");
+        assertThat(settings(variables + "KQ_CONF_METADATA_PEERS=1@a:9194")).contains("node.id=2");
+    }
+
+    @Test
+    void variablesOverrideAMountedFileAndOnlyDroppedSettingsAreNamed() throws IOException {
+        write("mnt/shared/config/server.properties", "num.partitions=2\nlog.retention.hours=-1\n");
+
+        assertThat(
+                        settings(
+                                """
+                                KAFKA_NUM_PARTITIONS=3
+                                KAFKA_NUM_IO_THREADS=8
+                                KAFKA_HEAP_OPTS=-Xmx1g
+                                KAFKA_PORT=tcp://192.0.2.1:9092
+                                KAFKA_PORT_9092_TCP_ADDR=192.0.2.1
+                                KAFKA_SERVICE_PORT_TLS=9093
+                                KAFKA_AUTH_SERVICE_HOST=192.0.2.2
+                                """))
+                .contains("num.partitions=3", "log.retention=-1");
+        assertThat(notes).singleElement().asString().startsWith("KAFKA_NUM_IO_THREADS");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    KAFKA_SASL_ENABLED_MECHANISMS=SCRAM-SHA-512      | KQ_CONF_AUTH_BOOTSTRAP_USERS
+                    KAFKA_SASL_ENABLED_MECHANISMS=GSSAPI             | KAFKA_SASL_ENABLED_MECHANISMS
+                    KAFKA_CONTROLLER_QUORUM_VOTERS=1@a:1,2@b:1,3@c:1 | KQ_CONF_TLS_CERT
+                    KQ_CONF_NODE_LISTENER=0.0.0.0:9194               | KQ_CONF_TLS_CERT
+                    KAFKA_PROCESS_ROLES=controller                   | KAFKA_PROCESS_ROLES
+                    KAFKA_LOG_RETENTION_DAYS=365                     | KAFKA_LOG_RETENTION_DAYS
+                    KAFKA_LOG_RETENTION_HOURS=long                   | KAFKA_LOG_RETENTION_HOURS
+                    KAFKA_SSL_KEY_CREDENTIALS=hunter2                | KAFKA_SSL_KEY_CREDENTIALS
+                    KAFKA_CLIENT_PASSWORDS_FILE=/run/hunter2         | KAFKA_CLIENT_PASSWORDS_FILE
+                    KAFKA_LISTENERS=                                 | KAFKA_LISTENERS
+                    """)
+    void whatCannotBeObeyedStopsTheNode(String variable, String named) {
+        assertThatThrownBy(() -> settings(SASL + JAAS + "user_a=\"hunter2\";\n" + variable))
+                .isInstanceOfSatisfying(
+                        StartRefusedException.class,
+                        e -> assertThat(e.forPeople()).contains(named).doesNotContain("hunter2"));
+    }
+
+    @Test
+    void referenceToAProviderNeverBecomesAPassword() {
+        assertThatThrownBy(() -> settings(SASL + JAAS + "user_a=\"${env:A}\";"))
+                .hasMessageContaining("no config providers");
+    }
+
+    @Test
+    void everySpellingOfAFileOfVariablesHasTheSameTranslation() throws IOException {
+        List<String> spellings =
+                List.of("$1=$2\r", "export $1=\"$2\"", "  $1: '$2' # why", " - $1=$2\n# c");
+        Translated expected = Translated.of(SASL);
+        assertThat(expected.settings())
+                .contains("log.retention=-1", "sasl.enabled.mechanisms=PLAIN");
+        for (long seed = 0; seed < 50; seed++) {
+            RandomSource random = RandomSource.seeded(seed);
+            String text =
+                    SASL.lines()
+                            .map(
+                                    line ->
+                                            line.replaceFirst(
+                                                    "(\\w+)=(.*)",
+                                                    spellings.get(
+                                                            random.nextInt(spellings.size()))))
+                            .collect(Collectors.joining("\n"));
+            assertThat(Translated.of(text)).as(text).isEqualTo(expected);
+        }
+    }
+}

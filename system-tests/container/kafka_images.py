@@ -1,0 +1,135 @@
+"""Checks of the image in place of Kafka's: the Compose files in kafka/, and what Testcontainers does."""
+
+from pathlib import Path
+
+from engine import Container, Engine, eventually, run
+from sources import Port, Spec, compose
+
+FILES = Path(__file__).resolve().parent / "kafka"
+READY = "Transitioning from RECOVERY to RUNNING"
+HOST = ("-b", "localhost:9092")
+PLAIN_MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule required"
+
+
+def await_ready(container: Container) -> None:
+    eventually(f"the start of {container.spec.name}", lambda: READY in container.log() or "error: " in container.log())
+    assert READY in container.log(), container.log()[-2000:]
+
+
+def up(engine: Engine, name: str) -> list[Container]:
+    containers = [engine.start(spec) for spec in compose({}, FILES / f"{name}.yaml")]
+    for container in containers:
+        await_ready(container)
+        container.await_health()
+    return containers
+
+
+def round_trip(*options: str) -> None:
+    run("kcat", *options, "-P", "-t", "orders", text="first\n")
+    assert run("kcat", *options, "-G", "billing", "-X", "auto.offset.reset=earliest", "-c", "1", "orders").split() == ["first"]
+
+
+def cannot_write(*options: str) -> None:
+    try:
+        run("kcat", *options, "-X", "message.timeout.ms=2000", "-P", "-t", "orders", text="denied\n")
+    except AssertionError:
+        return
+    raise AssertionError(f"kcat wrote with {options}")
+
+
+def kafka_file_of_one_node_keeps_its_retention_and_its_volume(engine: Engine) -> None:
+    [node] = up(engine, "single")
+    round_trip(*HOST)
+    assert " retention.ms=-1" in node.exec("kafka-configs.sh", "--describe", "--all", "--topic", "orders")
+    node.stop()
+    node.remove()
+    up(engine, "single")
+    assert run("kcat", *HOST, "-C", "-t", "orders", "-e").split() == ["first"]
+
+
+def kafka_files_with_two_listeners_serve_both(engine: Engine) -> None:
+    for name, inner in (("listeners", "kafka:9094"), ("zookeeper", "kafka:29092")):
+        [node] = up(engine, name)
+        round_trip(*HOST)
+        assert f"broker 1 at {inner}" in node.beside("kcat", "-b", inner, "-L")
+        node.remove()
+
+
+def kafka_file_of_three_nodes_forms_one_cluster(engine: Engine) -> None:
+    up(engine, "cluster")
+    round_trip(*HOST)
+    assert "3 brokers" in run("kcat", *HOST, "-L")
+    assert run("kcat", "-b", "localhost:9096", "-C", "-t", "orders", "-e").split() == ["first"]
+
+
+def kafka_file_with_sasl_enforces_logins_and_acls(engine: Engine) -> None:
+    secrets = engine.volume("secrets", "/etc/kafka/secrets")
+    (secrets / "jaas.conf").write_text(f'KafkaServer {{ {PLAIN_MODULE} user_admin="blue horse" user_guest="lamp"; }};')
+    (secrets / "guest.properties").write_text(
+        f'security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config={PLAIN_MODULE} username="guest" password="lamp";'
+    )
+    [node] = up(engine, "sasl")
+    sasl = (*HOST, "-Xsecurity.protocol=SASL_PLAINTEXT", "-Xsasl.mechanism=PLAIN")
+    round_trip(*sasl, "-Xsasl.username=admin", "-Xsasl.password=blue horse")
+    cannot_write(*sasl, "-Xsasl.username=guest", "-Xsasl.password=lamp")
+    cannot_write(*HOST)
+    assert "blue horse" not in node.log()
+
+
+def kafka_file_with_tls_presents_its_key_store(engine: Engine) -> None:
+    secrets = engine.volume("secrets", "/etc/kafka/secrets")
+    (secrets / "credentials").write_text("changeit\n")
+    keytool = (engine.files / "opt/java/bin/keytool", "-keystore", secrets / "kafka.p12", "-storepass", "changeit")
+    run(*keytool, "-genkeypair", "-keyalg", "EC", "-dname", "CN=localhost", "-ext", "san=dns:localhost")
+    run(*keytool, "-exportcert", "-rfc", "-file", secrets / "ca.pem")
+    up(engine, "tls")
+    round_trip(*HOST, "-Xsecurity.protocol=SSL", f"-Xssl.ca.location={secrets}/ca.pem")
+    cannot_write(*HOST)
+
+
+def kafka_modules_of_testcontainers_start_the_image(engine: Engine) -> None:
+    """The command, variables, script and awaited line of org.testcontainers.kafka's two containers."""
+    script = "/tmp/testcontainers_start.sh"
+    environment = {
+        "KAFKA_NODE_ID": "1",
+        "KAFKA_PROCESS_ROLES": "broker,controller",
+        "KAFKA_LISTENERS": "PLAINTEXT://:9092,BROKER://:9093,CONTROLLER://:9094",
+        "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP": "BROKER:PLAINTEXT,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT",
+        "KAFKA_INTER_BROKER_LISTENER_NAME": "BROKER",
+        "KAFKA_CONTROLLER_LISTENER_NAMES": "CONTROLLER",
+        "KAFKA_CONTROLLER_QUORUM_VOTERS": "1@localhost:9094",
+        "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR": "1",
+        "KAFKA_OFFSETS_TOPIC_NUM_PARTITIONS": "1",
+        "KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR": "1",
+        "KAFKA_TRANSACTION_STATE_LOG_MIN_ISR": "1",
+        "KAFKA_LOG_FLUSH_INTERVAL_MESSAGES": str(2**63 - 1),
+        "KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS": "0",
+    }
+    for vendor in ("kafka", "confluent"):
+        spec = Spec(
+            name=vendor,
+            arguments=["sh", "-c", f"while [ ! -f {script} ]; do sleep 0.1; done; {script}"],
+            environment=environment,
+            ports=[Port("0.0.0.0", 32768, 9092)],
+            volumes={f"{vendor}-data": "/var/lib/kq", f"{vendor}-tmp": "/tmp"},
+            tmpfs={},
+        )
+        node = engine.start(spec)
+        copy = engine.volume(f"{vendor}-tmp", "/tmp") / "copy"
+        advertised = f"PLAINTEXT://localhost:32768,BROKER://{node.hostname}:9093"
+        copy.write_text(f"#!/bin/bash\nexport KAFKA_ADVERTISED_LISTENERS={advertised}\n/etc/{vendor}/docker/run \n")
+        copy.chmod(0o777)
+        copy.rename(copy.with_name(Path(script).name))
+        await_ready(node)
+        round_trip("-b", "localhost:32768")
+        node.remove()
+
+
+KAFKA_CHECKS = (
+    kafka_file_of_one_node_keeps_its_retention_and_its_volume,
+    kafka_files_with_two_listeners_serve_both,
+    kafka_file_of_three_nodes_forms_one_cluster,
+    kafka_file_with_sasl_enforces_logins_and_acls,
+    kafka_file_with_tls_presents_its_key_store,
+    kafka_modules_of_testcontainers_start_the_image,
+)
