@@ -96,7 +96,7 @@ final class GuardedReads {
     }
 
     /** What was read beside a cut, or after the end, proves nothing. */
-    private RejectedException damaged(Damage damage, int cutsBefore) {
+    RejectedException damaged(Damage damage, int cutsBefore) {
         RejectedException why = ended;
         if (why != null) {
             return why;

@@ -13,6 +13,7 @@ import io.kq.log.segment.SegmentList;
 import io.kq.log.slice.LogSlice;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.record.RecordBatchHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -167,5 +168,23 @@ record LogLookups(
             found = gone ? -1 : starts.get(i).leaderEpoch();
         }
         return new EpochEnd(found, Math.max(end, logStart));
+    }
+
+    /**
+     * Where in its segment the batch with this base offset begins.
+     *
+     * @throws RejectedException INVALID_ARGUMENT: there is none
+     */
+    LogTail batchStartingAt(long offset, TopicIdPartition partition) {
+        return reads.looking(damages -> Optional.ofNullable(reader.placeOf(offset, index)))
+                .filter(found -> offset >= contents.logStartOffset())
+                .orElseThrow(
+                        () ->
+                                new RejectedException(
+                                        ErrorCode.INVALID_ARGUMENT,
+                                        "no batch of "
+                                                + partition
+                                                + " starts at offset "
+                                                + offset));
     }
 }

@@ -60,6 +60,9 @@ public interface PartitionLog {
      */
     boolean isWritable();
 
+    /** Begins a check of the files, from the segment that has this offset. */
+    LogScan scan(long fromOffset);
+
     /** Takes the replica out of service after a bug. */
     LogBreaker breaker();
 

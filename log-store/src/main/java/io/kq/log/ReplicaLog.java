@@ -242,6 +242,11 @@ final class ReplicaLog implements PartitionLog {
     }
 
     @Override
+    public LogScan scan(long fromOffset) {
+        return new LogScan(contents, writer, reads, fromOffset, durableEndOffset());
+    }
+
+    @Override
     public LogBreaker breaker() {
         return writer.breaker();
     }
@@ -337,17 +342,7 @@ final class ReplicaLog implements PartitionLog {
 
     /** Under both locks. */
     private ProducerTable cutTo(long endOffset) throws IOException {
-        LogTail place =
-                reads.looking(damages -> Optional.ofNullable(reader.placeOf(endOffset, index)))
-                        .filter(found -> endOffset >= contents.logStartOffset())
-                        .orElseThrow(
-                                () ->
-                                        new RejectedException(
-                                                ErrorCode.INVALID_ARGUMENT,
-                                                "no batch of "
-                                                        + partition()
-                                                        + " starts at offset "
-                                                        + endOffset));
+        LogTail place = lookups.batchStartingAt(endOffset, partition());
         try {
             flushSchedule.onTruncated();
             return new LogTruncation(directory, services, contents, syncer, index, checkpointing)

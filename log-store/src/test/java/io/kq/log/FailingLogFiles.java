@@ -21,6 +21,8 @@ final class FailingLogFiles implements LogFiles {
     String writeError = FULL;
     boolean truncateFails;
     boolean forceFails;
+    boolean readFails;
+    Runnable beforeNextRead = () -> {};
     int forces;
     int writes;
     Runnable beforeWriting = () -> {};
@@ -97,6 +99,12 @@ final class FailingLogFiles implements LogFiles {
 
         @Override
         public int read(ByteBuffer target, long position) throws IOException {
+            Runnable before = beforeNextRead;
+            beforeNextRead = () -> {};
+            before.run();
+            if (readFails) {
+                throw new IOException(BROKEN);
+            }
             return file.read(target, position);
         }
 

@@ -4,6 +4,7 @@ import io.kq.log.BatchValidator;
 import io.kq.log.LogBreaker;
 import io.kq.log.LogConfig;
 import io.kq.log.LogConfig.Flush;
+import io.kq.log.LogScan;
 import io.kq.log.LogTiering;
 import io.kq.log.PartitionLog;
 import io.kq.log.TransactionLog;
@@ -197,6 +198,11 @@ public final class MemoryLog implements PartitionLog {
     @Override
     public Optional<Damage> damage() {
         return Optional.empty();
+    }
+
+    @Override
+    public LogScan scan(long fromOffset) {
+        throw new UnsupportedOperationException("it has no files");
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.kq.log.io;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -86,6 +87,13 @@ public final class SegmentFile {
             throw new NoSuchFileException(path.toString()); // another one may have its name
         }
         return pool.files().openDirect(path);
+    }
+
+    /** An open file stays readable after somebody has deleted it, so reading does not show that. */
+    synchronized void requireExists() throws NoSuchFileException {
+        if (Files.notExists(path)) {
+            throw new NoSuchFileException(path.toString());
+        }
     }
 
     void wasReadDirectly(long endPosition) {

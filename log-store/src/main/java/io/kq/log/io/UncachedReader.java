@@ -1,0 +1,93 @@
+package io.kq.log.io;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.FileChannel;
+
+/**
+ * Reads what the disk has, even of a file that is in the page cache, and leaves that cache as it
+ * is. Without direct I/O it reads through the cache. It keeps no file open. One owner; blocking.
+ */
+public final class UncachedReader {
+
+    /** A multiple of every usual block size, to which direct I/O must be aligned. */
+    private static final int CHUNK_BYTES = 256 << 10;
+
+    private final boolean direct;
+    private final ByteBuffer chunk =
+            ByteBuffer.allocateDirect(2 * CHUNK_BYTES)
+                    .alignedSlice(CHUNK_BYTES)
+                    .slice(0, CHUNK_BYTES);
+    private long chunkPosition = -1;
+    private long bytesRead;
+
+    /** {@code direct}: whether to try direct I/O. */
+    public UncachedReader(boolean direct) {
+        this.direct = direct;
+    }
+
+    /** The total so far. */
+    public long bytesRead() {
+        return bytesRead;
+    }
+
+    /**
+     * The bytes that the file has now, valid until the next call. A read throws {@link
+     * NoSuchFileException} if the file is gone, and {@link StorageFaultException} if it opens but
+     * cannot be read.
+     */
+    public LogBytes bytesOf(SegmentFile file) {
+        chunkPosition = -1;
+        return (target, position) -> read(file, target, position);
+    }
+
+    private int read(SegmentFile file, ByteBuffer target, long position) throws IOException {
+        long at = position;
+        while (target.hasRemaining()) {
+            int skipped = (int) (at % CHUNK_BYTES);
+            if (chunkPosition != at - skipped) {
+                load(file, at - skipped);
+            }
+            int count = Math.min(target.remaining(), chunk.limit() - skipped);
+            if (count <= 0) {
+                break;
+            }
+            target.put(chunk.slice(skipped, count));
+            at += count;
+        }
+        return (int) (at - position);
+    }
+
+    private void load(SegmentFile file, long position) throws IOException {
+        file.requireExists();
+        if (!direct || !loadDirectly(file, position)) {
+            loadThroughCache(file, position);
+        }
+        bytesRead += chunk.flip().limit();
+        chunkPosition = position;
+    }
+
+    private boolean loadDirectly(SegmentFile file, long position) {
+        try (FileChannel channel = file.openDirect()) {
+            long expected = Math.min(CHUNK_BYTES, channel.size() - position);
+            return channel.read(chunk.clear(), position) >= expected;
+        } catch (IOException | UnsupportedOperationException e) {
+            // If the disk is at fault, and not the file system, the ordinary read fails too.
+            return false;
+        }
+    }
+
+    private void loadThroughCache(SegmentFile file, long position) throws IOException {
+        LogFile open = file.pin();
+        try {
+            open.read(chunk.clear(), position);
+        } catch (ClosedChannelException interrupted) {
+            throw interrupted;
+        } catch (IOException e) {
+            throw StorageFaultException.of("read", file.path(), e);
+        } finally {
+            file.unpin();
+        }
+    }
+}
