@@ -171,6 +171,7 @@ public final class HandMadeMetadata implements MetadataSource {
                         old,
                         List.of(),
                         0,
+                        0,
                         0);
         MetadataRecord changed =
                 new PartitionChanged(image.topic(name).orElseThrow().id(), index, moving);
@@ -220,7 +221,8 @@ public final class HandMadeMetadata implements MetadataSource {
                                     unclean
                                             ? old.leaderEpoch() + epochs
                                             : old.uncleanElectionEpoch(),
-                                    old.lateCommitEpoch()));
+                                    old.lateCommitEpoch(),
+                                    0));
                     TopicImage changed =
                             new TopicImage(
                                     topic.id(),

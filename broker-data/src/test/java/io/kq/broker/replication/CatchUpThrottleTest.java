@@ -158,6 +158,7 @@ class CatchUpThrottleTest {
                         List.of(4),
                         List.of(),
                         0,
+                        0,
                         0);
         PartitionMove move =
                 new PartitionMove(id(0), before, List.of(1, 2, 3), MoveReason.REPLICA_COUNT, "", 1);

@@ -32,6 +32,7 @@ class LeadershipChangesTest {
                 List.of(),
                 List.of(),
                 uncleanEpoch,
+                0,
                 0);
     }
 

@@ -68,7 +68,8 @@ class PartitionFindingsTest {
                 "orders",
                 Map.of(),
                 new PartitionImage(
-                        ALL, restored, List.of(), -1, 2, 2, List.of(), List.of(), restored, 0, 0));
+                        ALL, restored, List.of(), -1, 2, 2, List.of(), List.of(), restored, 0, 0,
+                        0));
         List<String> allUp = cluster.finding(PARTITION_UNDECIDED).nextSteps();
         assertThat(allUp.get(0)).startsWith("all replicas are up");
         assertThat(allUp.get(1)).contains("restore the newest copy");
@@ -84,7 +85,7 @@ class PartitionFindingsTest {
     private static PartitionImage afterAllWereKilled() {
         List<Integer> restarted = List.of(1);
         return new PartitionImage(
-                ALL, restarted, List.of(), -1, 2, 2, List.of(), List.of(), restarted, 0, 0);
+                ALL, restarted, List.of(), -1, 2, 2, List.of(), List.of(), restarted, 0, 0, 0);
     }
 
     @Test
@@ -167,6 +168,7 @@ class PartitionFindingsTest {
                         List.of(2),
                         List.of(),
                         List.of(),
+                        0,
                         0,
                         0));
         assertThat(cluster.kinds()).isEmpty();

@@ -33,6 +33,7 @@ final class PartitionStateCodec {
                 .setPartitionEpoch(state.partitionEpoch())
                 .setUncleanElectionEpoch(state.uncleanElectionEpoch())
                 .setLateCommitEpoch(state.lateCommitEpoch())
+                .setLostBeforeOffset(state.lostBeforeOffset())
                 .build();
     }
 
@@ -50,7 +51,8 @@ final class PartitionStateCodec {
                 ids(proto.getRemovingIdsCount(), proto::getRemovingIds),
                 ids(proto.getUncleanIdsCount(), proto::getUncleanIds),
                 proto.getUncleanElectionEpoch(),
-                proto.getLateCommitEpoch());
+                proto.getLateCommitEpoch(),
+                proto.getLostBeforeOffset());
     }
 
     private static void copy(List<Integer> ids, IntConsumer target) {

@@ -10,6 +10,7 @@ import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.placement.BrokerStates;
 import io.kq.metadata.placement.PartitionChange;
 import io.kq.metadata.placement.ReplicaRules;
+import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.TopicIdPartition;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +59,7 @@ public final class ElectionDecisions {
                             .verdict();
             if (verdict instanceof Elect elect) {
                 PartitionChange change =
-                        new PartitionChange(partition)
+                        electing(partition, elect.leader(), image)
                                 .electByComparison(
                                         elect.leader().brokerId(),
                                         elect.losesRecords(),
@@ -104,8 +105,20 @@ public final class ElectionDecisions {
         return image.topic(id.topicId()).filter(t -> id.partition() < t.partitions().size());
     }
 
-    static PartitionImage ledUncleanly(PartitionImage partition, Answer leader) {
-        return new PartitionChange(partition).electUncleanly(leader.brokerId()).build();
+    static PartitionImage ledUncleanly(
+            PartitionImage partition, Answer leader, MetadataImage image) {
+        return electing(partition, leader, image).electUncleanly(leader.brokerId()).build();
+    }
+
+    /** Once the winner leads, no log shows any more that its start was inferred. */
+    private static PartitionChange electing(
+            PartitionImage partition, Answer winner, MetadataImage image) {
+        ReplicaReport log = winner.log();
+        PartitionChange change = new PartitionChange(partition);
+        return log.deletedTo() < log.startOffset()
+                        && image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_4
+                ? change.mayHaveLostBefore(log.startOffset())
+                : change;
     }
 
     /** The ends that were said by who is there now. */
@@ -136,7 +149,8 @@ public final class ElectionDecisions {
     static Optional<Answer> largest(List<Answer> ends, PartitionImage partition) {
         Answer best = null;
         for (int id : partition.replicas()) {
-            for (Answer end : ends) {
+            for (Answer reported : ends) {
+                Answer end = reported.judgedBy(partition.history());
                 if (end.brokerId() == id
                         && end.log().readable()
                         && (best == null || LogComparison.BY_LOG.compare(end, best) > 0)) {

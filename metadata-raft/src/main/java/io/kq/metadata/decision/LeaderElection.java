@@ -118,7 +118,7 @@ public final class LeaderElection implements Decision.Decider<List<ElectionResul
                                 id,
                                 ElectionResult.uncleanly(id, leader, hadAll(partition))
                                         .withRunningLogs(present)));
-        return largest.map(leader -> ElectionDecisions.ledUncleanly(partition, leader));
+        return largest.map(leader -> ElectionDecisions.ledUncleanly(partition, leader, image));
     }
 
     /** Replicas that had all committed records when they were last heard of. */

@@ -76,7 +76,7 @@ public final class LogComparison {
         this.rules = rules;
         this.history =
                 rules.applies(ComparisonRule.CHECK_HISTORY) ? partition.history() : History.FIRST;
-        this.answers = answers;
+        this.answers = answers.stream().map(answer -> answer.judgedBy(history)).toList();
     }
 
     Verdict verdict() {

@@ -1,6 +1,7 @@
 package io.kq.metadata.decision;
 
 import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.history.History;
 import java.util.List;
 
 /**
@@ -21,5 +22,10 @@ public record LogSurvey(TopicIdPartition partition, int partitionEpoch, List<Ans
      *
      * @param brokerEpoch of the incarnation that made it
      */
-    public record Answer(int brokerId, long brokerEpoch, ReplicaReport log) {}
+    public record Answer(int brokerId, long brokerEpoch, ReplicaReport log) {
+
+        Answer judgedBy(History history) {
+            return new Answer(brokerId, brokerEpoch, log.judgedBy(history));
+        }
+    }
 }

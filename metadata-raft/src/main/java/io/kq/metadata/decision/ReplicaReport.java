@@ -1,6 +1,7 @@
 package io.kq.metadata.decision;
 
 import io.kq.metadata.image.BrokerImage;
+import io.kq.protocol.history.History;
 import io.kq.protocol.history.HistoryMark;
 import java.util.List;
 import java.util.Optional;
@@ -107,6 +108,21 @@ public record ReplicaReport(
                 knowledge,
                 mark,
                 OptionalInt.of(epoch));
+    }
+
+    /** The same report, with its start marked as inferred if that proves no deletion (rule 48). */
+    ReplicaReport judgedBy(History history) {
+        return history.doubtsStart(evidence(), startOffset)
+                ? new ReplicaReport(
+                        readable,
+                        startOffset,
+                        endOffset,
+                        lastEpoch,
+                        epochs,
+                        knowledge,
+                        mark.map(HistoryMark::withInferredStart),
+                        leaderEpoch)
+                : this;
     }
 
     /** What two reports show about the logs' records below an offset. */

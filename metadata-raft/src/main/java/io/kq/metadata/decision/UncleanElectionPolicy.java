@@ -64,7 +64,10 @@ public final class UncleanElectionPolicy {
             PartitionImage partition = edits.get(topic, number);
             Optional<Answer> leader = choose(partition, survey, image);
             if (leader.isPresent()) {
-                edits.put(topic, number, ElectionDecisions.ledUncleanly(partition, leader.get()));
+                edits.put(
+                        topic,
+                        number,
+                        ElectionDecisions.ledUncleanly(partition, leader.get(), image));
                 results.add(
                         ElectionResult.uncleanly(
                                 new TopicPartition(topic.name(), number),

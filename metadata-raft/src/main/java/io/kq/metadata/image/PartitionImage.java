@@ -23,6 +23,8 @@ import java.util.Optional;
  *     records, 0: never
  * @param lateCommitEpoch the last leader epoch that may have committed records from before its
  *     previous one (replication rule 47), 0: none
+ * @param lostBeforeOffset the highest inferred log start with which a replica was elected (rule
+ *     48), 0: none
  */
 public record PartitionImage(
         List<Integer> replicas,
@@ -35,7 +37,8 @@ public record PartitionImage(
         List<Integer> removing,
         List<Integer> unclean,
         int uncleanElectionEpoch,
-        int lateCommitEpoch) {
+        int lateCommitEpoch,
+        long lostBeforeOffset) {
 
     public static final int NO_LEADER = -1;
 
@@ -67,6 +70,7 @@ public record PartitionImage(
                 List.of(),
                 List.of(),
                 0,
+                0,
                 0);
     }
 
@@ -83,7 +87,8 @@ public record PartitionImage(
                 state.removing(),
                 state.unclean(),
                 state.uncleanElectionEpoch(),
-                state.lateCommitEpoch());
+                state.lateCommitEpoch(),
+                state.lostBeforeOffset());
     }
 
     /** As it stands in a record. */
@@ -99,12 +104,13 @@ public record PartitionImage(
                 removing,
                 unclean,
                 uncleanElectionEpoch,
-                lateCommitEpoch);
+                lateCommitEpoch,
+                lostBeforeOffset);
     }
 
     /** The leader epochs since the last unclean election. */
     public History history() {
-        return new History(uncleanElectionEpoch);
+        return new History(uncleanElectionEpoch, lostBeforeOffset);
     }
 
     public boolean hasLeader() {

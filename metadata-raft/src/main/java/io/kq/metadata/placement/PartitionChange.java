@@ -23,6 +23,7 @@ public final class PartitionChange {
     private List<Integer> unclean;
     private int leader;
     private int lateCommitEpoch;
+    private long lostBeforeOffset;
 
     /** Whether the leader was elected although it may lack committed records. */
     private boolean mayLose;
@@ -37,6 +38,7 @@ public final class PartitionChange {
         this.unclean = before.unclean();
         this.leader = before.leader();
         this.lateCommitEpoch = before.lateCommitEpoch();
+        this.lostBeforeOffset = before.lostBeforeOffset();
     }
 
     /**
@@ -193,6 +195,12 @@ public final class PartitionChange {
         return this;
     }
 
+    /** The replica that is being elected may have lost its records before this offset (rule 48). */
+    public PartitionChange mayHaveLostBefore(long offset) {
+        lostBeforeOffset = Math.max(lostBeforeOffset, offset);
+        return this;
+    }
+
     /** The present leader may commit records from before the previous epoch (rule 47). */
     public PartitionChange commitsLate() {
         lateCommitEpoch = before.leaderEpoch();
@@ -242,7 +250,8 @@ public final class PartitionChange {
                 removing,
                 unclean,
                 mayLose ? leaderEpoch : before.uncleanElectionEpoch(),
-                lateCommitEpoch);
+                lateCommitEpoch,
+                lostBeforeOffset);
     }
 
     private void lead(int chosen) {

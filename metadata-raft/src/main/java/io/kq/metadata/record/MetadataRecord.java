@@ -167,6 +167,9 @@ public sealed interface MetadataRecord {
 
         @Override
         public int readableFrom() {
+            if (state.lostBeforeOffset() > 0) {
+                return FeatureLevel.METADATA_0_4;
+            }
             return state.lateCommitEpoch() > 0
                     ? FeatureLevel.METADATA_0_3
                     : FeatureLevel.METADATA_FIRST;

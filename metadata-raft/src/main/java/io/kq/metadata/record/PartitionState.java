@@ -16,6 +16,8 @@ import java.util.List;
  *     records, 0: never
  * @param lateCommitEpoch the last leader epoch that may have committed records from before its
  *     previous one (replication rule 47), 0: none
+ * @param lostBeforeOffset the highest inferred log start with which a replica was elected (rule
+ *     48), 0: none
  */
 public record PartitionState(
         List<Integer> replicas,
@@ -28,7 +30,8 @@ public record PartitionState(
         List<Integer> removing,
         List<Integer> unclean,
         int uncleanElectionEpoch,
-        int lateCommitEpoch) {
+        int lateCommitEpoch,
+        long lostBeforeOffset) {
     public PartitionState {
         replicas = List.copyOf(replicas);
         // Usually equal, and these two lists are most of the heap that a partition takes.
@@ -57,6 +60,7 @@ public record PartitionState(
                 List.of(),
                 List.of(),
                 List.of(),
+                0,
                 0,
                 0);
     }

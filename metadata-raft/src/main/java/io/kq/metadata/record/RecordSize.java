@@ -78,6 +78,7 @@ public final class RecordSize {
                 + members(state.adding())
                 + members(state.removing())
                 + members(state.unclean())
+                + (state.lostBeforeOffset() > 0 ? NUMBER : 0)
                 + NUMBER
                 + 3 * SMALL_NUMBER;
     }

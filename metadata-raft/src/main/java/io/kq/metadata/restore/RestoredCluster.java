@@ -231,6 +231,7 @@ public final class RestoredCluster {
                 partition.removing(),
                 unclean,
                 0,
+                0,
                 0);
     }
 

@@ -30,6 +30,7 @@ class PartitionStateCodecTest {
                             anyIds(random),
                             anyIds(random),
                             random.nextInt(9),
+                            random.nextInt(9),
                             random.nextInt(9));
             assertThat(roundTrip(state)).as("seed %d", seed).isEqualTo(state);
         }

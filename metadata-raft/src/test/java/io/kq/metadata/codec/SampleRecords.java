@@ -220,6 +220,7 @@ final class SampleRecords {
                 ids,
                 ids,
                 Integer.MAX_VALUE,
-                Integer.MAX_VALUE);
+                Integer.MAX_VALUE,
+                0);
     }
 }

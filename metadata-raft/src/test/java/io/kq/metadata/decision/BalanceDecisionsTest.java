@@ -38,7 +38,7 @@ class BalanceDecisionsTest {
     private static PartitionState moving(
             int leader, List<Integer> isr, List<Integer> elr, List<Integer> unclean) {
         return new PartitionState(
-                List.of(0, 2, 1), isr, elr, leader, 0, 0, List.of(2), List.of(1), unclean, 0, 0);
+                List.of(0, 2, 1), isr, elr, leader, 0, 0, List.of(2), List.of(1), unclean, 0, 0, 0);
     }
 
     private static List<PartitionImage> afterEachRevert(

@@ -228,6 +228,7 @@ class IsrDecisionsTest {
                                 List.of(),
                                 List.of(2),
                                 0,
+                                0,
                                 0));
         assertThat(taken(image, proposal(0)).unclean()).containsExactly(2);
         // Commits resume at the minimum, and the marked replica falls behind for good.
@@ -249,6 +250,7 @@ class IsrDecisionsTest {
                                 List.of(2, 3),
                                 List.of(0, 1),
                                 List.of(),
+                                0,
                                 0,
                                 0));
         PartitionImage waiting = taken(image, proposal(0, 1, 2));
@@ -275,6 +277,7 @@ class IsrDecisionsTest {
                         List.of(1, 2),
                         List.of(),
                         0,
+                        0,
                         0);
         MetadataImage image = image(shrinking, shrinking);
         Decision<List<Optional<RejectedException>>> decision =
@@ -297,6 +300,7 @@ class IsrDecisionsTest {
                         List.of(),
                         List.of(1, 2),
                         List.of(),
+                        0,
                         0,
                         0);
         PartitionState other =

@@ -158,7 +158,8 @@ class LogComparisonPropertyTest {
                         List.of(),
                         history.isr(),
                         history.uncleanElectionEpoch(),
-                        lateCommitEpoch);
+                        lateCommitEpoch,
+                        0);
         MetadataImage image =
                 with(BROKERS, new TopicCreated(TOPIC, "t", List.of(state), Map.of(), false, 1));
         List<Answer> answers =

@@ -473,7 +473,8 @@ class LogComparisonTest {
                         List.of(),
                         List.of(0),
                         uncleanElectionEpoch,
-                        lateCommitEpoch);
+                        lateCommitEpoch,
+                        0);
         return with(
                 Images.withBrokers(0, 1, 2),
                 new FeatureLevelChanged(FeatureLevel.METADATA, FeatureLevel.METADATA_0_3),

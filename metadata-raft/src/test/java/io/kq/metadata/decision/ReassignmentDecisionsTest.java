@@ -152,6 +152,7 @@ class ReassignmentDecisionsTest {
                         List.of(),
                         List.of(),
                         0,
+                        0,
                         0);
         MetadataImage image =
                 with(
@@ -174,6 +175,7 @@ class ReassignmentDecisionsTest {
                         List.of(3),
                         List.of(),
                         List.of(),
+                        0,
                         0,
                         0);
         MetadataImage image =

@@ -40,6 +40,7 @@ class UncleanElectionPolicyTest {
                         List.of(),
                         unclean,
                         0,
+                        0,
                         0);
         return Images.with(
                 Images.withBrokers(1, 2, 3),

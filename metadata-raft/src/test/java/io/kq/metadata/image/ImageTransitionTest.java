@@ -223,6 +223,7 @@ class ImageTransitionTest {
                         List.of(1),
                         List.of(5),
                         2,
+                        0,
                         0);
         MetadataImage rich =
                 apply(

@@ -185,6 +185,7 @@ class LeaderElectionPolicyTest {
                         List.of(),
                         List.of(2),
                         0,
+                        0,
                         0);
         PartitionImage after = new PartitionChange(before).isr(List.of(1, 2), 1).build();
         assertThat(after.unclean()).isEmpty();

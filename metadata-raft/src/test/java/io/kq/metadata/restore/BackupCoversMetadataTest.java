@@ -246,7 +246,8 @@ class BackupCoversMetadataTest {
                                         .clearLeaderEpoch()
                                         .clearPartitionEpoch()
                                         .clearUncleanElectionEpoch()
-                                        .clearLateCommitEpoch());
+                                        .clearLateCommitEpoch()
+                                        .clearLostBeforeOffset());
         return record.toBuilder().setTopicCreated(topic).build();
     }
 

@@ -63,7 +63,8 @@ final class SampleMetadata {
                     List.of(1),
                     List.of(3),
                     5,
-                    6);
+                    6,
+                    40);
 
     static final MetadataImage IMAGE =
             ImageRecords.restore(

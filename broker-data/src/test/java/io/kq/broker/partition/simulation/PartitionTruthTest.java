@@ -41,6 +41,7 @@ class PartitionTruthTest implements PartitionTruth.Disks {
                 none,
                 none,
                 uncleanEpoch,
+                0,
                 0);
     }
 

@@ -82,6 +82,13 @@ class ReplicationSimulationTest {
                 .containsKey(Sometimes.LED_BY_THE_LARGEST_LOG);
     }
 
+    /** The winner of one unclean election has lost segments that the winner of the next one has. */
+    @Test
+    void lostSegmentsAreNoDeletionAfterASecondUncleanElection() {
+        assertThat(run("LOST_LOG_START,UNCLEAN_ELECTION,KILL", 200))
+                .containsKey(Sometimes.LED_BY_THE_LARGEST_LOG);
+    }
+
     @Test
     void anInferredLogStartIsNotSavedAsAHighWatermark() {
         Set<Fault> focus = Fault.parse("LOST_LOG_START,TRIM,KILL,POWER_CUT_OF_ALL");

@@ -141,6 +141,7 @@ public final class TopicCodec {
                 partition.getRemovingIdsList(),
                 List.of(),
                 0,
+                0,
                 0);
     }
 

@@ -242,7 +242,8 @@ public final class FollowerCore {
      */
     private static boolean isUnverified(FollowerState state, long leaderLogStart) {
         LogEnds log = state.log();
-        if (log.mark().startInferred() && log.startOffset() > leaderLogStart) {
+        if (state.leader().history().doubtsStart(log.mark(), log.startOffset())
+                && log.startOffset() > leaderLogStart) {
             return true;
         }
         boolean known =

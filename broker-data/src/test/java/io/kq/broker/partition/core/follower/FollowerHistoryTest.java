@@ -106,6 +106,20 @@ class FollowerHistoryTest {
     }
 
     @Test
+    void fetchesTheRecordsThatTheLeaderOfAnEarlierHistoryHadLost() {
+        FollowerState idle = state;
+        step(new LeaderChanged(new FollowedLeader(LEADER, EPOCH, new History(8, 20))));
+        assertThat(step(new Pushed(1, EPOCH, 100, 100, 0)))
+                .containsExactly(new Unsubscribe(LEADER, 1), new Restart(0, EPOCH));
+
+        state = idle;
+        step(new LeaderChanged(new FollowedLeader(LEADER, EPOCH, new History(8, 19))));
+        assertThat(step(new Pushed(1, EPOCH, 100, 100, 0)))
+                .as("deleted on purpose since")
+                .containsExactly(new Unsubscribe(LEADER, 1), new SaveMark(EPOCH));
+    }
+
+    @Test
     void aDivergenceBeforeItsLogStartDoesNotBecomeALogStart() {
         follow(LEADER);
 

@@ -32,6 +32,7 @@ class RoleChangeTest {
                 none,
                 none,
                 uncleanEpoch,
+                0,
                 0);
     }
 
