@@ -163,7 +163,7 @@ class ShareRequestsTest {
     private void produce(int count, long timestamp) {
         RecordBatchBuilder batch = new RecordBatchBuilder(0);
         for (int i = 0; i < count; i++) {
-            batch.append(timestamp, null, new byte[100]);
+            batch.append(timestamp, i == 0 ? null : new byte[0], new byte[100]);
         }
         new StateLog(leader("jobs"), Clock.system())
                 .append(batch.build(CompressionCodec.NONE))
@@ -476,14 +476,9 @@ class ShareRequestsTest {
         metadata.groupConfig(GROUP, "errors.deadletterqueue.copy.record.enable", "true");
         metadata.topic(
                 "dlq.jobs",
-                Map.of("errors.deadletterqueue.group.enable", "true", "max.message.bytes", "2000"),
+                Map.of("errors.deadletterqueue.group.enable", "true", "cleanup.policy", "compact"),
                 1);
-        RecordBatchBuilder large = new RecordBatchBuilder(0);
-        large.append(1, null, new byte[3_000]);
-        new StateLog(leader("jobs"), Clock.system())
-                .append(large.build(CompressionCodec.NONE))
-                .join();
-        produce(3);
+        produce(4); // A compacted topic rejects the first, which has no key.
         assertAcquired(startFetch("a"), 0, 3, 1);
         assertThat(acknowledge("a", 0, 3, REJECT)).isEmpty();
         eventually(
