@@ -60,8 +60,8 @@ public final class LedShare implements PartitionWatcher {
     }
 
     /** Where a fetch would read now; -1: it has to wait. */
-    long nextOffset() {
-        return partition.nextOffset(readableEnd(group.isolation()));
+    long nextOffset(AcquireRequest request) {
+        return partition.nextOffset(request, readableEnd(group.isolation()));
     }
 
     private long readableEnd(Isolation isolation) {
@@ -71,19 +71,19 @@ public final class LedShare implements PartitionWatcher {
     }
 
     /** Whether reading again at once could give something. */
-    boolean isWorthRereading() {
-        return nextOffset() >= 0 && downloadWakeCount != wakeCount.get();
+    boolean isWorthRereading(AcquireRequest request) {
+        return nextOffset(request) >= 0 && downloadWakeCount != wakeCount.get();
     }
 
-    boolean needsDisk() {
-        long offset = nextOffset();
+    boolean needsDisk(AcquireRequest request) {
+        long offset = nextOffset(request);
         return offset >= 0
                 && !BatchScan.isInMemory(leader.readReplica(), offset, group.isolation());
     }
 
     /** About how much a fetch could get, up to {@code bytesMax}. May block as {@link #acquire}. */
-    int availableBytes(int bytesMax, boolean mayBlock) {
-        long offset = nextOffset();
+    int availableBytes(AcquireRequest request, int bytesMax, boolean mayBlock) {
+        long offset = nextOffset(request);
         if (offset < 0) {
             return 0;
         }
@@ -102,7 +102,7 @@ public final class LedShare implements PartitionWatcher {
     @Nullable ShareRead acquire(
             AcquireRequest request, int bytesMax, boolean first, boolean mayBlock) {
         Isolation isolation = group.isolation();
-        long offset = partition.beginRead(readableEnd(isolation));
+        long offset = partition.beginRead(request, readableEnd(isolation));
         if (offset < 0) {
             return null;
         }
@@ -153,7 +153,8 @@ public final class LedShare implements PartitionWatcher {
 
     private int readBytes(AcquireRequest request) {
         long each = bytesPerOffset;
-        long expected = each * request.recordsMax() * 3 / 2 + READ_BYTES_MIN;
+        long expected =
+                each * Math.min(request.recordsMax(), request.pacedMax()) * 3 / 2 + READ_BYTES_MIN;
         return each == 0 ? FIRST_READ_BYTES : (int) Math.min(Integer.MAX_VALUE, expected);
     }
 
@@ -197,7 +198,7 @@ public final class LedShare implements PartitionWatcher {
     }
 
     private String explainStall(ShareStatus status) {
-        int limit = group.rules().unfinishedMax();
+        int limit = group.config().recordLocksMax();
         return leader.partition()
                 + " has "
                 + status.unfinished()

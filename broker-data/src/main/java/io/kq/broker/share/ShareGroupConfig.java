@@ -17,6 +17,7 @@ public record ShareGroupConfig(
         int recordLocksMax,
         boolean readCommitted,
         boolean renewEnabled,
+        boolean fairDelivery,
         OffsetReset offsetReset,
         Backoff backoff,
         Optional<DeadLetters> deadLetters) {

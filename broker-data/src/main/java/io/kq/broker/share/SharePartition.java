@@ -129,16 +129,19 @@ public final class SharePartition {
     }
 
     /** Where a fetch would read now, below {@code logEnd}; -1: it must wait for a wake-up. */
-    public synchronized long nextOffset(long logEnd) {
+    public synchronized long nextOffset(AcquireRequest request, long logEnd) {
         usedNanos = clock.nanoTime();
         turnedAway |= reading;
-        long offset = reading || ended != null ? -1 : queue.nextFetchOffset(rules.get(), room());
+        long offset =
+                reading || ended != null
+                        ? -1
+                        : queue.nextFetchOffset(request, rules.get(), room(), nowMillis());
         return offset < logEnd ? offset : -1;
     }
 
     /** The same, and unless it is -1, keeps other fetches waiting until {@link #endRead}. */
-    public synchronized long beginRead(long logEnd) {
-        long offset = nextOffset(logEnd);
+    public synchronized long beginRead(AcquireRequest request, long logEnd) {
+        long offset = nextOffset(request, logEnd);
         reading |= offset >= 0;
         return offset;
     }
@@ -159,8 +162,12 @@ public final class SharePartition {
             turnedAway = false;
             long before = queue.unfinished();
             if (ended == null && !batches.isEmpty()) {
-                acquired =
-                        queue.acquire(request, offset, batches, rules.get(), room(), nowMillis());
+                ShareRules now = rules.get();
+                long room = room();
+                // Or two fetches of a member could each take a record on trial.
+                synchronized (request.workload()) {
+                    acquired = queue.acquire(request, offset, batches, now, room, nowMillis());
+                }
             }
             wakes |= queue.unfinished() < before;
             effects = effects();
@@ -276,7 +283,9 @@ public final class SharePartition {
     private Effects effects() {
         charge(ended == null ? queue.unfinished() : 0);
         return new Effects(
-                queue.revision(), queue.nextDeadlineMillis(), queue.status().archiving() > 0);
+                queue.revision(),
+                queue.nextDeadlineMillis(rules.get(), nowMillis()),
+                queue.status().archiving() > 0);
     }
 
     private void charge(long records) {
@@ -373,6 +382,7 @@ public final class SharePartition {
                 return;
             }
             ended = reason;
+            queue.dropLocks();
             charge(0);
         }
         writer.close();

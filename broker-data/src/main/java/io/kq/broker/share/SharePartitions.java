@@ -149,7 +149,11 @@ public final class SharePartitions {
                         host.deadLetterThread(),
                         host.environment().clock());
         SharePartition partition =
-                new SharePartition(host.environment(), claim, group::rules, deadLetters);
+                new SharePartition(
+                        host.environment(),
+                        claim,
+                        () -> group.rules(leader.topicId()),
+                        deadLetters);
         LedShare share = new LedShare(claim.key(), partition, leader, group);
         leader.readReplica().addWatcher(share);
         partition.advance();
@@ -221,7 +225,7 @@ public final class SharePartitions {
                                         leader.leaderEpoch()),
                         host.environment().random());
         queue.advance(
-                host.groups().apply(key.groupId()).rules(),
+                host.groups().apply(key.groupId()).rules(leader.topicId()),
                 host.environment().clock().epochMillis());
         queue.trim(logStart);
         if (queue.status().archiving() > 0) {

@@ -144,7 +144,7 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
     public boolean mayBlock(boolean last) {
         for (Source source : sources) {
             LedShare share = source.loaded();
-            if (share != null && wanted.recordsMax() > 0 && share.needsDisk()) {
+            if (share != null && wanted.recordsMax() > 0 && share.needsDisk(wanted)) {
                 return true;
             }
         }
@@ -171,9 +171,9 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
         return Optional.empty();
     }
 
-    private static boolean isWorthRereading(Source source) {
+    private boolean isWorthRereading(Source source) {
         LedShare share = source.loaded();
-        return source.failure() != null || (share != null && share.isWorthRereading());
+        return source.failure() != null || (share != null && share.isWorthRereading(wanted));
     }
 
     private synchronized @Nullable PartitionWatcher currentWatcher() {
@@ -185,7 +185,7 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
         for (Source source : sources) {
             LedShare share = source.loaded();
             try {
-                bytes += share == null ? 0 : share.availableBytes(bytesMax, inBackground);
+                bytes += share == null ? 0 : share.availableBytes(wanted, bytesMax, inBackground);
             } catch (RejectedException reportedByTheRead) {
                 return true;
             }
@@ -200,18 +200,18 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
         List<Taken> taken = new ArrayList<>(1);
         long records = 0;
         int bytes = 0;
+        long isolatedBefore = wanted.workload().isolatedFetches();
         for (int i = 0; i < sources.size(); i++) {
             Source source = sources.get(i);
             LedShare share = source.loaded();
             RejectedException failure = source.failure();
-            boolean hasRoom = records == 0 || (records < wanted.recordsMax() && bytes < bytesMax);
+            boolean hasRoom =
+                    records == 0
+                            || (records < wanted.recordsMax()
+                                    && bytes < bytesMax
+                                    && wanted.workload().isolatedFetches() == isolatedBefore);
             if (failure == null && share != null && hasRoom) {
-                AcquireRequest rest =
-                        new AcquireRequest(
-                                wanted.memberId(),
-                                wanted.recordsMax() - records,
-                                wanted.exact(),
-                                wanted.acquiresMarkers());
+                AcquireRequest rest = wanted.after(records);
                 try {
                     ShareRead read =
                             share.acquire(rest, bytesMax - bytes, records == 0, inBackground);

@@ -25,6 +25,8 @@ final class DeliveryHistory {
     private final Map<Lock, Holder> holders = new HashMap<>();
     private final Map<Long, Long> acceptedAtMillis = new HashMap<>();
     private final Map<Long, Release> releases = new HashMap<>();
+    private final Map<Long, Integer> releaseCounts = new HashMap<>();
+    private final Map<Long, Integer> lateCounts = new HashMap<>();
     private final Set<Long> deadLetters = new HashSet<>();
 
     /** Offsets that a leader has taken an accept for, or has had reason to give up on. */
@@ -50,8 +52,13 @@ final class DeliveryHistory {
                         new Lock(leaderEpoch, offset),
                         new Holder(member, now + rules.lockMillis()));
         check(previous == null || previous.untilMillis() <= now, "has two holders", offset);
-        check(deliveryCount <= rules.deliveryLimit(), "exceeds the delivery limit", offset);
-        if (deliveryCount == rules.deliveryLimit()) {
+        // Besides its attempts, a record can have two losses without a strike, and its strikes.
+        int lossesMax = isFair() ? 1 + Math.max(3, rules.deliveryLimit()) : 0;
+        check(
+                deliveryCount <= rules.deliveryLimit() + lossesMax,
+                "exceeds the delivery limit",
+                offset);
+        if (deliveryCount >= rules.deliveryLimit()) {
             maybeGivenUp.add(offset);
         }
     }
@@ -70,19 +77,26 @@ final class DeliveryHistory {
                 offset);
     }
 
-    boolean holds(int leaderEpoch, String member, long offset) {
+    private boolean isFair() {
+        return rules.fairness() != null;
+    }
+
+    private boolean holds(int leaderEpoch, String member, long offset, boolean mayBeLate) {
         Holder holder = holders.get(new Lock(leaderEpoch, offset));
         return holder != null
                 && holder.member().equals(member)
-                && holder.untilMillis() > clock.epochMillis();
+                && (mayBeLate || holder.untilMillis() > clock.epochMillis());
     }
 
     /** The leader has applied the acknowledgement, but not confirmed it. */
     void applied(int leaderEpoch, String member, long offset, AcknowledgeType type) {
         check(
-                holds(leaderEpoch, member, offset),
+                holds(leaderEpoch, member, offset, isFair() && type != AcknowledgeType.RENEW),
                 "is acknowledged by a member that does not hold it",
                 offset);
+        if (!holds(leaderEpoch, member, offset, false)) {
+            lateCounts.merge(offset, 1, Integer::sum);
+        }
         Lock lock = new Lock(leaderEpoch, offset);
         holders.remove(lock);
         switch (type) {
@@ -102,6 +116,11 @@ final class DeliveryHistory {
                     offset);
             check(!deadLetters.contains(offset), "is accepted after its dead letter", offset);
         } else if (type == AcknowledgeType.RELEASE) {
+            check(
+                    releaseCounts.merge(offset, 1, Integer::sum)
+                            <= rules.deliveryLimit() + lateCounts.getOrDefault(offset, 0),
+                    "is released too often",
+                    offset);
             releases.put(
                     offset,
                     new Release(
@@ -115,7 +134,8 @@ final class DeliveryHistory {
                 .removeIf(
                         one ->
                                 one.getKey().leaderEpoch() == leaderEpoch
-                                        && one.getValue().member().equals(member));
+                                        && one.getValue().member().equals(member)
+                                        && one.getValue().untilMillis() > clock.epochMillis());
     }
 
     void deadLettered(long offset) {

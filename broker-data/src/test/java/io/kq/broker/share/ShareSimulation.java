@@ -10,11 +10,13 @@ import io.kq.broker.partition.core.share.Acknowledgement;
 import io.kq.broker.partition.core.share.AcquireRequest;
 import io.kq.broker.partition.core.share.AcquiredRange;
 import io.kq.broker.partition.core.share.Backoff;
+import io.kq.broker.partition.core.share.Fairness;
 import io.kq.broker.partition.core.share.LogBatch;
 import io.kq.broker.partition.core.share.LogBatch.Content;
 import io.kq.broker.partition.core.share.Range;
 import io.kq.broker.partition.core.share.ShareRules;
 import io.kq.broker.partition.core.share.ShareSnapshot;
+import io.kq.broker.partition.core.share.Workload;
 import io.kq.broker.share.codec.SnapshotCodec;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.broker.share.state.ShareStates;
@@ -28,7 +30,9 @@ import io.kq.runtime.RandomSource;
 import io.kq.runtime.heap.StoreHeap;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -51,7 +55,7 @@ final class ShareSimulation {
                     .map(AcknowledgeType::valueOf)
                     .toList();
 
-    private record Leader(int epoch, SharePartition partition) {}
+    private record Leader(int epoch, SharePartition partition, Map<String, Workload> workloads) {}
 
     private final ManualClock clock = new ManualClock();
     private final ManualEventLoop loop = new ManualEventLoop(clock);
@@ -83,7 +87,10 @@ final class ShareSimulation {
                         5 + random.nextInt(60),
                         true,
                         random.nextInt(3) > 0,
-                        backoff);
+                        backoff,
+                        random.nextInt(3) == 0
+                                ? null
+                                : new Fairness(random.nextInt(2) == 0, 0, 1 + random.nextInt(2)));
         this.store = new SimulatedStateStore(loop, clock, random, bug);
         this.history = new DeliveryHistory(clock, rules);
     }
@@ -115,6 +122,9 @@ final class ShareSimulation {
                 leader ->
                         leader.partition().end(new RejectedException(ErrorCode.NOT_READY, "over")));
         assertThat(records.usage().used()).isZero();
+        leaders.forEach(
+                leader ->
+                        assertThat(leader.workloads().values()).noneMatch(Workload::holdsRecords));
     }
 
     private void tick() {
@@ -215,7 +225,7 @@ final class ShareSimulation {
                                             KEY, stored.owner(), sentNanos, snapshot, inherited),
                                     () -> rules,
                                     this::writeDeadLetters);
-                    leaders.add(new Leader(epoch, partition));
+                    leaders.add(new Leader(epoch, partition, new HashMap<>()));
                     partition.advance();
                     reloadIfFenced(epoch, states, partition);
                 },
@@ -254,7 +264,15 @@ final class ShareSimulation {
     private void fetch(Leader leader) {
         SharePartition partition = leader.partition();
         partition.trim(logStart);
-        long offset = partition.beginRead(logEnd);
+        String member = member();
+        AcquireRequest request =
+                new AcquireRequest(
+                                member,
+                                1 + random.nextInt(10),
+                                random.nextInt(2) == 0,
+                                random.nextInt(2) == 0)
+                        .pacedBy(leader.workloads().computeIfAbsent(member, id -> new Workload()));
+        long offset = partition.beginRead(request, logEnd);
         if (offset < 0) {
             return;
         }
@@ -263,12 +281,7 @@ final class ShareSimulation {
                         .filter(batch -> batch.nextOffset() > offset)
                         .limit(1 + random.nextInt(6))
                         .toList();
-        AcquireRequest request =
-                new AcquireRequest(
-                        member(),
-                        1 + random.nextInt(10),
-                        random.nextInt(2) == 0,
-                        random.nextInt(2) == 0);
+
         after(
                 random.nextInt(10),
                 () -> {

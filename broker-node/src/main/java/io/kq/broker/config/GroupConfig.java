@@ -23,6 +23,7 @@ public enum GroupConfig {
     SHARE_LOCK_DURATION(ShareGroupKeys.LOCK_DURATION),
     SHARE_DELIVERY_COUNT_LIMIT(ShareGroupKeys.DELIVERY_COUNT_LIMIT),
     SHARE_RECORD_LOCKS(ShareGroupKeys.RECORD_LOCKS),
+    SHARE_FAIR_DELIVERY("share.fair.delivery.enable", ShareGroupKeys.FAIR_DELIVERY),
     SHARE_OFFSET_RESET(
             "share.auto.offset.reset",
             new ConfigType<>("text", OffsetReset.RANGE, GroupConfig::offsetReset),
@@ -127,6 +128,9 @@ public enum GroupConfig {
 
     /** The lowest {@code metadata.version} at which every node applies it. */
     public int appliedFrom() {
+        if (this == SHARE_FAIR_DELIVERY) {
+            return FeatureLevel.METADATA_0_4;
+        }
         return key.startsWith("consumer.")
                 ? FeatureLevel.METADATA_KAFKA
                 : FeatureLevel.METADATA_0_3;

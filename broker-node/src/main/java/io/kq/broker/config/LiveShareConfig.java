@@ -66,6 +66,7 @@ public final class LiveShareConfig implements Supplier<ShareGroupConfig> {
                 bounded(SHARE_RECORD_LOCKS, configs, node),
                 SHARE_ISOLATION_LEVEL.text(configs, node).equals("read_committed"),
                 Boolean.parseBoolean(SHARE_RENEW_ENABLE.text(configs, node)),
+                Boolean.parseBoolean(GroupConfig.SHARE_FAIR_DELIVERY.text(configs, node)),
                 OffsetReset.parse(SHARE_OFFSET_RESET.text(configs, node)),
                 backoff(configs, node),
                 deadLetters(configs, node));

@@ -53,10 +53,10 @@ public final class ShareGroupKeys {
     static final Bounded LOCK_DURATION =
             bounded(
                     "record.lock.duration.ms",
-                    ConfigType.integer(100, HOUR_MILLIS),
+                    ConfigType.integer(100, DAY_MILLIS),
                     30_000,
                     15_000,
-                    60_000,
+                    12 * HOUR_MILLIS,
                     "How long a member of a share group holds a record. Unless it acknowledges or"
                             + " renews the record in that time, the record is delivered again.");
 
@@ -87,6 +87,15 @@ public final class ShareGroupKeys {
                     LOCK_DURATION,
                     DELIVERY_COUNT_LIMIT,
                     RECORD_LOCKS);
+
+    static final ConfigKey<Boolean> FAIR_DELIVERY =
+            ConfigKey.absent(
+                    "group.share.fair.delivery.enable",
+                    ConfigType.flag(),
+                    "true; false in a cluster that was bootstrapped before 0.4.0",
+                    "Whether share groups size each delivery by the member's pace, count a crash or"
+                        + " an expired lock only against the record that caused it, and take late"
+                        + " acknowledgements. With `false` they behave as in Kafka.");
 
     static final ConfigKey<Integer> MAX_BACKOFF =
             ConfigKey.of(
@@ -167,6 +176,7 @@ public final class ShareGroupKeys {
             Stream.concat(
                             BOUNDED.stream().flatMap(Bounded::keys),
                             Stream.<ConfigKey<?>>of(
+                                    FAIR_DELIVERY,
                                     MAX_BACKOFF,
                                     MAX_SIZE,
                                     MAX_SESSIONS,

@@ -30,6 +30,7 @@ class ShareGroupConfigTest {
                                 2_000,
                                 false,
                                 true,
+                                false,
                                 new OffsetReset(OffsetReset.Kind.LATEST, Duration.ZERO),
                                 new Backoff(Backoff.Mode.OFF, 2_000, 60_000),
                                 Optional.empty()));

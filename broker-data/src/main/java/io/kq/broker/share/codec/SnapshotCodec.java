@@ -1,6 +1,7 @@
 package io.kq.broker.share.codec;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.kq.broker.partition.core.share.Losses;
 import io.kq.broker.partition.core.share.Range;
 import io.kq.broker.partition.core.share.Range.State;
 import io.kq.broker.partition.core.share.ShareQueue;
@@ -41,6 +42,13 @@ public final class SnapshotCodec {
                     .addRanges(range.deliveryCount())
                     .addRanges(range.deadlineMillis());
             previousEnd = range.end();
+        }
+        if (snapshot.ranges().stream().anyMatch(range -> range.losses().count() > 0)) {
+            snapshot.ranges()
+                    .forEach(
+                            range ->
+                                    proto.addLosses(range.losses().count())
+                                            .addLosses(range.losses().strikes()));
         }
         return proto.build().toByteArray();
     }
@@ -92,10 +100,21 @@ public final class SnapshotCodec {
                             "due time");
             end = start + count;
             room -= count;
-            ranges.add(new Range(start, end, state, (int) deliveries, 0, "", due));
+            Losses losses = losses(proto, ranges.size(), deliveries);
+            ranges.add(new Range(start, end, state, (int) deliveries, 0, "", due, losses));
         }
         return new ShareSnapshot(
                 endOffset, proto.getLeaderEpoch(), ranges, fromProto(proto.getTotals()));
+    }
+
+    private static Losses losses(StoredShareSnapshot proto, int index, long deliveries) {
+        if (proto.getLossesCount() == 0) {
+            return Losses.NONE;
+        }
+        within(proto.getLossesCount(), 2L * index + 2, Integer.MAX_VALUE, "list of losses");
+        int count = (int) within(proto.getLosses(2 * index), 0, deliveries, "loss count");
+        return new Losses(
+                count, (int) within(proto.getLosses(2 * index + 1), 0, count, "strike count"));
     }
 
     private static long within(long value, long min, long max, String field) {

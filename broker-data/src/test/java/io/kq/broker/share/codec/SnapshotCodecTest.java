@@ -2,6 +2,7 @@ package io.kq.broker.share.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.broker.partition.core.share.Losses;
 import io.kq.broker.partition.core.share.Range;
 import io.kq.broker.partition.core.share.ShareQueue;
 import io.kq.broker.partition.core.share.ShareSnapshot;
@@ -35,7 +36,10 @@ class SnapshotCodecTest {
             end = start + 1 + random.nextInt(lengthMax);
             Range.State state = STORED.get(random.nextInt(STORED.size()));
             long due = state == Range.State.WAITING ? random.nextLong() >>> 22 : 0;
-            ranges.add(new Range(start, end, state, 1 + random.nextInt(25), 0, "", due));
+            int deliveries = 1 + random.nextInt(25);
+            int lost = random.nextInt(deliveries);
+            Losses losses = new Losses(lost, random.nextInt(lost + 1));
+            ranges.add(new Range(start, end, state, deliveries, 0, "", due, losses));
         }
         ShareTotals totals = new ShareTotals(random.nextInt(1 << 30), 1, 2, 3, random.nextInt(9));
         return new ShareSnapshot(end + random.nextInt(3), random.nextInt(99), ranges, totals);

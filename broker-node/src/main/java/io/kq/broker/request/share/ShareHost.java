@@ -54,7 +54,9 @@ public record ShareHost(
 
     GroupRules group(String groupId) {
         return new GroupRules(
-                new LiveShareConfig(() -> metadata.image().groupConfigs().of(groupId), settings));
+                new LiveShareConfig(() -> metadata.image().groupConfigs().of(groupId), settings),
+                metadata::image,
+                nodeId);
     }
 
     /**

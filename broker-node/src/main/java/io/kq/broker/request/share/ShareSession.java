@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.core.share.AcquireRequest;
+import io.kq.broker.partition.core.share.Workload;
 import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.Resource;
@@ -58,6 +59,7 @@ public final class ShareSession {
     private final LocalShares local;
     private final ShareSessions.Key key;
     private final String principal;
+    private final Workload workload;
     private final GroupRules group;
     private final Consumer<ShareSession> onClose;
 
@@ -87,11 +89,13 @@ public final class ShareSession {
             LocalShares local,
             ShareSessions.Key key,
             String principal,
+            Workload workload,
             Consumer<ShareSession> onClose) {
         this.host = host;
         this.local = local;
         this.key = key;
         this.principal = principal;
+        this.workload = workload;
         this.group = host.group(key.groupId());
         this.onClose = onClose;
         this.usedNanos = host.clock().nanoTime();
@@ -99,6 +103,10 @@ public final class ShareSession {
 
     ShareSessions.Key key() {
         return key;
+    }
+
+    Workload workload() {
+        return workload;
     }
 
     /** Who opened it; empty if that is not known. */
@@ -205,8 +213,7 @@ public final class ShareSession {
         SharePass pass =
                 new SharePass(
                         empty ? List.of() : sources(context, ids),
-                        new AcquireRequest(
-                                key.memberId(),
+                        request(
                                 Math.max(0, limits.recordsMax()),
                                 limits.exact(),
                                 limits.acquiresMarkers()),
@@ -227,16 +234,17 @@ public final class ShareSession {
     public CompletableFuture<Boolean> awaitRecords(
             RequestContext context, List<TopicIdPartition> ids, Duration waitMax) {
         context.require(Operation.GROUP_MEMBERSHIP, Resource.group(key.groupId()));
-        SharePass pass =
-                new SharePass(
-                        sources(context, ids),
-                        new AcquireRequest(key.memberId(), 0, true, false),
-                        1,
-                        1);
+        SharePass pass = new SharePass(sources(context, ids), request(0, true, false), 1, 1);
         CompletableFuture<?> poll = host.logs().reads().poll(pass, waitMax);
         CompletableFuture<Boolean> result = poll.thenApply(none -> pass.hasNews());
         var unused = result.whenComplete((done, failure) -> poll.cancel(false));
         return tracked(result);
+    }
+
+    private AcquireRequest request(int recordsMax, boolean exact, boolean acquiresMarkers) {
+        long pacedMax = group.isFair() ? workload.window() : Long.MAX_VALUE;
+        return new AcquireRequest(
+                key.memberId(), recordsMax, exact, acquiresMarkers, workload, pacedMax, true);
     }
 
     private <T> CompletableFuture<T> tracked(CompletableFuture<T> wait) {

@@ -3,6 +3,7 @@ package io.kq.broker.request.share;
 import io.kq.broker.capacity.Store;
 import io.kq.broker.capacity.StoreBudget;
 import io.kq.broker.config.ShareGroupKeys;
+import io.kq.broker.partition.core.share.Workload;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.time.Duration;
@@ -81,11 +82,19 @@ final class ShareSessions {
     }
 
     private ShareSession put(Key key, String principal) {
-        if (!sessions.containsKey(key) && !count.tryAdd(1)) {
+        ShareSession old = sessions.get(key);
+        if (old == null && !count.tryAdd(1)) {
             throw new RejectedException(
                     ErrorCode.SHARE_SESSION_LIMIT_REACHED, count.exceeded().getMessage());
         }
-        ShareSession session = new ShareSession(host, local, key, principal, this::close);
+        ShareSession session =
+                new ShareSession(
+                        host,
+                        local,
+                        key,
+                        principal,
+                        old == null ? new Workload() : old.workload(),
+                        this::close);
         sessions.put(key, session);
         return session;
     }
@@ -113,14 +122,16 @@ final class ShareSessions {
         return true;
     }
 
-    /** The members keep their records, whose locks they may be renewing. */
+    /** Ends the sessions that have neither a connection nor records. */
     void expireIdle() {
         List<ShareSession> all;
         synchronized (this) {
             all = List.copyOf(sessions.values());
         }
         for (ShareSession session : all) {
-            if (!session.isConnected() && session.isIdleFor(IDLE_MAX)) {
+            if (!session.isConnected()
+                    && !session.workload().holdsRecords()
+                    && session.isIdleFor(IDLE_MAX)) {
                 remove(session);
             }
         }

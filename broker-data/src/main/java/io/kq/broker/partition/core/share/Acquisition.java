@@ -1,5 +1,6 @@
 package io.kq.broker.partition.core.share;
 
+import io.kq.broker.partition.core.share.Losses.Suspicion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -14,6 +15,9 @@ final class Acquisition {
     private final List<LogBatch> batches;
     private final ShareRules rules;
     private final long deadlineMillis;
+    private final Suspicion admitted;
+    private final long pacedMax;
+    private final List<Range> locked = new ArrayList<>();
     private final List<AcquiredRange> acquired = new ArrayList<>();
     private int batchIndex;
     private long count;
@@ -25,6 +29,8 @@ final class Acquisition {
         this.batches = batches;
         this.rules = rules;
         this.deadlineMillis = nowMillis + rules.lockMillis();
+        this.admitted = request.admits(rules, nowMillis);
+        this.pacedMax = rules.isFair() ? request.pacedMax() : Long.MAX_VALUE;
     }
 
     long readEnd() {
@@ -33,26 +39,31 @@ final class Acquisition {
 
     /** Acquires from an unfinished range, and puts what remains of it into {@code target}. */
     void redeliver(Range range, Rewrite target) {
-        boolean throttled = rules.throttles(range.deliveryCount());
-        if (range.state() != Range.State.AVAILABLE || full) {
+        if (range.state() != Range.State.AVAILABLE
+                || full
+                || range.losses().suspicion().exceeds(admitted)) {
             target.add(range);
             return;
         }
-        if (throttled && count > 0) {
+        long isolatedCount = rules.isolatedCount(range);
+        boolean isolated = isolatedCount > 0;
+        if (isolated && (count > 0 || (rules.isFair() && !request.first()))) {
             full = true;
             target.add(range);
             return;
         }
         long before = count;
-        long hardMax =
-                throttled
-                        ? rules.throttledCount(range.deliveryCount(), range.firstFetchCount())
-                        : Long.MAX_VALUE;
+        long hardMax = isolated ? Math.min(isolatedCount, pacedMax) : pacedMax;
         long reached = walk(range, request.recordsMax(), hardMax, target::add);
         if (reached < range.end()) {
             target.add(range.over(reached, range.end()));
         }
-        full |= throttled && count > 0;
+        if (isolated && count > 0) {
+            full = true;
+            if (rules.isFair()) {
+                request.workload().onIsolatedFetch();
+            }
+        }
         redelivered += range.deliveryCount() > 0 ? count - before : 0;
     }
 
@@ -70,7 +81,7 @@ final class Acquisition {
         List<Range> taken = new ArrayList<>();
         Range fresh = new Range(from, readEnd(), Range.State.AVAILABLE, 0, 0, "", 0);
         long softMax = Math.min(request.recordsMax(), count + softRoom);
-        long reached = walk(fresh, softMax, count + hardRoom, taken::add);
+        long reached = walk(fresh, softMax, Math.min(count + hardRoom, pacedMax), taken::add);
         taken.forEach(range -> target.add(range.withFirstFetchCount((int) (count - before))));
         return reached;
     }
@@ -103,16 +114,21 @@ final class Acquisition {
         return at;
     }
 
-    /** A marker is delivered once at most, so that it never reaches the delivery limit. */
+    /**
+     * A marker is delivered once at most, so that it never reaches the delivery limit. A paced
+     * fetch gets none: Kafka's consumer waits out its poll after a response without records.
+     */
     private boolean delivers(LogBatch batch, Range range) {
         return switch (batch.content()) {
             case RECORDS -> true;
-            case MARKER -> request.acquiresMarkers() && range.deliveryCount() == 0;
+            case MARKER ->
+                    request.acquiresMarkers() && !rules.isFair() && range.deliveryCount() == 0;
             case NOTHING -> false;
         };
     }
 
     private void report(Range part) {
+        locked.add(part);
         count += part.count();
         long first = part.start();
         if (!acquired.isEmpty()) {
@@ -126,6 +142,10 @@ final class Acquisition {
 
     List<AcquiredRange> acquired() {
         return acquired;
+    }
+
+    List<Range> locked() {
+        return locked;
     }
 
     long redelivered() {

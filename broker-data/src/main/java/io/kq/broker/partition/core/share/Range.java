@@ -14,7 +14,27 @@ public record Range(
         int deliveryCount,
         int firstFetchCount,
         String holder,
-        long deadlineMillis) {
+        long deadlineMillis,
+        Losses losses) {
+
+    public Range(
+            long start,
+            long end,
+            State state,
+            int deliveryCount,
+            int firstFetchCount,
+            String holder,
+            long deadlineMillis) {
+        this(
+                start,
+                end,
+                state,
+                deliveryCount,
+                firstFetchCount,
+                holder,
+                deadlineMillis,
+                Losses.NONE);
+    }
 
     /** The states of an unfinished record. */
     public enum State {
@@ -42,7 +62,8 @@ public record Range(
 
     /** The same state for other offsets. */
     public Range over(long from, long to) {
-        return new Range(from, to, state, deliveryCount, firstFetchCount, holder, deadlineMillis);
+        return new Range(
+                from, to, state, deliveryCount, firstFetchCount, holder, deadlineMillis, losses);
     }
 
     boolean isHeldBy(String memberId) {
@@ -51,25 +72,44 @@ public record Range(
 
     /** In a state without a holder. */
     Range in(State next, long deadline) {
-        return new Range(start, end, next, deliveryCount, firstFetchCount, "", deadline);
+        return new Range(start, end, next, deliveryCount, firstFetchCount, "", deadline, losses);
     }
 
     Range lockedUntil(long deadline) {
-        return new Range(start, end, state, deliveryCount, firstFetchCount, holder, deadline);
+        return new Range(
+                start, end, state, deliveryCount, firstFetchCount, holder, deadline, losses);
     }
 
     Range acquiredBy(String memberId, long deadline) {
         return new Range(
-                start, end, State.ACQUIRED, deliveryCount + 1, firstFetchCount, memberId, deadline);
+                start,
+                end,
+                State.ACQUIRED,
+                deliveryCount + 1,
+                firstFetchCount,
+                memberId,
+                deadline,
+                losses);
     }
 
     /** As it was before its acquisition. */
     Range unacquired() {
-        return new Range(start, end, State.AVAILABLE, deliveryCount - 1, firstFetchCount, "", 0);
+        return new Range(
+                start, end, State.AVAILABLE, deliveryCount - 1, firstFetchCount, "", 0, losses);
     }
 
     Range withFirstFetchCount(int count) {
-        return new Range(start, end, state, deliveryCount, count, holder, deadlineMillis);
+        return new Range(start, end, state, deliveryCount, count, holder, deadlineMillis, losses);
+    }
+
+    public Range with(Losses changed) {
+        return new Range(
+                start, end, state, deliveryCount, firstFetchCount, holder, deadlineMillis, changed);
+    }
+
+    /** Its deliveries, without those that were lost. */
+    int attempts() {
+        return deliveryCount - losses.count();
     }
 
     boolean isContinuedBy(Range next) {
@@ -78,6 +118,7 @@ public record Range(
                 && deliveryCount == next.deliveryCount
                 && firstFetchCount == next.firstFetchCount
                 && deadlineMillis == next.deadlineMillis
+                && losses.equals(next.losses)
                 && holder.equals(next.holder);
     }
 }

@@ -1,5 +1,6 @@
 package io.kq.broker.partition.core.share;
 
+import io.kq.broker.partition.core.share.Losses.Suspicion;
 import io.kq.runtime.Invariant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The unfinished records of a share partition in ascending order, and figures about them.
  *
- * @param firstAvailable -1: none is available
+ * @param firstAvailable among those that were never lost; -1: none
+ * @param suspects how many of the available records were lost before
  * @param nextDeadlineMillis of any lock or backoff; {@link Long#MAX_VALUE}: none
  */
 record Ranges(
@@ -20,6 +22,7 @@ record Ranges(
         long waiting,
         long archiving,
         long firstAvailable,
+        long suspects,
         long nextDeadlineMillis) {
 
     /** Merges equal neighbours, and checks the invariants. */
@@ -28,6 +31,7 @@ record Ranges(
         long[] counts = new long[Range.State.values().length];
         long unfinished = 0;
         long firstAvailable = -1;
+        long suspects = 0;
         long deadline = Long.MAX_VALUE;
         Range last = null;
         for (Range range : ordered) {
@@ -36,6 +40,8 @@ record Ranges(
             counts[index(range.state())] += range.count();
             if (range.state().hasDeadline()) {
                 deadline = Math.min(deadline, range.deadlineMillis());
+            } else if (range.state() == Range.State.AVAILABLE && range.losses().count() > 0) {
+                suspects += range.count();
             } else if (range.state() == Range.State.AVAILABLE && firstAvailable < 0) {
                 firstAvailable = range.start();
             }
@@ -55,6 +61,7 @@ record Ranges(
                 counts[index(Range.State.WAITING)],
                 counts[index(Range.State.REJECTED)] + counts[index(Range.State.EXHAUSTED)],
                 firstAvailable,
+                suspects,
                 deadline);
     }
 
@@ -74,6 +81,20 @@ record Ranges(
                 range.deliveryCount() >= (range.state() == Range.State.AVAILABLE ? 0 : 1),
                 "the delivery count of %s",
                 range);
+    }
+
+    /** The first available record that is under no higher suspicion; -1: none. */
+    long firstAvailable(Suspicion admitted) {
+        if (suspects == 0) {
+            return firstAvailable;
+        }
+        for (Range range : list) {
+            if (range.state() == Range.State.AVAILABLE
+                    && !range.losses().suspicion().exceeds(admitted)) {
+                return range.start();
+            }
+        }
+        return -1;
     }
 
     /** Replaces each range. A null result finishes it. */

@@ -1,5 +1,6 @@
 package io.kq.broker.partition.core.share;
 
+import io.kq.broker.partition.core.share.Losses.Suspicion;
 import io.kq.broker.partition.core.share.Range.State;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -7,14 +8,14 @@ import io.kq.runtime.Invariant;
 import io.kq.runtime.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The records of one partition for one share group (KIP-932). Only unfinished records are kept, so
  * the limit applies to their number and not to the distance between them.
  *
- * <p>One thread at a time. A step that throws changes nothing. Times are milliseconds since the
- * epoch that never go backwards; call {@link #advance} before each other step.
+ * <p>One thread at a time. A step that throws changes nothing that is stored. Times are
+ * milliseconds since the epoch that never go backwards; call {@link #advance} before each other
+ * step.
  */
 public final class ShareQueue {
 
@@ -28,6 +29,7 @@ public final class ShareQueue {
     private static final long HELD_STALL_MILLIS = 60_000;
 
     private final RandomSource random;
+    private final Holders holders = new Holders();
 
     /** Invariant: all are below {@link #endOffset}. */
     private Ranges ranges;
@@ -60,8 +62,8 @@ public final class ShareQueue {
         if (nowMillis < ranges.nextDeadlineMillis() && !archives) {
             return;
         }
-        Change change = new Change(rules, nowMillis);
-        change.commit(ranges.map(change::aged));
+        Transitions change = new Transitions(rules, holders, random, nowMillis);
+        commit(ranges.map(change::aged), change);
     }
 
     /** Whether {@link #trim} would change anything. */
@@ -97,9 +99,17 @@ public final class ShareQueue {
      *
      * @param room how many more unfinished records the node has memory for
      */
-    public long nextFetchOffset(ShareRules rules, long room) {
-        if (ranges.firstAvailable() >= 0) {
-            return ranges.firstAvailable();
+    public long nextFetchOffset(
+            AcquireRequest request, ShareRules rules, long room, long nowMillis) {
+        return rules.isFair() && request.pacedMax() < 1
+                ? -1
+                : nextFetchOffset(request.admits(rules, nowMillis), rules, room);
+    }
+
+    private long nextFetchOffset(Suspicion admitted, ShareRules rules, long room) {
+        long available = ranges.firstAvailable(admitted);
+        if (available >= 0) {
+            return available;
         }
         return ranges.unfinished() < rules.unfinishedMax() && hardRoom(room) > 0 ? endOffset : -1;
     }
@@ -107,7 +117,8 @@ public final class ShareQueue {
     /** Whether a limit keeps it from delivering, and has let no new record pass for a while. */
     public boolean isStalled(ShareRules rules, long room, long nowMillis) {
         long grace = ranges.acquired() == 0 ? STALL_MILLIS : HELD_STALL_MILLIS;
-        return nextFetchOffset(rules, room) < 0 && nowMillis - advancedMillis >= grace;
+        return nextFetchOffset(Suspicion.ON_TRIAL, rules, room) < 0
+                && nowMillis - advancedMillis >= grace;
     }
 
     private long hardRoom(long room) {
@@ -148,11 +159,13 @@ public final class ShareQueue {
         endOffset = reached;
         totals = totals.plus(0, pass.redelivered(), 0, 0, 0);
         checkEnd();
+        pass.locked().forEach(held -> holders.onAcquired(held, request.workload(), nowMillis));
         return pass.acquired();
     }
 
     /**
-     * Applies all of a member's acknowledgements, or none.
+     * Applies all of a member's acknowledgements, or none. With {@link Fairness}, a lock that has
+     * expired still counts until its record is delivered again.
      *
      * @throws RejectedException INVALID_ARGUMENT, INVALID_RECORD_STATE
      */
@@ -162,7 +175,9 @@ public final class ShareQueue {
             ShareRules rules,
             long nowMillis) {
         Acknowledgement.requireOrdered(acknowledgements);
-        Change change = new Change(rules, nowMillis);
+        LateAcknowledgements late =
+                new LateAcknowledgements(memberId, acknowledgements, holders, rules);
+        Transitions change = new Transitions(rules, holders, random, nowMillis);
         Rewrite rewrite = new Rewrite(ranges);
         for (Acknowledgement one : acknowledgements) {
             rewrite.keepBefore(one.firstOffset());
@@ -170,8 +185,9 @@ public final class ShareQueue {
                 Range part = rewrite.take(one.lastOffset() + 1);
                 if (part == null
                         || part.start() != at
-                        || !part.isHeldBy(memberId)
+                        || !(part.isHeldBy(memberId) || late.mayFinish(part))
                         || !Receipt.admitsDelivery(one.receipt(), part.deliveryCount())) {
+                    ranges = ranges.map(held -> late.extended(held, rules.lockMillis(), nowMillis));
                     throw notHeld(at);
                 }
                 Range next = change.acknowledged(part, one.type());
@@ -181,7 +197,8 @@ public final class ShareQueue {
                 at = part.end();
             }
         }
-        change.commit(rewrite.finish());
+        commit(rewrite.finish(), change);
+        late.locks().forEach(lock -> holders.forgetExpired(memberId, lock));
     }
 
     /** The error for an acknowledgement of an offset that the member does not hold. */
@@ -197,14 +214,11 @@ public final class ShareQueue {
 
     /** Releases all that a member holds. No backoff follows: the records have not failed. */
     public void releaseAll(String memberId, ShareRules rules, long nowMillis) {
-        if (ranges.list().stream().anyMatch(one -> one.isHeldBy(memberId))) {
-            Change change = new Change(rules, nowMillis);
-            change.commit(
-                    ranges.map(
-                            one ->
-                                    one.isHeldBy(memberId)
-                                            ? change.released(one, Backoff.OFF)
-                                            : one));
+        if (holders.contains(memberId)) {
+            Transitions change = new Transitions(rules, holders, random, nowMillis);
+            commit(
+                    ranges.map(one -> one.isHeldBy(memberId) ? change.lost(one, Backoff.OFF) : one),
+                    change);
         }
     }
 
@@ -217,10 +231,20 @@ public final class ShareQueue {
                     unsent.lastOffset() + 1,
                     one ->
                             one.isHeldBy(memberId) && one.deliveryCount() == unsent.deliveryCount()
-                                    ? one.unacquired()
+                                    ? withdrawn(one)
                                     : one);
         }
         ranges = rewrite.finish();
+    }
+
+    /** Undoes all acquisitions, when the queue stops being served. */
+    public void dropLocks() {
+        ranges = ranges.map(one -> one.state() == State.ACQUIRED ? withdrawn(one) : one);
+    }
+
+    private Range withdrawn(Range held) {
+        holders.onWithdrawn(held);
+        return held.unacquired();
     }
 
     /** Up to {@code countMax} records that wait for their dead letters, from an offset on. */
@@ -280,13 +304,23 @@ public final class ShareQueue {
         return ranges.unfinished();
     }
 
-    /** When {@link #advance} next has something to do; {@link Long#MAX_VALUE}: never. */
-    public long nextDeadlineMillis() {
-        return ranges.nextDeadlineMillis();
+    /** When time alone next changes what a fetch can get; {@link Long#MAX_VALUE}: never. */
+    public long nextDeadlineMillis(ShareRules rules, long nowMillis) {
+        Fairness fairness = rules.fairness();
+        long turn =
+                fairness == null || ranges.suspects() == 0
+                        ? Long.MAX_VALUE
+                        : fairness.nextTurnMillis(nowMillis);
+        return Math.min(turn, ranges.nextDeadlineMillis());
     }
 
     private long startOffset() {
         return ranges.list().isEmpty() ? endOffset : ranges.list().get(0).start();
+    }
+
+    private void commit(Ranges next, Transitions change) {
+        commit(next, change.commit(totals));
+        holders.forgetExpiredBefore(startOffset());
     }
 
     private void commit(Ranges next, ShareTotals counted) {
@@ -298,77 +332,5 @@ public final class ShareQueue {
 
     private void checkEnd() {
         Invariant.check(ranges.end() <= endOffset, "a range is after the end offset");
-    }
-
-    /** The transitions of one step. A null result means that the records are finished. */
-    private final class Change {
-
-        private final ShareRules rules;
-        private final long nowMillis;
-
-        /** The same for the whole step, so that neighbours stay one range. */
-        private final int jitterPercent;
-
-        private long accepted;
-        private long archived;
-
-        Change(ShareRules rules, long nowMillis) {
-            this.rules = rules;
-            this.nowMillis = nowMillis;
-            this.jitterPercent =
-                    rules.backoff().maxMillis() == 0 ? 0 : Backoff.jitterPercent(random);
-        }
-
-        @Nullable Range aged(Range range) {
-            boolean due = range.deadlineMillis() <= nowMillis;
-            return switch (range.state()) {
-                case AVAILABLE -> range;
-                case ACQUIRED -> due ? released(range, rules.backoff()) : range;
-                case WAITING -> due ? range.in(State.AVAILABLE, 0) : range;
-                case REJECTED, EXHAUSTED -> givenUp(range, range.state());
-            };
-        }
-
-        @Nullable Range acknowledged(Range range, AcknowledgeType type) {
-            accepted += type == AcknowledgeType.ACCEPT ? range.count() : 0;
-            return switch (type) {
-                case GAP, ACCEPT -> null;
-                case RELEASE -> released(range, rules.backoff());
-                case REJECT -> givenUp(range, State.REJECTED);
-                case RENEW -> renewed(range);
-            };
-        }
-
-        private Range renewed(Range range) {
-            if (!rules.renewable()) {
-                throw new RejectedException(
-                        ErrorCode.INVALID_RECORD_STATE,
-                        "The group's locks cannot be renewed, because"
-                                + " share.renew.acknowledge.enable is false.");
-            }
-            return range.lockedUntil(nowMillis + rules.lockMillis());
-        }
-
-        @Nullable Range released(Range range, Backoff backoff) {
-            if (range.deliveryCount() >= rules.deliveryLimit()) {
-                return givenUp(range, State.EXHAUSTED);
-            }
-            long wait = backoff.millis(range.deliveryCount(), jitterPercent);
-            return wait == 0
-                    ? range.in(State.AVAILABLE, 0)
-                    : range.in(State.WAITING, nowMillis + wait);
-        }
-
-        private @Nullable Range givenUp(Range range, State cause) {
-            if (rules.deadLetters()) {
-                return range.in(cause, 0);
-            }
-            archived += range.count();
-            return null;
-        }
-
-        void commit(Ranges next) {
-            ShareQueue.this.commit(next, totals.plus(accepted, 0, 0, archived, 0));
-        }
     }
 }

@@ -1,10 +1,13 @@
 package io.kq.broker.partition.core.share;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A group's configs as the state machine needs them. They may differ from one step to the next.
  *
  * @param unfinishedMax no new batch is started at this many unfinished records
  * @param deadLetters whether the group has a dead-letter topic
+ * @param fairness null: records are delivered and counted as in Kafka
  */
 public record ShareRules(
         int lockMillis,
@@ -12,21 +15,38 @@ public record ShareRules(
         int unfinishedMax,
         boolean renewable,
         boolean deadLetters,
-        Backoff backoff) {
+        Backoff backoff,
+        @Nullable Fairness fairness) {
 
     /** With a lower limit, Kafka does not throttle redeliveries. */
     private static final int THROTTLED_LIMIT_MIN = 3;
 
-    /** Whether records that were delivered this often get a fetch of their own. */
-    boolean throttles(int deliveryCount) {
-        return deliveryLimit >= THROTTLED_LIMIT_MIN && deliveryCount >= throttledFrom();
+    /** A fetch that was lost is delivered again in this many parts. */
+    private static final int SUSPECT_PARTS = 16;
+
+    boolean isFair() {
+        return fairness != null;
+    }
+
+    /** The size of the fetch that the records get to themselves; 0 if they need none. */
+    long isolatedCount(Range range) {
+        boolean throttled =
+                (isFair() || deliveryLimit >= THROTTLED_LIMIT_MIN)
+                        && range.attempts() >= throttledFrom();
+        long halved = throttled ? throttledCount(range.attempts(), range.firstFetchCount()) : 0;
+        long part = Math.max(1, range.firstFetchCount() / SUSPECT_PARTS);
+        return switch (range.losses().suspicion()) {
+            case NONE -> halved;
+            case SUSPECT -> throttled ? Math.min(halved, part) : part;
+            case ON_TRIAL -> 1;
+        };
     }
 
     /**
-     * The size of that fetch. It halves with each delivery and is 1 for the last, so that one
-     * record that crashes its consumer does not take its neighbours to the delivery limit.
+     * The size halves with each delivery and is 1 for the last, so that one record that crashes its
+     * consumer does not take its neighbours to the delivery limit.
      */
-    long throttledCount(int deliveryCount, int firstFetchCount) {
+    private long throttledCount(int deliveryCount, int firstFetchCount) {
         int halvings = Math.min(Integer.SIZE - 1, deliveryCount - throttledFrom() + 1);
         return deliveryCount >= deliveryLimit - 1 ? 1 : Math.max(1, firstFetchCount >> halvings);
     }

@@ -33,7 +33,7 @@ class ShareQueueTest {
 
     private static ShareRules rules(
             int deliveries, int unfinished, boolean deadLetters, Backoff backoff) {
-        return new ShareRules(LOCK, deliveries, unfinished, true, deadLetters, backoff);
+        return new ShareRules(LOCK, deliveries, unfinished, true, deadLetters, backoff, null);
     }
 
     private void append(int count, Content content) {
@@ -51,7 +51,7 @@ class ShareQueueTest {
 
     private List<AcquiredRange> fetch(AcquireRequest request) {
         queue.advance(rules, now);
-        long offset = queue.nextFetchOffset(rules, room);
+        long offset = queue.nextFetchOffset(request, rules, room, now);
         List<LogBatch> read = log.stream().filter(batch -> batch.nextOffset() > offset).toList();
         return offset < 0 || read.isEmpty()
                 ? List.of()
@@ -172,7 +172,7 @@ class ShareQueueTest {
                 ErrorCode.INVALID_ARGUMENT, "a", new Acknowledgement(0, Long.MAX_VALUE, ACCEPT));
         acknowledge("a", 0, 1, ACCEPT);
         assertRejected(ErrorCode.INVALID_RECORD_STATE, "a", own);
-        rules = new ShareRules(LOCK, 5, 100, false, false, Backoff.OFF);
+        rules = new ShareRules(LOCK, 5, 100, false, false, Backoff.OFF, null);
         assertRejected(ErrorCode.INVALID_RECORD_STATE, "a", new Acknowledgement(2, 2, RENEW));
     }
 
@@ -230,7 +230,7 @@ class ShareQueueTest {
             assertThat(fetch("a", 1)).containsExactly(range(0, 0, ++deliveries));
             acknowledge("a", 0, 0, RELEASE);
             queue = load(queue.snapshot(0));
-            long due = queue.nextDeadlineMillis();
+            long due = queue.nextDeadlineMillis(rules, now);
             assertThat(due - now)
                     .isBetween(hours * HOUR * 8 / 10, Math.min(24 * HOUR, hours * HOUR * 12 / 10));
             now = due - 1;

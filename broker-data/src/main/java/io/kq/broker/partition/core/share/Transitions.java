@@ -1,0 +1,113 @@
+package io.kq.broker.partition.core.share;
+
+import io.kq.broker.partition.core.share.Losses.Suspicion;
+import io.kq.broker.partition.core.share.Range.State;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.runtime.RandomSource;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The transitions of records in one step of a queue. A null result means that they are finished.
+ * Nothing changes before {@link #commit}.
+ */
+final class Transitions {
+
+    private final ShareRules rules;
+    private final Holders holders;
+    private final long nowMillis;
+
+    /** The same for the whole step, so that neighbours stay one range. */
+    private final int jitterPercent;
+
+    private final List<Range> acknowledged = new ArrayList<>();
+    private final List<Range> lost = new ArrayList<>();
+    private long accepted;
+    private long archived;
+
+    Transitions(ShareRules rules, Holders holders, RandomSource random, long nowMillis) {
+        this.rules = rules;
+        this.holders = holders;
+        this.nowMillis = nowMillis;
+        this.jitterPercent = rules.backoff().maxMillis() == 0 ? 0 : Backoff.jitterPercent(random);
+    }
+
+    @Nullable Range aged(Range range) {
+        boolean due = range.deadlineMillis() <= nowMillis;
+        return switch (range.state()) {
+            case AVAILABLE -> range;
+            case ACQUIRED -> due ? lost(range, rules.backoff()) : range;
+            case WAITING -> due ? range.in(State.AVAILABLE, 0) : range;
+            case REJECTED, EXHAUSTED -> givenUp(range, range.state());
+        };
+    }
+
+    @Nullable Range acknowledged(Range range, AcknowledgeType type) {
+        accepted += type == AcknowledgeType.ACCEPT ? range.count() : 0;
+        if (range.state() == State.ACQUIRED && type != AcknowledgeType.RENEW) {
+            acknowledged.add(range);
+        }
+        return switch (type) {
+            case GAP, ACCEPT -> null;
+            case RELEASE -> released(range, rules.backoff());
+            case REJECT -> givenUp(range, State.REJECTED);
+            case RENEW -> renewed(range);
+        };
+    }
+
+    private Range renewed(Range range) {
+        if (!rules.renewable()) {
+            throw new RejectedException(
+                    ErrorCode.INVALID_RECORD_STATE,
+                    "The group's locks cannot be renewed, because"
+                            + " share.renew.acknowledge.enable is false.");
+        }
+        return range.lockedUntil(nowMillis + rules.lockMillis());
+    }
+
+    /** The delivery has ended without an acknowledgement. */
+    @Nullable Range lost(Range held, Backoff backoff) {
+        lost.add(held);
+        Fairness fairness = rules.fairness();
+        if (fairness == null) {
+            return released(held, backoff);
+        }
+        boolean strike =
+                held.losses().suspicion() == Suspicion.ON_TRIAL
+                        || (!fairness.spread() && holders.isOnlyRecord(held));
+        Range range = held.with(held.losses().plus(strike));
+        int strikes = range.losses().strikes();
+        return strikes >= fairness.strikesMin()
+                        && range.attempts() + strikes >= rules.deliveryLimit()
+                ? givenUp(range, State.EXHAUSTED)
+                : retried(range, backoff);
+    }
+
+    private @Nullable Range released(Range range, Backoff backoff) {
+        return range.attempts() >= rules.deliveryLimit()
+                ? givenUp(range, State.EXHAUSTED)
+                : retried(range, backoff);
+    }
+
+    private Range retried(Range range, Backoff backoff) {
+        long wait = backoff.millis(range.attempts() + range.losses().strikes(), jitterPercent);
+        return wait == 0 ? range.in(State.AVAILABLE, 0) : range.in(State.WAITING, nowMillis + wait);
+    }
+
+    private @Nullable Range givenUp(Range range, State cause) {
+        if (rules.deadLetters()) {
+            return range.in(cause, 0);
+        }
+        archived += range.count();
+        return null;
+    }
+
+    /** Ends the locks, and returns the totals after the step. */
+    ShareTotals commit(ShareTotals before) {
+        holders.onAcknowledged(acknowledged, rules.lockMillis(), nowMillis);
+        lost.forEach(range -> holders.onLost(range, nowMillis));
+        return before.plus(accepted, 0, 0, archived, 0);
+    }
+}

@@ -1,0 +1,97 @@
+package io.kq.broker.partition.core.share;
+
+import io.kq.broker.partition.core.share.Losses.Suspicion;
+import io.kq.runtime.Invariant;
+import java.util.List;
+
+/**
+ * What one member holds in all partitions of a node, and how fast it works. Those partitions'
+ * queues share it, so it is safe for any thread.
+ */
+public final class Workload {
+
+    private final Pace pace = new Pace();
+    private long held;
+    private long heldSuspects;
+    private long heldOnTrial;
+
+    /** Since it last held nothing. */
+    private long delivered;
+
+    private long isolatedFetches;
+
+    // The measurement in progress.
+    private long sinceMillis;
+    private long acknowledged;
+
+    /** How many records its next fetch may get. */
+    public synchronized long window() {
+        return pace.window();
+    }
+
+    public synchronized boolean holdsRecords() {
+        return held > 0;
+    }
+
+    /** Grows with each acquisition that must have its response to itself. */
+    public synchronized long isolatedFetches() {
+        return isolatedFetches;
+    }
+
+    synchronized void onIsolatedFetch() {
+        isolatedFetches++;
+    }
+
+    /** The highest suspicion of a record that it may acquire. */
+    synchronized Suspicion admits() {
+        if (heldOnTrial > 0) {
+            return Suspicion.NONE;
+        }
+        return heldSuspects > 0 ? Suspicion.SUSPECT : Suspicion.ON_TRIAL;
+    }
+
+    /** Whether the record that it holds has been its only one all along. */
+    synchronized boolean hasSingleRecord() {
+        return delivered == 1;
+    }
+
+    synchronized void onAcquired(Range range, long nowMillis) {
+        if (held == 0) {
+            delivered = 0;
+            acknowledged = 0;
+            sinceMillis = nowMillis;
+        }
+        delivered += range.count();
+        count(range, range.count());
+    }
+
+    synchronized void onAcknowledged(List<Range> ranges, int lockMillis, long nowMillis) {
+        for (Range range : ranges) {
+            count(range, -range.count());
+            acknowledged += range.count();
+        }
+        if (held == 0 || acknowledged >= pace.window()) {
+            pace.measured(acknowledged, nowMillis - sinceMillis, lockMillis);
+            acknowledged = 0;
+            sinceMillis = nowMillis;
+        }
+    }
+
+    synchronized void onLost(Range range) {
+        count(range, -range.count());
+        pace.restart();
+    }
+
+    /** The lock has ended for a reason that says nothing about the member. */
+    synchronized void onWithdrawn(Range range) {
+        count(range, -range.count());
+    }
+
+    private void count(Range range, long change) {
+        Suspicion suspicion = range.losses().suspicion();
+        held += change;
+        heldSuspects += suspicion == Suspicion.SUSPECT ? change : 0;
+        heldOnTrial += suspicion == Suspicion.ON_TRIAL ? change : 0;
+        Invariant.check(heldSuspects >= 0 && heldOnTrial >= 0 && held >= 0, "a lock ended twice");
+    }
+}

@@ -1,0 +1,102 @@
+package io.kq.broker.partition.core.share;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.broker.partition.core.share.WorkerSimulation.Job;
+import io.kq.runtime.RandomSource;
+import io.kq.runtime.Seeds;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Each workload also runs without fair delivery, which shows that it provokes the fault. */
+class FairDeliverySimulationTest {
+
+    private static List<Job> jobs(int count, IntFunction<Job> job) {
+        return IntStream.range(0, count).mapToObj(job).toList();
+    }
+
+    private static LongStream seeds(int count) {
+        Long only = Long.getLong("kq.seed");
+        return only == null ? LongStream.range(0, Seeds.count(count)) : LongStream.of(only);
+    }
+
+    /** On one to three brokers, with up to six partitions and a delivery limit of 2 to 5. */
+    private static WorkerSimulation cluster(long seed, List<Job> jobs) {
+        RandomSource random = RandomSource.seeded(seed);
+        return new WorkerSimulation(
+                seed,
+                jobs,
+                1 + random.nextInt(3),
+                1 + random.nextInt(6),
+                2 + random.nextInt(4),
+                true);
+    }
+
+    @Test
+    void onlyPoisonIsGivenUp() {
+        List<Job> jobs = jobs(200, i -> new Job(10, i % 10 == 3 ? 1 : 0, i % 37 == 0));
+        assertThat(new WorkerSimulation(0, jobs, 1, 4, 5, false).run(1, 0).dead())
+                .hasSizeGreaterThan(6);
+        seeds(300)
+                .forEach(
+                        seed ->
+                                assertThat(cluster(seed, jobs).run(1 + (int) (seed % 3), 0).dead())
+                                        .as("-Dkq.seed=%d", seed)
+                                        .containsExactly(0, 37, 74, 111, 148, 185));
+    }
+
+    @Test
+    void restartsCostNoJob() {
+        List<Job> jobs = jobs(300, i -> new Job(100, i % 10 == 0 ? 1 : 0, false));
+        assertThat(new WorkerSimulation(0, jobs, 1, 1, 5, false).run(1, 6).dead()).isNotEmpty();
+        seeds(100)
+                .forEach(
+                        seed ->
+                                assertThat(cluster(seed, jobs).run(1, 6).dead())
+                                        .as("-Dkq.seed=%d", seed)
+                                        .isEmpty());
+    }
+
+    @Test
+    void slowJobsRunOnceAndOnAllWorkers() {
+        List<Job> jobs = jobs(200, i -> new Job(500, 0, false));
+        assertThat(new WorkerSimulation(0, jobs, 1, 1, 5, false).run(8, 0).runCount())
+                .isGreaterThan(400);
+        seeds(30)
+                .forEach(
+                        seed -> {
+                            WorkerSimulation done = cluster(seed, jobs).run(8, 0);
+                            assertThat(done.runCount()).as("-Dkq.seed=%d", seed).isEqualTo(200);
+                            assertThat(done.elapsedMillis())
+                                    .as("-Dkq.seed=%d", seed)
+                                    .isLessThan(16_000);
+                        });
+    }
+
+    @Test
+    void aJobThatOutlastsItsLockIsFinished() {
+        List<Job> one = List.of(new Job(32_000, 0, false));
+        assertThat(new WorkerSimulation(0, one, 1, 1, 5, false).run(1, 0).dead()).hasSize(1);
+        assertThat(cluster(0, one).run(1, 0).runCount()).isEqualTo(1);
+        assertThat(cluster(0, one).run(4, 0).runCount()).isEqualTo(2);
+        List<Job> mixed = jobs(100, i -> new Job(i == 50 ? 32_000 : 10, 0, false));
+        seeds(30)
+                .forEach(
+                        seed ->
+                                assertThat(cluster(seed, mixed).run(1 + (int) (seed % 4), 0).dead())
+                                        .as("-Dkq.seed=%d", seed)
+                                        .isEmpty());
+    }
+
+    @Test
+    void aMemberWithAFixedCostForEachPollGetsLargeFetches() {
+        Pace pace = new Pace();
+        for (int i = 0; i < 12; i++) {
+            pace.measured(pace.window(), 3_000 + pace.window(), 30_000);
+        }
+        assertThat(pace.window()).isGreaterThan(500);
+    }
+}
