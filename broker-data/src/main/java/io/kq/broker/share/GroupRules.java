@@ -63,7 +63,8 @@ public final class GroupRules {
                 config.renewEnabled(),
                 config.deadLetters().isPresent(),
                 backoff,
-                config.fairDelivery() && isUpgraded() ? fairness(topicId) : null);
+                config.fairDelivery() && isUpgraded() ? fairness(topicId) : null,
+                isUpgraded());
     }
 
     private Fairness fairness(UUID topicId) {

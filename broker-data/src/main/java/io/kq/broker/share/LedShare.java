@@ -173,6 +173,7 @@ public final class LedShare implements PartitionWatcher {
     }
 
     ShareBacklog backlog() {
+        partition.advance();
         LeaderLog log = leader.reads();
         partition.trim(log.logStartOffset());
         return ShareBacklog.of(

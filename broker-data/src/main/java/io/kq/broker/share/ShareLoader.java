@@ -1,12 +1,9 @@
 package io.kq.broker.share;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.LeaderLog;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.core.share.ShareSnapshot;
-import io.kq.broker.partition.core.share.StateOwner;
 import io.kq.broker.share.codec.SnapshotCodec;
 import io.kq.broker.share.codec.StoredState;
 import io.kq.broker.share.state.ShareKey;
@@ -17,6 +14,8 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.Backoff;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -104,30 +103,32 @@ final class ShareLoader {
     /** A snapshot that differs from the stored one is stored before any record is delivered. */
     private CompletableFuture<SharePartition.Claim> fit(StoredState stored, long sentNanos) {
         ShareSnapshot snapshot =
-                stored.isStarted() ? SnapshotCodec.snapshot(stored.snapshot()) : null;
-        ShareSnapshot fitted =
-                snapshot == null
-                        ? ShareSnapshot.startingAt(initialOffset(), leader.leaderEpoch())
-                        : withoutLostRecords(snapshot);
-        StateOwner owner = stored.owner().at(1);
-        SharePartition.Claim claim =
-                new SharePartition.Claim(key, owner, sentNanos, fitted, stored.isStarted());
-        return fitted.equals(snapshot)
-                ? completedFuture(claim)
-                : environment
-                        .states()
-                        .apply(StateCommand.write(key, owner, SnapshotCodec.bytes(fitted)))
-                        .thenApply(done -> claim);
+                stored.isStarted()
+                        ? SnapshotCodec.snapshot(stored.snapshot())
+                        : ShareSnapshot.startingAt(initialOffset(), leader.leaderEpoch());
+        ClaimedState claimed =
+                new ClaimedState(environment.states(), key, stored.owner(), snapshot, List.of());
+        return (stored.isStarted() ? withoutLostRecords(claimed) : claimed.store(Map.of()))
+                .thenApply(
+                        fitted ->
+                                new SharePartition.Claim(
+                                        key,
+                                        fitted.owner(),
+                                        sentNanos,
+                                        fitted.snapshot(),
+                                        fitted.pages(),
+                                        stored.isStarted()));
     }
 
     /** After an unclean election, other records have the offsets of those that were lost. */
-    private ShareSnapshot withoutLostRecords(ShareSnapshot snapshot) {
+    private CompletableFuture<ClaimedState> withoutLostRecords(ClaimedState claimed) {
+        ShareSnapshot snapshot = claimed.snapshot();
         LeaderLog log = leader.reads();
         long sharedEnd =
                 log.divergence(snapshot.endOffset(), snapshot.leaderEpoch())
                         .map(EpochEnd::endOffset)
                         .orElse(log.logEndOffset());
-        return sharedEnd < snapshot.endOffset() ? snapshot.truncatedTo(sharedEnd) : snapshot;
+        return claimed.withPages(disk).thenCompose(whole -> whole.truncatedTo(sharedEnd));
     }
 
     private long initialOffset() {

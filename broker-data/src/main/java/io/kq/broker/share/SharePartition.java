@@ -3,11 +3,13 @@ package io.kq.broker.share;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.kq.broker.capacity.StoreBudget;
 import io.kq.broker.partition.PartitionWatcher;
 import io.kq.broker.partition.core.share.Acknowledgement;
 import io.kq.broker.partition.core.share.AcquireRequest;
 import io.kq.broker.partition.core.share.AcquiredRange;
 import io.kq.broker.partition.core.share.LogBatch;
+import io.kq.broker.partition.core.share.ParkedPage;
 import io.kq.broker.partition.core.share.Range;
 import io.kq.broker.partition.core.share.Receipt;
 import io.kq.broker.partition.core.share.ShareQueue;
@@ -20,6 +22,7 @@ import io.kq.broker.share.state.ShareKey;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.Alarm;
 import io.kq.runtime.Clock;
+import io.kq.runtime.heap.HeapCost;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +55,7 @@ public final class SharePartition {
             StateOwner owner,
             long sentNanos,
             ShareSnapshot snapshot,
+            List<ParkedPage> pages,
             boolean inherited) {}
 
     private final ShareEnvironment environment;
@@ -76,6 +80,7 @@ public final class SharePartition {
     private final ShareQueue queue;
     private long chargedRecords;
     private long usedNanos;
+    private long trimOffset;
 
     /** One fetch reads at a time, or all would read the same records. */
     private boolean reading;
@@ -95,7 +100,7 @@ public final class SharePartition {
         this.rules = rules;
         this.leaderEpoch = claim.owner().leaderEpoch();
         this.ownerId = Receipt.ownerId(claim.owner());
-        this.queue = new ShareQueue(claim.snapshot(), environment.random());
+        this.queue = new ShareQueue(claim.snapshot(), claim.pages(), environment.random());
         this.totalsAtStart = claim.snapshot().totals();
         this.startNanos = clock.nanoTime();
         this.startMillis = clock.epochMillis();
@@ -109,18 +114,26 @@ public final class SharePartition {
                         claim.owner(),
                         claim.sentNanos(),
                         this::revision,
+                        this::onStored,
                         this::end);
         this.deadLetters = new DeadLetterLoop(this, deadLetterWriter, environment.timers());
     }
 
     /** Starts the timers and dead letters, and applies what is due. */
     public void advance() {
-        change((now, millis) -> {});
+        change((now, millis) -> queue.trim(trimOffset));
+    }
+
+    /** Makes all waiting records due, and completes when that is stored. */
+    CompletableFuture<Void> endBackoffs() {
+        change((now, millis) -> queue.endBackoffs());
+        return stored();
     }
 
     /** Gives up the records before the log start offset. */
     public void trim(long logStartOffset) {
         synchronized (this) {
+            trimOffset = logStartOffset;
             if (!queue.losesRecordsBefore(logStartOffset)) {
                 return;
             }
@@ -253,7 +266,7 @@ public final class SharePartition {
     }
 
     /** What a step leaves to do without the lock. */
-    private record Effects(long revision, long deadlineMillis, boolean archiving) {}
+    private record Effects(long revision, long deadlineMillis, boolean archiving, boolean moved) {}
 
     /** Returns the revision after the step; -1 if the share partition has ended. */
     private long change(Step step) {
@@ -281,11 +294,21 @@ public final class SharePartition {
     }
 
     private Effects effects() {
-        charge(ended == null ? queue.unfinished() : 0);
+        ShareRules now = rules.get();
+        long millis = nowMillis();
+        boolean moved = ended == null && queue.arrange(now, room(), pageRoomBytes(), millis);
+        charge(ended == null ? queue.unfinished() + queue.pageBytes() / HeapCost.SHARE_RECORD : 0);
         return new Effects(
                 queue.revision(),
-                queue.nextDeadlineMillis(rules.get(), nowMillis()),
-                queue.status().archiving() > 0);
+                queue.nextDeadlineMillis(now, millis),
+                queue.isArchiving(),
+                moved);
+    }
+
+    /** Pages leave a quarter of the node's budget to the records that are being delivered. */
+    private long pageRoomBytes() {
+        StoreBudget budget = environment.records();
+        return (budget.room() - budget.usage().limit() / 4) * HeapCost.SHARE_RECORD;
     }
 
     private void charge(long records) {
@@ -304,7 +327,7 @@ public final class SharePartition {
         if (effects.archiving()) {
             deadLetters.start();
         }
-        if (wakes) {
+        if (wakes || effects.moved()) {
             wake();
         }
     }
@@ -314,7 +337,18 @@ public final class SharePartition {
     }
 
     private synchronized StateWriter.Revision revision() {
-        return new StateWriter.Revision(queue.revision(), queue.snapshot(leaderEpoch));
+        return new StateWriter.Revision(
+                queue.revision(), queue.snapshot(leaderEpoch), queue.unstoredPages());
+    }
+
+    private void onStored(long revision) {
+        boolean waited;
+        synchronized (this) {
+            waited = queue.onStored(revision);
+        }
+        if (waited) {
+            environment.timers().submit(this::advance);
+        }
     }
 
     /** Tells the watcher of every change after which a fetch may get more. */
@@ -364,6 +398,7 @@ public final class SharePartition {
         ShareStatus status = queue.status();
         return clock.nanoTime() - usedNanos >= time.toNanos()
                 && watchers.isEmpty()
+                && queue.pageBytes() == 0
                 && status.acquired() + status.archiving() == 0
                 && writer.isIdle();
     }

@@ -183,7 +183,10 @@ public final class SharePartitions {
         }
     }
 
-    /** The figures of a share partition. It is loaded only if dead letters wait to be written. */
+    /**
+     * The figures of a share partition. It is loaded only if it has pages, or dead letters to
+     * write.
+     */
     public CompletableFuture<ShareBacklog> describe(
             ShareKey key, PartitionLeader leader, ShareStart start) {
         long end = leader.reads().recordsEnd(Isolation.READ_UNCOMMITTED);
@@ -203,8 +206,32 @@ public final class SharePartitions {
                 .states()
                 .apply(StateCommand.read(key))
                 .thenComposeAsync(
-                        stored -> download.run(() -> completedFuture(figures.apply(stored))),
+                        stored ->
+                                hasPages(stored, start)
+                                        ? open(key, leader, start, -1).thenApply(LedShare::backlog)
+                                        : download.run(
+                                                () -> completedFuture(figures.apply(stored))),
                         start.leaderEpoch() == ShareStart.ANY_EPOCH ? Runnable::run : host.disk());
+    }
+
+    private static boolean hasPages(StoredState stored, ShareStart start) {
+        return stored.isStarted()
+                && stored.owner().stateEpoch() >= start.stateEpoch()
+                && SnapshotCodec.snapshot(stored.snapshot()).parked() > 0;
+    }
+
+    /** Ends the backoffs of a share partition, and returns its figures from before. */
+    public CompletableFuture<ShareBacklog> endBackoffs(
+            ShareKey key, PartitionLeader leader, ShareStart start) {
+        return describe(key, leader, start)
+                .thenCompose(
+                        before ->
+                                before.waiting() == 0
+                                        ? completedFuture(before)
+                                        : open(key, leader, start, -1)
+                                                .thenCompose(
+                                                        share -> share.partition().endBackoffs())
+                                                .thenApply(stored -> before));
     }
 
     private ShareBacklog describeStored(

@@ -15,8 +15,10 @@ import io.kq.runtime.Invariant;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -37,14 +39,17 @@ final class StateWriter {
     private static final Backoff BACKOFF = Backoff.ofMillis(50, 200);
     private static final Duration WAIT_MAX = Duration.ofSeconds(15);
 
-    /** A snapshot with all changes up to a revision. */
-    record Revision(long number, ShareSnapshot snapshot) {}
+    /**
+     * A snapshot with all changes up to a revision, and the pages that are not known to be stored.
+     */
+    record Revision(long number, ShareSnapshot snapshot, Map<Integer, byte[]> pages) {}
 
     private record Waiter(long revision, long sinceNanos, CompletableFuture<Void> stored) {}
 
     private final ShareEnvironment environment;
     private final ShareKey key;
     private final Supplier<Revision> source;
+    private final LongConsumer onStored;
     private final Consumer<RejectedException> onFenced;
 
     // Guarded by this.
@@ -65,12 +70,14 @@ final class StateWriter {
             StateOwner owner,
             long claimedNanos,
             Supplier<Revision> source,
+            LongConsumer onStored,
             Consumer<RejectedException> onFenced) {
         this.environment = environment;
         this.key = key;
         this.owner = owner;
         this.leaseEndNanos = claimedNanos + LEASE.toNanos();
         this.source = source;
+        this.onStored = onStored;
         this.onFenced = onFenced;
     }
 
@@ -137,7 +144,10 @@ final class StateWriter {
                         .states()
                         .apply(
                                 StateCommand.write(
-                                        key, next, SnapshotCodec.bytes(revision.snapshot())))
+                                        key,
+                                        next,
+                                        SnapshotCodec.bytes(revision.snapshot()),
+                                        revision.pages()))
                         .whenComplete(
                                 (state, failure) -> {
                                     if (failure == null) {
@@ -149,6 +159,7 @@ final class StateWriter {
     }
 
     private void onStored(long revision, long sentNanos) {
+        onStored.accept(revision);
         List<Waiter> done;
         synchronized (this) {
             Invariant.check(revision >= storedRevision, "an older snapshot replaced a newer one");

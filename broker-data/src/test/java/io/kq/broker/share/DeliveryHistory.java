@@ -18,7 +18,7 @@ final class DeliveryHistory {
 
     private record Holder(String member, long untilMillis) {}
 
-    private record Release(long confirmedMillis, long dueMillis) {}
+    private record Release(long sentMillis, long confirmedMillis, long dueMillis) {}
 
     private final Clock clock;
     private final ShareRules rules;
@@ -33,6 +33,8 @@ final class DeliveryHistory {
     private final Set<Long> maybeAccepted = new HashSet<>();
 
     private final Set<Long> maybeGivenUp = new HashSet<>();
+
+    private long backoffsEndedMillis = -1;
 
     DeliveryHistory(Clock clock, ShareRules rules) {
         this.clock = clock;
@@ -71,6 +73,7 @@ final class DeliveryHistory {
         Release release = releases.get(offset);
         check(
                 release == null
+                        || release.sentMillis() <= backoffsEndedMillis
                         || release.confirmedMillis() >= acquiredMillis
                         || release.dueMillis() <= clock.epochMillis(),
                 "is delivered during its backoff",
@@ -124,6 +127,7 @@ final class DeliveryHistory {
             releases.put(
                     offset,
                     new Release(
+                            sentMillis,
                             clock.epochMillis(),
                             sentMillis + rules.backoff().initialMillis() * 8 / 10));
         }
@@ -136,6 +140,10 @@ final class DeliveryHistory {
                                 one.getKey().leaderEpoch() == leaderEpoch
                                         && one.getValue().member().equals(member)
                                         && one.getValue().untilMillis() > clock.epochMillis());
+    }
+
+    void backoffsEnded() {
+        backoffsEndedMillis = clock.epochMillis();
     }
 
     void deadLettered(long offset) {

@@ -13,11 +13,13 @@ import io.kq.broker.partition.core.share.Backoff;
 import io.kq.broker.partition.core.share.Fairness;
 import io.kq.broker.partition.core.share.LogBatch;
 import io.kq.broker.partition.core.share.LogBatch.Content;
+import io.kq.broker.partition.core.share.ParkedPage;
 import io.kq.broker.partition.core.share.Range;
 import io.kq.broker.partition.core.share.ShareRules;
 import io.kq.broker.partition.core.share.ShareSnapshot;
 import io.kq.broker.partition.core.share.Workload;
 import io.kq.broker.share.codec.SnapshotCodec;
+import io.kq.broker.share.codec.StoredState;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.broker.share.state.ShareStates;
 import io.kq.broker.share.state.StateCommand;
@@ -90,7 +92,8 @@ final class ShareSimulation {
                         backoff,
                         random.nextInt(3) == 0
                                 ? null
-                                : new Fairness(random.nextInt(2) == 0, 0, 1 + random.nextInt(2)));
+                                : new Fairness(random.nextInt(2) == 0, 0, 1 + random.nextInt(2)),
+                        random.nextInt(4) > 0);
         this.store = new SimulatedStateStore(loop, clock, random, bug);
         this.history = new DeliveryHistory(clock, rules);
     }
@@ -171,6 +174,9 @@ final class ShareSimulation {
                     .releaseAll(
                             bug == PlantedBug.CLOSE_RELEASES_ANOTHER_MEMBER ? member() : member);
             history.releasedAll(leader.epoch(), member);
+        } else if (choice < 197 && leader != null) {
+            history.backoffsEnded();
+            var unused = leader.partition().endBackoffs();
         } else if (choice < 550 && leader != null) {
             fetch(leader);
         }
@@ -211,18 +217,23 @@ final class ShareSimulation {
         }
         long sentNanos = clock.nanoTime();
         when(
-                states.apply(StateCommand.claim(KEY, 1, epoch)),
+                states.apply(StateCommand.claim(KEY, 1, epoch))
+                        .thenCompose(stored -> read(states, stored)),
                 stored -> {
-                    ShareSnapshot snapshot =
-                            stored.isStarted()
-                                    ? withBug(SnapshotCodec.snapshot(stored.snapshot()))
-                                    : ShareSnapshot.startingAt(0, epoch);
+                    ShareSnapshot snapshot = withBug(stored.snapshot());
+                    List<ParkedPage> pages =
+                            bug == PlantedBug.NEW_LEADER_FORGETS_PAGES ? List.of() : stored.pages();
                     boolean inherited = bug != PlantedBug.NEW_LEADER_IGNORES_LEASE;
                     SharePartition partition =
                             new SharePartition(
                                     new ShareEnvironment(states, records, loop, clock, random),
                                     new SharePartition.Claim(
-                                            KEY, stored.owner(), sentNanos, snapshot, inherited),
+                                            KEY,
+                                            stored.owner(),
+                                            sentNanos,
+                                            snapshot,
+                                            pages,
+                                            inherited),
                                     () -> rules,
                                     this::writeDeadLetters);
                     leaders.add(new Leader(epoch, partition, new HashMap<>()));
@@ -230,6 +241,15 @@ final class ShareSimulation {
                     reloadIfFenced(epoch, states, partition);
                 },
                 () -> load(epoch, states));
+    }
+
+    private static CompletableFuture<ClaimedState> read(ShareStates states, StoredState stored) {
+        ShareSnapshot snapshot =
+                stored.isStarted()
+                        ? SnapshotCodec.snapshot(stored.snapshot())
+                        : ShareSnapshot.startingAt(0, stored.owner().leaderEpoch());
+        return new ClaimedState(states, KEY, stored.owner(), snapshot, List.of())
+                .withPages(Runnable::run);
     }
 
     /** A leader's own delayed claim fences it too. */
@@ -258,7 +278,12 @@ final class ShareSimulation {
                                     0));
         }
         return new ShareSnapshot(
-                snapshot.endOffset(), snapshot.leaderEpoch(), ranges, snapshot.totals());
+                snapshot.endOffset(),
+                snapshot.leaderEpoch(),
+                ranges,
+                snapshot.totals(),
+                snapshot.parked(),
+                snapshot.retryRound() + (bug == PlantedBug.NEW_LEADER_TAKES_PAGES_AS_DUE ? 1 : 0));
     }
 
     private void fetch(Leader leader) {

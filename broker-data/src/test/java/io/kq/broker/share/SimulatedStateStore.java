@@ -101,6 +101,10 @@ final class SimulatedStateStore {
         StateCommand command = commands.get(0);
         StoredState stored = target.states().join().getOrDefault(command.key(), StoredState.NONE);
         StateOwner sent = command.state().owner();
+        if (bug == PlantedBug.STORE_DROPS_CHANGED_PAGES
+                && command.kind() == StateCommand.Kind.WRITE) {
+            return List.of(StateCommand.write(command.key(), sent, command.state().snapshot()));
+        }
         boolean bypasses =
                 bug == PlantedBug.STORE_DOES_NOT_FENCE
                         || (bug == PlantedBug.STORE_TAKES_OVERTAKEN_WRITE
@@ -109,7 +113,12 @@ final class SimulatedStateStore {
             return commands;
         }
         StateOwner current = stored.owner().at(stored.owner().sequence() + 1);
-        return List.of(StateCommand.write(command.key(), current, command.state().snapshot()));
+        return List.of(
+                StateCommand.write(
+                        command.key(),
+                        current,
+                        command.state().snapshot(),
+                        command.state().pages()));
     }
 
     private void after(int millis, Runnable task) {

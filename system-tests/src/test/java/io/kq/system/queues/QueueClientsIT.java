@@ -263,13 +263,14 @@ class QueueClientsIT {
         Queue queue = queue("stalled", 1);
         queue.configure(
                 Map.of(
-                        "share.partition.max.record.locks", "100",
-                        "share.release.backoff.mode", "fixed",
-                        "share.release.backoff.ms", "3600000"));
+                        "share.partition.max.record.locks",
+                        "100",
+                        "errors.deadletterqueue.topic.name",
+                        "dlq.missing"));
         queue.produce(101);
-        String why = "100 in backoff, 0 waiting for their dead letters";
+        String why = "0 in backoff, 100 waiting for their dead letters";
         try (KqShareConsumer consumer = queue.consumer()) {
-            take(consumer, 100).forEach(Delivery::release);
+            take(consumer, 100).forEach(Delivery::reject);
             eventually(
                     "the member learns why",
                     () -> {

@@ -32,6 +32,8 @@ public final class SnapshotCodec {
                 StoredShareSnapshot.newBuilder()
                         .setEndOffset(snapshot.endOffset())
                         .setLeaderEpoch(snapshot.leaderEpoch())
+                        .setParked(snapshot.parked())
+                        .setRetryRound(snapshot.retryRound())
                         .setTotals(toProto(snapshot.totals()));
         long previousEnd = 0;
         for (Range range : snapshot.ranges()) {
@@ -104,7 +106,12 @@ public final class SnapshotCodec {
             ranges.add(new Range(start, end, state, (int) deliveries, 0, "", due, losses));
         }
         return new ShareSnapshot(
-                endOffset, proto.getLeaderEpoch(), ranges, fromProto(proto.getTotals()));
+                endOffset,
+                proto.getLeaderEpoch(),
+                ranges,
+                fromProto(proto.getTotals()),
+                within(proto.getParked(), 0, endOffset, "count of parked records"),
+                within(proto.getRetryRound(), 0, Long.MAX_VALUE, "retry round"));
     }
 
     private static Losses losses(StoredShareSnapshot proto, int index, long deliveries) {

@@ -7,6 +7,8 @@ import io.kq.internal.v1.StoredShareState;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.ShareStateTopic;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The value of a record in the state topic. */
 public final class StateCodec {
@@ -33,8 +35,9 @@ public final class StateCodec {
     }
 
     public static StoredShareState toProto(StoredState state) {
-        return StoredShareState.newBuilder()
-                .setStateEpoch(state.owner().stateEpoch())
+        StoredShareState.Builder proto = StoredShareState.newBuilder();
+        state.pages().forEach((id, page) -> proto.putPages(id, ByteString.copyFrom(page)));
+        return proto.setStateEpoch(state.owner().stateEpoch())
                 .setLeaderEpoch(state.owner().leaderEpoch())
                 .setGeneration(state.owner().generation())
                 .setSequence(state.owner().sequence())
@@ -43,12 +46,15 @@ public final class StateCodec {
     }
 
     public static StoredState fromProto(StoredShareState proto) {
+        Map<Integer, byte[]> pages = new TreeMap<>();
+        proto.getPagesMap().forEach((id, page) -> pages.put(id, page.toByteArray()));
         return new StoredState(
                 new StateOwner(
                         proto.getStateEpoch(),
                         proto.getLeaderEpoch(),
                         proto.getGeneration(),
                         proto.getSequence()),
-                proto.getSnapshot().toByteArray());
+                proto.getSnapshot().toByteArray(),
+                pages);
     }
 }

@@ -3,10 +3,15 @@ package io.kq.broker.share.state;
 import io.kq.broker.partition.core.share.StateOwner;
 import io.kq.broker.share.codec.StoredState;
 import io.kq.protocol.RejectedException;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** One operation on a share partition's stored state. */
-public record StateCommand(Kind kind, ShareKey key, StoredState state) {
+public record StateCommand(Kind kind, ShareKey key, StoredState state, int firstPage) {
+
+    private StateCommand(Kind kind, ShareKey key, StoredState state) {
+        this(kind, key, state, 0);
+    }
 
     /** What it does. A claim or write of a fenced owner fails with FENCED_STATE_EPOCH. */
     public enum Kind {
@@ -17,6 +22,8 @@ public record StateCommand(Kind kind, ShareKey key, StoredState state) {
          */
         CLAIM,
         WRITE,
+        /** Returns the owner as many pages from {@code firstPage} on as fit into a response. */
+        READ_PAGES,
         /** Removes the state, unless its state epoch is later than the command's. */
         DELETE
     }
@@ -24,7 +31,7 @@ public record StateCommand(Kind kind, ShareKey key, StoredState state) {
     /**
      * A command's outcome.
      *
-     * @param state after a READ or CLAIM
+     * @param state after a READ, READ_PAGES or CLAIM
      */
     public record Result(StoredState state, @Nullable RejectedException failure) {
 
@@ -46,6 +53,25 @@ public record StateCommand(Kind kind, ShareKey key, StoredState state) {
 
     public static StateCommand write(ShareKey key, StateOwner owner, byte[] snapshot) {
         return new StateCommand(Kind.WRITE, key, new StoredState(owner, snapshot));
+    }
+
+    /** Changes the snapshot and these pages together. */
+    public static StateCommand write(
+            ShareKey key, StateOwner owner, byte[] snapshot, Map<Integer, byte[]> pages) {
+        return new StateCommand(Kind.WRITE, key, new StoredState(owner, snapshot, pages));
+    }
+
+    public static StateCommand readPages(ShareKey key, StateOwner owner, int firstPage) {
+        return new StateCommand(Kind.READ_PAGES, key, StoredState.of(owner), firstPage);
+    }
+
+    /** At least what its snapshot and pages take in a batch. */
+    int sizeBytes() {
+        int bytes = state.snapshot().length;
+        for (byte[] page : state.pages().values()) {
+            bytes += page.length + PageKey.recordBytes(key);
+        }
+        return bytes;
     }
 
     public static StateCommand delete(ShareKey key, StateOwner owner) {

@@ -59,7 +59,7 @@ public final class StateLane implements ShareStates {
                 && sent.size() < COMMANDS_MAX
                 && bytes < StatePartition.CALL_BYTES) {
             Pending next = queue.remove();
-            bytes += next.command().state().snapshot().length;
+            bytes += next.command().sizeBytes();
             sent.add(next);
         }
         var unused =

@@ -18,6 +18,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -37,6 +39,9 @@ public final class StatePartition {
 
     /** The heap of a state, without its snapshot and its group's name. */
     private static final int STATE_BYTES = 256;
+
+    /** The same for a page. */
+    private static final int PAGE_BYTES = 80;
 
     /** The partition's log. */
     public interface Log {
@@ -61,6 +66,7 @@ public final class StatePartition {
     private final Executor serial = new SerialExecutor();
 
     private final Map<ShareKey, StoredState> states = new HashMap<>();
+    private final Map<ShareKey, NavigableMap<Integer, byte[]>> pages = new HashMap<>();
     private long heldBytes;
     private volatile boolean closed;
 
@@ -73,7 +79,17 @@ public final class StatePartition {
         Map<String, byte[]> newest = new HashMap<>();
         log.replay((key, value) -> newest.compute(new String(key, UTF_8), (same, old) -> value));
         Map<ShareKey, StoredState> loaded = new HashMap<>();
-        newest.forEach((key, value) -> loaded.put(ShareKey.parse(key), StateCodec.state(value)));
+        Map<PageKey, byte[]> loadedPages = new HashMap<>();
+        newest.forEach(
+                (key, value) ->
+                        PageKey.parse(key)
+                                .ifPresentOrElse(
+                                        page -> loadedPages.put(page, value),
+                                        () ->
+                                                loaded.put(
+                                                        ShareKey.parse(key),
+                                                        StateCodec.state(value))));
+        loadedPages.forEach(this::putPage);
         loaded.forEach(this::put);
     }
 
@@ -82,7 +98,7 @@ public final class StatePartition {
         return completedFuture(commands).thenComposeAsync(this::applyNow, serial);
     }
 
-    /** All states as they are now. */
+    /** All states as they are now, without their pages. */
     public CompletableFuture<Map<ShareKey, StoredState>> states() {
         return CompletableFuture.supplyAsync(() -> Map.copyOf(states), serial);
     }
@@ -94,15 +110,26 @@ public final class StatePartition {
         Map<ShareKey, StoredState> changes = new LinkedHashMap<>();
         List<Result> results = new ArrayList<>();
         for (int bytes = 0; results.size() < commands.size() && bytes < CALL_BYTES; ) {
-            Result result = decide(commands.get(results.size()), changes);
+            StateCommand command = commands.get(results.size());
+            StoredState pending = changes.get(command.key());
+            if (pending != null && !pending.pages().isEmpty()) {
+                // It must see those pages, so it waits for the next call.
+                break;
+            }
+            Result result = decide(command, changes);
             bytes += result.state().snapshot().length;
+            bytes += result.state().pages().isEmpty() ? 0 : CALL_BYTES;
             results.add(result);
         }
         if (changes.isEmpty()) {
             return completedFuture(results);
         }
         CompletableFuture<Void> committed = append(changes);
-        changes.forEach(this::put);
+        changes.forEach(
+                (key, state) -> {
+                    put(key, new StoredState(state.owner(), state.snapshot()));
+                    state.pages().forEach((id, page) -> putPage(new PageKey(key, id), page));
+                });
         return committed.thenApply(done -> results);
     }
 
@@ -120,8 +147,18 @@ public final class StatePartition {
                 changes.put(key, command.state());
                 yield Result.DONE;
             }
+            case READ_PAGES -> {
+                if (!stored.owner().equals(caller)) {
+                    yield fenced(stored);
+                }
+                // Only a commit shows that no other leader of this partition has newer pages.
+                changes.put(key, stored);
+                yield new Result(
+                        new StoredState(caller, new byte[0], read(key, command.firstPage())), null);
+            }
             case DELETE -> {
                 if (exists(stored) && stored.owner().stateEpoch() <= caller.stateEpoch()) {
+                    removePages(key);
                     changes.put(key, StoredState.NONE);
                 }
                 yield Result.DONE;
@@ -147,6 +184,9 @@ public final class StatePartition {
         if (!exists(stored) && memory.room() < STATE_BYTES) {
             return Result.failed(memory.exceeded());
         }
+        if (stored.owner().stateEpoch() != caller.stateEpoch()) {
+            removePages(key);
+        }
         StateOwner owner = stored.owner().claimedBy(caller);
         StoredState claimed =
                 stored.owner().stateEpoch() == caller.stateEpoch()
@@ -154,6 +194,52 @@ public final class StatePartition {
                         : StoredState.of(owner);
         changes.put(key, claimed);
         return new Result(claimed, null);
+    }
+
+    private Map<Integer, byte[]> read(ShareKey key, int firstPage) {
+        Map<Integer, byte[]> found = new TreeMap<>();
+        int bytes = 0;
+        for (var page : pages.getOrDefault(key, new TreeMap<>()).tailMap(firstPage).entrySet()) {
+            found.put(page.getKey(), page.getValue());
+            bytes += page.getValue().length + PAGE_BYTES;
+            if (bytes >= CALL_BYTES) {
+                break;
+            }
+        }
+        return found;
+    }
+
+    /**
+     * Writes the tombstones of a discarded state's pages, which can need several batches. They
+     * precede the record that replaces the state, so its commit covers them.
+     */
+    private void removePages(ShareKey key) {
+        for (var left = pages.get(key); left != null; left = pages.get(key)) {
+            List<PageKey> some =
+                    left.keySet().stream()
+                            .limit(1 + CALL_BYTES / PageKey.recordBytes(key))
+                            .map(id -> new PageKey(key, id))
+                            .toList();
+            RecordBatchBuilder batch = new RecordBatchBuilder(STATE_BYTES);
+            some.forEach(
+                    page -> batch.append(clock.epochMillis(), page.text().getBytes(UTF_8), null));
+            var unused = append(batch);
+            some.forEach(page -> putPage(page, new byte[0]));
+        }
+    }
+
+    private void putPage(PageKey key, byte[] page) {
+        NavigableMap<Integer, byte[]> own =
+                pages.computeIfAbsent(key.share(), first -> new TreeMap<>());
+        byte[] old = page.length == 0 ? own.remove(key.id()) : own.put(key.id(), page);
+        if (own.isEmpty()) {
+            pages.remove(key.share());
+        }
+        long growth =
+                (page.length == 0 ? 0L : PAGE_BYTES + page.length)
+                        - (old == null ? 0L : PAGE_BYTES + old.length);
+        heldBytes += growth;
+        memory.add(growth);
     }
 
     private static Result fenced(StoredState stored) {
@@ -171,11 +257,24 @@ public final class StatePartition {
         RecordBatchBuilder batch = new RecordBatchBuilder(STATE_BYTES);
         long now = clock.epochMillis();
         changes.forEach(
-                (key, state) ->
-                        batch.append(
-                                now,
-                                key.text().getBytes(UTF_8),
-                                exists(state) ? StateCodec.bytes(state) : null));
+                (key, state) -> {
+                    state.pages()
+                            .forEach(
+                                    (id, page) ->
+                                            batch.append(
+                                                    now,
+                                                    new PageKey(key, id).text().getBytes(UTF_8),
+                                                    page.length == 0 ? null : page));
+                    StoredState own = new StoredState(state.owner(), state.snapshot());
+                    batch.append(
+                            now,
+                            key.text().getBytes(UTF_8),
+                            exists(own) ? StateCodec.bytes(own) : null);
+                });
+        return append(batch);
+    }
+
+    private CompletableFuture<Void> append(RecordBatchBuilder batch) {
         try {
             return log.append(batch);
         } catch (RejectedException rejection) {
@@ -216,6 +315,7 @@ public final class StatePartition {
                     memory.add(-heldBytes);
                     heldBytes = 0;
                     states.clear();
+                    pages.clear();
                 });
     }
 }

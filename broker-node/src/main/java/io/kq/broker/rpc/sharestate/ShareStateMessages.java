@@ -25,11 +25,13 @@ final class ShareStateMessages {
                 switch (command.kind()) {
                     case READ -> ShareStateCommand.Kind.KIND_READ;
                     case CLAIM -> ShareStateCommand.Kind.KIND_CLAIM;
+                    case READ_PAGES -> ShareStateCommand.Kind.KIND_READ_PAGES;
                     case WRITE -> ShareStateCommand.Kind.KIND_WRITE;
                     case DELETE -> ShareStateCommand.Kind.KIND_DELETE;
                 };
         return ShareStateCommand.newBuilder()
                 .setKind(kind)
+                .setFirstPage(command.firstPage())
                 .setKey(command.key().text())
                 .setState(StateCodec.toProto(command.state()))
                 .build();
@@ -40,6 +42,7 @@ final class ShareStateMessages {
                 switch (proto.getKind()) {
                     case KIND_READ -> StateCommand.Kind.READ;
                     case KIND_CLAIM -> StateCommand.Kind.CLAIM;
+                    case KIND_READ_PAGES -> StateCommand.Kind.READ_PAGES;
                     case KIND_WRITE -> StateCommand.Kind.WRITE;
                     case KIND_DELETE -> StateCommand.Kind.DELETE;
                     case KIND_UNSPECIFIED, UNRECOGNIZED ->
@@ -48,7 +51,10 @@ final class ShareStateMessages {
                                     "This node does not know the share state command.");
                 };
         return new StateCommand(
-                kind, ShareKey.parse(proto.getKey()), StateCodec.fromProto(proto.getState()));
+                kind,
+                ShareKey.parse(proto.getKey()),
+                StateCodec.fromProto(proto.getState()),
+                proto.getFirstPage());
     }
 
     static ShareStateResult toProto(StateCommand.Result result) {

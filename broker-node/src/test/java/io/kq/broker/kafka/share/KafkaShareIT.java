@@ -19,10 +19,12 @@ import io.kq.protocol.ShareStateTopic;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -321,6 +323,31 @@ class KafkaShareIT {
             }
         }
         assertThat(offsets).containsExactly(0L, 1L, 2L);
+    }
+
+    @Test
+    void aJobThatCrashesItsWorkerTakesNoOtherWithIt() throws Exception {
+        queue("poison", "share.delivery.count.limit", "2", "share.fair.delivery.enable", "true");
+        produce("poison", 40);
+        Set<Long> accepted = new HashSet<>();
+        eventually("all jobs are finished", () -> workUntilCrash(accepted));
+        assertThat(accepted).hasSize(39).doesNotContain(10L);
+    }
+
+    /** Closes without acknowledging the poll that has offset 10. True once the queue is empty. */
+    private boolean workUntilCrash(Set<Long> accepted) {
+        List<Long> polled = new ArrayList<>();
+        try (var member = member("poison", "implicit")) {
+            eventually(
+                    "a crash or the end",
+                    () -> {
+                        accepted.addAll(polled);
+                        polled.clear();
+                        member.poll(POLL).forEach(record -> polled.add(record.offset()));
+                        return polled.contains(10L) || progress("poison").startOffset() == 40;
+                    });
+        }
+        return !polled.contains(10L);
     }
 
     private static boolean runAndCheck(Runnable work, BooleanSupplier condition) {

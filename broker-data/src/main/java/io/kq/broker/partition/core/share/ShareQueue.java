@@ -8,14 +8,14 @@ import io.kq.runtime.Invariant;
 import io.kq.runtime.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The records of one partition for one share group (KIP-932). Only unfinished records are kept, so
  * the limit applies to their number and not to the distance between them.
  *
- * <p>One thread at a time. A step that throws changes nothing that is stored. Times are
- * milliseconds since the epoch that never go backwards; call {@link #advance} before each other
- * step.
+ * <p>One thread at a time. A step that throws finishes and releases nothing. Times are milliseconds
+ * since the epoch that never go backwards; call {@link #advance} before each other step.
  */
 public final class ShareQueue {
 
@@ -29,6 +29,7 @@ public final class ShareQueue {
     private static final long HELD_STALL_MILLIS = 60_000;
 
     private final RandomSource random;
+    private final ParkedPages parked;
     private final Holders holders = new Holders();
 
     /** Invariant: all are below {@link #endOffset}. */
@@ -40,12 +41,21 @@ public final class ShareQueue {
     /** When {@link #endOffset} last rose by a fetch; 0: not under this owner. */
     private long advancedMillis;
 
+    /** Of the last {@link #advance}. */
+    private long agedMillis;
+
     private ShareTotals totals;
 
     /** Grows with each change that should be stored. An acquisition is none. */
     private long revision;
 
+    /** For a snapshot without pages. */
     public ShareQueue(ShareSnapshot stored, RandomSource random) {
+        this(stored, List.of(), random);
+    }
+
+    public ShareQueue(ShareSnapshot stored, List<ParkedPage> pages, RandomSource random) {
+        this.parked = new ParkedPages(pages, stored.retryRound());
         this.random = random;
         this.endOffset = stored.endOffset();
         this.totals = stored.totals();
@@ -58,6 +68,10 @@ public final class ShareQueue {
      * Expires locks and ends backoffs. Without a dead-letter topic, archives what waits for one.
      */
     public void advance(ShareRules rules, long nowMillis) {
+        agedMillis = nowMillis;
+        if (rules.backoff().equals(Backoff.OFF)) {
+            endBackoffs();
+        }
         boolean archives = !rules.deadLetters() && ranges.archiving() > 0;
         if (nowMillis < ranges.nextDeadlineMillis() && !archives) {
             return;
@@ -66,10 +80,65 @@ public final class ShareQueue {
         commit(ranges.map(change::aged), change);
     }
 
+    /** Makes all waiting records due. */
+    public void endBackoffs() {
+        if (parked.hasCurrentRound()) {
+            parked.makeAllDue();
+            revision++;
+        }
+        if (ranges.waiting() > 0) {
+            commit(
+                    ranges.map(
+                            one -> one.state() == State.WAITING ? one.in(State.AVAILABLE, 0) : one),
+                    totals);
+        }
+    }
+
+    /**
+     * Parks waiting records, and brings back due ones. Call it after each other step.
+     *
+     * @param room as for {@link #nextFetchOffset}
+     * @param pageRoomBytes how much more heap the pages may take
+     * @return whether any record moved
+     */
+    public boolean arrange(ShareRules rules, long room, long pageRoomBytes, long nowMillis) {
+        long before = revision;
+        if (rules.parks()) {
+            move(parking().park(ranges, pageRoomBytes));
+        }
+        // Records that found no room in the pages must not keep the pages from emptying.
+        long limitRoom = rules.unfinishedMax() - ranges.unfinished() + ranges.waiting();
+        long heapRoom = hardRoom(Math.max(room, ranges.unfinished() == ranges.waiting() ? 1 : 0));
+        move(parking().unparkDue(ranges, Math.min(limitRoom, heapRoom), nowMillis));
+        return revision > before;
+    }
+
+    private Parking parking() {
+        return new Parking(parked, revision + 1);
+    }
+
+    private void move(Ranges next) {
+        revision += next.unfinished() == ranges.unfinished() ? 0 : 1;
+        ranges = next;
+    }
+
+    /** The pages to store with the {@link #snapshot}, by id. A removed one has no bytes. */
+    public Map<Integer, byte[]> unstoredPages() {
+        return parked.unstored();
+    }
+
+    /** Returns whether changes of pages have had to wait for this write. */
+    public boolean onStored(long storedRevision) {
+        boolean waited = !parked.isChangeable();
+        parked.onStored(storedRevision);
+        return waited;
+    }
+
     /** Whether {@link #trim} would change anything. */
     public boolean losesRecordsBefore(long logStartOffset) {
         return logStartOffset > startOffset()
                 && (logStartOffset > endOffset
+                        || (logStartOffset > parked.startOffset() && parked.isChangeable())
                         || ranges.list().stream()
                                 .anyMatch(one -> one.start() < logStartOffset && needsLog(one)));
     }
@@ -90,6 +159,7 @@ public final class ShareQueue {
         Ranges rest = rewrite.finish();
         long deleted =
                 ranges.unfinished() - rest.unfinished() + Math.max(0, logStartOffset - endOffset);
+        deleted += Parking.count(parked.take(0, logStartOffset, revision + 1));
         endOffset = Math.max(endOffset, logStartOffset);
         commit(rest, totals.plus(0, 0, 0, 0, deleted));
     }
@@ -177,6 +247,7 @@ public final class ShareQueue {
         Acknowledgement.requireOrdered(acknowledgements);
         LateAcknowledgements late =
                 new LateAcknowledgements(memberId, acknowledgements, holders, rules);
+        move(parking().unpark(ranges, late.locks()));
         Transitions change = new Transitions(rules, holders, random, nowMillis);
         Rewrite rewrite = new Rewrite(ranges);
         for (Acknowledgement one : acknowledgements) {
@@ -282,16 +353,22 @@ public final class ShareQueue {
                         one ->
                                 (one.state() == State.ACQUIRED ? one.unacquired() : one)
                                         .withFirstFetchCount(0));
-        return new ShareSnapshot(endOffset, leaderEpoch, stored.list(), totals);
+        return new ShareSnapshot(
+                endOffset,
+                leaderEpoch,
+                stored.list(),
+                totals,
+                parked.recordCount(),
+                parked.round());
     }
 
     public ShareStatus status() {
         return new ShareStatus(
                 startOffset(),
                 endOffset,
-                ranges.unfinished(),
+                ranges.unfinished() + parked.recordCount(),
                 ranges.acquired(),
-                ranges.waiting(),
+                ranges.waiting() + parked.waitingCount(agedMillis),
                 ranges.archiving(),
                 totals);
     }
@@ -300,8 +377,17 @@ public final class ShareQueue {
         return revision;
     }
 
+    /** Without the parked records. */
     public long unfinished() {
         return ranges.unfinished();
+    }
+
+    public long pageBytes() {
+        return parked.heapBytes();
+    }
+
+    public boolean isArchiving() {
+        return ranges.archiving() > 0;
     }
 
     /** When time alone next changes what a fetch can get; {@link Long#MAX_VALUE}: never. */
@@ -311,11 +397,15 @@ public final class ShareQueue {
                 fairness == null || ranges.suspects() == 0
                         ? Long.MAX_VALUE
                         : fairness.nextTurnMillis(nowMillis);
-        return Math.min(turn, ranges.nextDeadlineMillis());
+        // Pages that are due already wait for room, which only another step makes.
+        long due = parked.firstDueMillis() > nowMillis ? parked.firstDueMillis() : Long.MAX_VALUE;
+        return Math.min(Math.min(turn, due), ranges.nextDeadlineMillis());
     }
 
     private long startOffset() {
-        return ranges.list().isEmpty() ? endOffset : ranges.list().get(0).start();
+        return Math.min(
+                parked.startOffset(),
+                ranges.list().isEmpty() ? endOffset : ranges.list().get(0).start());
     }
 
     private void commit(Ranges next, Transitions change) {

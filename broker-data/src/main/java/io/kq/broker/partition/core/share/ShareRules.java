@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param unfinishedMax no new batch is started at this many unfinished records
  * @param deadLetters whether the group has a dead-letter topic
  * @param fairness null: records are delivered and counted as in Kafka
+ * @param parks whether waiting records move to {@link ParkedPage}s
  */
 public record ShareRules(
         int lockMillis,
@@ -16,7 +17,8 @@ public record ShareRules(
         boolean renewable,
         boolean deadLetters,
         Backoff backoff,
-        @Nullable Fairness fairness) {
+        @Nullable Fairness fairness,
+        boolean parks) {
 
     /** With a lower limit, Kafka does not throttle redeliveries. */
     private static final int THROTTLED_LIMIT_MIN = 3;

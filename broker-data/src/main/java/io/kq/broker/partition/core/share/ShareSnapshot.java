@@ -3,18 +3,34 @@ package io.kq.broker.partition.core.share;
 import java.util.List;
 
 /**
- * What is stored of a share partition. An offset below {@code endOffset} that is in no range is
- * finished.
+ * What is stored of a share partition. An offset below {@code endOffset} that is in no range and no
+ * page is finished.
  *
  * @param endOffset the first offset that was never delivered
  * @param leaderEpoch in which the offsets were read
  * @param ranges ascending; none is acquired
+ * @param parked how many records its {@link ParkedPage}s have
+ * @param retryRound counts how often all backoffs were ended
  */
 public record ShareSnapshot(
-        long endOffset, int leaderEpoch, List<Range> ranges, ShareTotals totals) {
+        long endOffset,
+        int leaderEpoch,
+        List<Range> ranges,
+        ShareTotals totals,
+        long parked,
+        long retryRound) {
 
     public ShareSnapshot {
         ranges = List.copyOf(ranges);
+    }
+
+    /** Without pages. */
+    public ShareSnapshot(long endOffset, int leaderEpoch, List<Range> ranges, ShareTotals totals) {
+        this(endOffset, leaderEpoch, ranges, totals, 0, 0);
+    }
+
+    public ShareSnapshot withParked(long count) {
+        return new ShareSnapshot(endOffset, leaderEpoch, ranges, totals, count, retryRound);
     }
 
     /** Of a group that begins at this offset. */
@@ -27,6 +43,11 @@ public record ShareSnapshot(
         Rewrite rewrite = new Rewrite(Ranges.of(ranges));
         rewrite.replace(offset, Long.MAX_VALUE, lost -> null);
         return new ShareSnapshot(
-                Math.min(endOffset, offset), leaderEpoch, rewrite.finish().list(), totals);
+                Math.min(endOffset, offset),
+                leaderEpoch,
+                rewrite.finish().list(),
+                totals,
+                parked,
+                retryRound);
     }
 }

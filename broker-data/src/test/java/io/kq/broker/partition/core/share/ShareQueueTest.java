@@ -33,7 +33,8 @@ class ShareQueueTest {
 
     private static ShareRules rules(
             int deliveries, int unfinished, boolean deadLetters, Backoff backoff) {
-        return new ShareRules(LOCK, deliveries, unfinished, true, deadLetters, backoff, null);
+        return new ShareRules(
+                LOCK, deliveries, unfinished, true, deadLetters, backoff, null, false);
     }
 
     private void append(int count, Content content) {
@@ -114,7 +115,7 @@ class ShareQueueTest {
     }
 
     @Test
-    void recordsInBackoffStallOnlyAtTheLimit() {
+    void recordsInBackoffThatAreNotParkedStallOnlyAtTheLimit() {
         rules = rules(5, 100, false, new Backoff(HOUR, HOUR, false));
         append(99, 1, 1, 1);
         fetch("a", 99);
@@ -172,7 +173,7 @@ class ShareQueueTest {
                 ErrorCode.INVALID_ARGUMENT, "a", new Acknowledgement(0, Long.MAX_VALUE, ACCEPT));
         acknowledge("a", 0, 1, ACCEPT);
         assertRejected(ErrorCode.INVALID_RECORD_STATE, "a", own);
-        rules = new ShareRules(LOCK, 5, 100, false, false, Backoff.OFF, null);
+        rules = new ShareRules(LOCK, 5, 100, false, false, Backoff.OFF, null, false);
         assertRejected(ErrorCode.INVALID_RECORD_STATE, "a", new Acknowledgement(2, 2, RENEW));
     }
 

@@ -68,7 +68,8 @@ final class WorkerSimulation {
                             true,
                             true,
                             Backoff.OFF,
-                            fair ? fairness : null));
+                            fair ? fairness : null,
+                            false));
         }
         for (int i = 0; i < partitionCount; i++) {
             queues.add(new ShareQueue(ShareSnapshot.startingAt(0, 0), random));
@@ -105,7 +106,7 @@ final class WorkerSimulation {
     }
 
     private long logEnd(int partition) {
-        return (jobs.size() - partition + queues.size() - 1) / queues.size();
+        return ((long) jobs.size() - partition + queues.size() - 1) / queues.size();
     }
 
     private int jobAt(int partition, long offset) {

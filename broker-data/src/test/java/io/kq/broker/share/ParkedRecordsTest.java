@@ -1,0 +1,249 @@
+package io.kq.broker.share;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.broker.capacity.Store;
+import io.kq.broker.capacity.StoreBudget;
+import io.kq.broker.partition.core.share.AcknowledgeType;
+import io.kq.broker.partition.core.share.Acknowledgement;
+import io.kq.broker.partition.core.share.AcquireRequest;
+import io.kq.broker.partition.core.share.AcquiredRange;
+import io.kq.broker.partition.core.share.Backoff;
+import io.kq.broker.partition.core.share.Fairness;
+import io.kq.broker.partition.core.share.LogBatch;
+import io.kq.broker.partition.core.share.ParkedPage;
+import io.kq.broker.partition.core.share.ShareRules;
+import io.kq.broker.partition.core.share.ShareSnapshot;
+import io.kq.broker.share.codec.SnapshotCodec;
+import io.kq.broker.share.codec.StoredState;
+import io.kq.broker.share.state.ShareKey;
+import io.kq.broker.share.state.ShareStates;
+import io.kq.broker.share.state.StateCommand;
+import io.kq.broker.share.state.StateLane;
+import io.kq.broker.share.state.StatePartition;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.record.CompressionCodec;
+import io.kq.protocol.record.RecordBatchBuilder;
+import io.kq.protocol.record.RecordReader;
+import io.kq.runtime.ManualClock;
+import io.kq.runtime.ManualEventLoop;
+import io.kq.runtime.RandomSource;
+import io.kq.runtime.Seeds;
+import io.kq.runtime.heap.StoreHeap;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Many records in backoff, on the real share partition and state store with the default heap. */
+class ParkedRecordsTest implements StatePartition.Log {
+
+    private static final ShareKey KEY =
+            new ShareKey("a/b:c", new TopicIdPartition(new UUID(1, 1), 0));
+    private static final int HOUR = 3_600_000;
+
+    private final ManualClock clock = new ManualClock();
+    private final ManualEventLoop loop = new ManualEventLoop(clock);
+    private final StoreBudget records =
+            new StoreBudget(Store.SHARE_RECORDS, (16 << 20) / 64, StoreHeap.UNLIMITED, clock);
+    private final StoreBudget memory =
+            new StoreBudget(Store.SHARE_STATES, 16 << 20, StoreHeap.UNLIMITED, clock);
+    private final Map<String, byte[]> compacted = new HashMap<>();
+    private StatePartition store = new StatePartition(this, topic -> true, memory, clock);
+    private final ShareStates states = new StateLane(commands -> store.apply(commands));
+    private Backoff backoff = new Backoff(HOUR, 2 * HOUR, false);
+    private int largestWrite;
+    private long logEnd;
+    private SharePartition partition = load();
+
+    @Override
+    public void replay(BiConsumer<byte[], byte @Nullable []> target) {
+        compacted.forEach((key, value) -> target.accept(key.getBytes(UTF_8), value));
+    }
+
+    @Override
+    public CompletableFuture<Void> append(RecordBatchBuilder builder) {
+        ByteBuffer batch = builder.build(CompressionCodec.NONE);
+        largestWrite = Math.max(largestWrite, batch.remaining());
+        RecordReader.readAll(batch, 4 << 20)
+                .forEach(
+                        one ->
+                                compacted.compute(
+                                        new String(requireNonNull(one.key()), UTF_8),
+                                        (key, old) -> one.value()));
+        return completedFuture(null);
+    }
+
+    private ShareRules rules() {
+        return new ShareRules(30_000, 5, 2_000, true, false, backoff, Fairness.ONE_BROKER, true);
+    }
+
+    private SharePartition load() {
+        StoredState stored = states.apply(StateCommand.claim(KEY, 1, 1)).join();
+        ShareSnapshot snapshot =
+                stored.isStarted()
+                        ? SnapshotCodec.snapshot(stored.snapshot())
+                        : ShareSnapshot.startingAt(0, 1);
+        ClaimedState whole =
+                new ClaimedState(states, KEY, stored.owner(), snapshot, List.of())
+                        .withPages(Runnable::run)
+                        .join()
+                        .truncatedTo(logEnd)
+                        .join();
+        return new SharePartition(
+                new ShareEnvironment(states, records, loop, clock, RandomSource.seeded(1)),
+                new SharePartition.Claim(
+                        KEY,
+                        whole.owner(),
+                        clock.nanoTime(),
+                        whole.snapshot(),
+                        whole.pages(),
+                        false),
+                this::rules,
+                letters -> new CompletableFuture<>());
+    }
+
+    private void failOver() {
+        partition.end(new RejectedException(ErrorCode.NOT_LEADER, "moved"));
+        store.close();
+        store = new StatePartition(this, topic -> true, memory, clock);
+        partition = load();
+        partition.advance();
+    }
+
+    private List<AcquiredRange> fetch(int count) {
+        AcquireRequest request = new AcquireRequest("a", count, true, false);
+        long offset = partition.beginRead(request, logEnd);
+        return offset < 0
+                ? List.of()
+                : partition.endRead(
+                        request,
+                        offset,
+                        List.of(new LogBatch(0, logEnd, LogBatch.Content.RECORDS)));
+    }
+
+    /** Acknowledges all that is delivered, and returns how many records that was. */
+    private long work(int fetchSize, LongPredicate fails) {
+        long count = 0;
+        for (var got = fetch(fetchSize); !got.isEmpty(); got = fetch(fetchSize)) {
+            List<Acknowledgement> outcomes =
+                    got.stream()
+                            .flatMapToLong(
+                                    one ->
+                                            LongStream.rangeClosed(
+                                                    one.firstOffset(), one.lastOffset()))
+                            .mapToObj(
+                                    at ->
+                                            new Acknowledgement(
+                                                    at,
+                                                    at,
+                                                    fails.test(at)
+                                                            ? AcknowledgeType.RELEASE
+                                                            : AcknowledgeType.ACCEPT))
+                            .toList();
+            partition.acknowledge("a", outcomes).join();
+            count += outcomes.size();
+        }
+        return count;
+    }
+
+    /** Every other record fails, so that no two ranges merge. */
+    private void park(int count, int fetchSize) {
+        logEnd += 2L * count;
+        assertThat(work(fetchSize, offset -> offset % 2 == 0)).isEqualTo(2L * count);
+    }
+
+    @Test
+    void aMillionScatteredBackoffsBlockNothingAndCanBeEnded() {
+        park(1_000_000, 40);
+        failOver();
+        largestWrite = 0;
+        park(500, 1);
+        assertThat(partition.status().waiting()).isEqualTo(1_000_500);
+        assertThat(partition.status().startOffset()).isZero();
+
+        partition.endBackoffs().join();
+        failOver();
+        assertThat(partition.status().waiting()).isZero();
+        assertThat(work(500, offset -> false)).isEqualTo(1_000_500);
+        assertThat(largestWrite).isLessThan(1_000);
+        assertThat(compacted).hasSize(1);
+        assertThat(records.usage().used()).isZero();
+    }
+
+    @Test
+    void recordsReturnWhenTheyAreDueOrTheBackoffIsSwitchedOff() {
+        park(5_000, 10);
+        clock.advance(Duration.ofMillis(HOUR));
+        loop.runDue();
+        long due = work(500, offset -> false);
+        assertThat(due).isBetween(2_000L, 3_000L);
+        backoff = Backoff.OFF;
+        partition.advance();
+        assertThat(work(500, offset -> false)).isEqualTo(5_000 - due);
+    }
+
+    @Test
+    void aLateAcceptFindsItsRecordInAPage() {
+        logEnd = 1;
+        assertThat(fetch(1)).hasSize(1);
+        clock.advance(Duration.ofSeconds(32));
+        loop.runDue();
+        assertThat(compacted).hasSize(2);
+        partition
+                .acknowledge("a", List.of(new Acknowledgement(0, 0, AcknowledgeType.ACCEPT)))
+                .join();
+        assertThat(partition.status().unfinished()).isZero();
+    }
+
+    @Test
+    void truncationRetentionAndAResetRemovePages() {
+        park(100_000, 500);
+        logEnd = 120_000;
+        failOver();
+        assertThat(partition.status().unfinished()).isEqualTo(60_000);
+        partition.trim(100_000);
+        loop.runDue();
+        failOver();
+        assertThat(partition.status().totals().deleted()).isEqualTo(50_000);
+        assertThat(partition.status().startOffset()).isEqualTo(100_000);
+        states.apply(StateCommand.claim(KEY, 2, 1)).join();
+        assertThat(compacted).hasSize(1);
+    }
+
+    @Test
+    void changedBytesOfAPageAreRejectedOrGiveAValidPage() {
+        park(20, 2);
+        byte[] page = requireNonNull(compacted.get(KEY.partition().topicId() + ":0/0:a/b:c"));
+        int rejected = 0;
+        for (int seed = 0; seed < Seeds.count(5_000); seed++) {
+            RandomSource random = RandomSource.seeded(seed);
+            byte[] bytes = Arrays.copyOf(page, 1 + random.nextInt(page.length));
+            bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(256);
+            try {
+                ParkedPage read = ParkedPage.parse(0, bytes);
+                assertThat((long) read.recordCount())
+                        .as("seed %d", seed)
+                        .isBetween(1L, read.endOffset());
+            } catch (RejectedException e) {
+                assertThat(e.code()).as("seed %d", seed).isEqualTo(ErrorCode.STORAGE_FAULT);
+                rejected++;
+            }
+        }
+        assertThat(rejected).isPositive();
+    }
+}
