@@ -20,9 +20,15 @@ import java.util.Optional;
  *     URI
  * @param keysCa the CAs of an {@code https} URI's server; empty: the system trust store
  * @param claim that names the client
+ * @param audienceClaim that must contain the audience
  */
 public record TokenRules(
-        URI keys, Optional<Path> keysCa, String issuer, String audience, String claim) {
+        URI keys,
+        Optional<Path> keysCa,
+        String issuer,
+        String audience,
+        String claim,
+        String audienceClaim) {
 
     private static final int PORT_MAX = 65_535;
 
@@ -61,7 +67,8 @@ public record TokenRules(
                                 ca,
                                 required(settings, AccessKeys.AUTH_JWT_ISSUER),
                                 required(settings, AccessKeys.AUTH_JWT_AUDIENCE),
-                                settings.get(AccessKeys.AUTH_JWT_CLAIM)));
+                                settings.get(AccessKeys.AUTH_JWT_CLAIM),
+                                settings.get(AccessKeys.AUTH_JWT_AUDIENCE_CLAIM)));
     }
 
     boolean hasKeysFile() {

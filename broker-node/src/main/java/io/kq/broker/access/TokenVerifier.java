@@ -34,6 +34,7 @@ import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -125,7 +126,11 @@ public final class TokenVerifier {
         DefaultJWTProcessor<SecurityContext> processor = new DefaultJWTProcessor<>();
         processor.setJWSTypeVerifier(
                 new DefaultJOSEObjectTypeVerifier<>(
-                        JOSEObjectType.JWT, new JOSEObjectType("at+jwt"), null));
+                        JOSEObjectType.JWT,
+                        new JOSEObjectType("application/jwt"),
+                        new JOSEObjectType("at+jwt"),
+                        new JOSEObjectType("application/at+jwt"),
+                        null));
         processor.setJWSKeySelector(
                 new JWSVerificationKeySelector<>(ALGORITHMS, new ImmutableJWKSet<>(set)));
         processor.setJWTClaimsSetVerifier(claims());
@@ -136,7 +141,6 @@ public final class TokenVerifier {
     private DefaultJWTClaimsVerifier<SecurityContext> claims() {
         DefaultJWTClaimsVerifier<SecurityContext> claims =
                 new DefaultJWTClaimsVerifier<>(
-                        rules.audience(),
                         new JWTClaimsSet.Builder().issuer(rules.issuer()).build(),
                         Set.of("exp", rules.claim())) {
                     @Override
@@ -245,6 +249,12 @@ public final class TokenVerifier {
         } catch (BadJOSEException | JOSEException e) {
             throw refused(String.valueOf(e.getMessage()));
         }
+        if (!audiences(claims).contains(rules.audience())) {
+            throw refused(
+                    "its claim '"
+                            + rules.audienceClaim()
+                            + "' does not have the audience in auth.jwt.audience");
+        }
         Principal principal =
                 claims.getClaim(rules.claim()) instanceof String name
                         ? CallerName.of(name).orElse(null)
@@ -254,6 +264,17 @@ public final class TokenVerifier {
         }
         Instant ends = claims.getExpirationTime().toInstant().plus(SKEW);
         return new VerifiedToken(principal, ends.toEpochMilli());
+    }
+
+    /** The library reads {@code aud} as a list. Scopes are one string with spaces (RFC 8693). */
+    private List<?> audiences(JWTClaimsSet claims) {
+        Object value = claims.getClaim(rules.audienceClaim());
+        if (value instanceof String text) {
+            return rules.audienceClaim().matches("scope|scp")
+                    ? List.of(text.split(" ", -1))
+                    : List.of(text);
+        }
+        return value instanceof List<?> list ? list : List.of();
     }
 
     /** A token without a key id is tried with every key of its type. */

@@ -51,6 +51,14 @@ public final class AccessKeys {
                     "A value that a token's `aud` claim must contain, so that tokens for other"
                             + " services are rejected.");
 
+    public static final ConfigKey<String> AUTH_JWT_AUDIENCE_CLAIM =
+            ConfigKey.of(
+                    "auth.jwt.audience.claim",
+                    ConfigType.text(),
+                    "aud",
+                    "The claim that must contain `auth.jwt.audience`. Amazon Cognito's access"
+                            + " tokens have no `aud`: use `scope` or `client_id`.");
+
     public static final ConfigKey<String> AUTH_JWT_CLAIM =
             ConfigKey.of(
                     "auth.jwt.claim",

@@ -90,6 +90,7 @@ public final class KeyCatalog {
                     AccessKeys.AUTH_JWKS_CA,
                     AccessKeys.AUTH_JWT_ISSUER,
                     AccessKeys.AUTH_JWT_AUDIENCE,
+                    AccessKeys.AUTH_JWT_AUDIENCE_CLAIM,
                     AccessKeys.AUTH_JWT_CLAIM,
                     AccessKeys.AUTH_PASSWORD_ENABLED,
                     SecurityKeys.BOOTSTRAP_USERS_FILE,

@@ -22,7 +22,9 @@ import java.util.concurrent.TimeUnit;
 /** The threads that all sockets of the node's gRPC run on. Any thread; close blocks. */
 public final class EventLoops implements AutoCloseable {
 
-    private static final int METADATA_BYTES_MAX = 8 << 10;
+    /** A token can list hundreds of groups. */
+    private static final int METADATA_BYTES_MAX = 32 << 10;
+
     private static final int CALLS_PER_CONNECTION_MAX = 1024;
     private static final int RESETS_PER_WINDOW_MAX = 1000;
     private static final int RESET_WINDOW_SECONDS = 10;

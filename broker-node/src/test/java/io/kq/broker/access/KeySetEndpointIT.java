@@ -45,7 +45,8 @@ class KeySetEndpointIT {
 
     private TokenVerifier open(KeySetServer server, Optional<Path> ca) {
         return TokenVerifier.open(
-                new TokenRules(server.url(), ca, TokenIssuer.ISSUER, TokenIssuer.AUDIENCE, "sub"),
+                new TokenRules(
+                        server.url(), ca, TokenIssuer.ISSUER, TokenIssuer.AUDIENCE, "sub", "aud"),
                 clock);
     }
 

@@ -16,6 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Date;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
 
 /** Whoever issues tokens in a test. */
 public final class TokenIssuer {
@@ -68,6 +71,13 @@ public final class TokenIssuer {
     /** A token that is good until then. */
     public String token(String name, long endsAtMillis) {
         return sign(claims(name, endsAtMillis));
+    }
+
+    /** The same with as many group ids as Entra lists at most: about 11 KB. */
+    public String tokenWithGroups(String name, long endsAtMillis) {
+        List<String> groups =
+                IntStream.range(0, 200).mapToObj(i -> new UUID(i, i).toString()).toList();
+        return sign(claims(name, endsAtMillis).claim("groups", groups));
     }
 
     String sign(JWTClaimsSet.Builder claims) {

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.ECDSASigner;
 import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jose.crypto.factories.DefaultJWSSignerFactory;
 import com.nimbusds.jose.jwk.Curve;
@@ -36,6 +38,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TokenVerifierTest {
 
@@ -56,7 +60,12 @@ class TokenVerifierTest {
 
     private static TokenRules rules(Path keys) {
         return new TokenRules(
-                keys.toUri(), Optional.empty(), TokenIssuer.ISSUER, TokenIssuer.AUDIENCE, "sub");
+                keys.toUri(),
+                Optional.empty(),
+                TokenIssuer.ISSUER,
+                TokenIssuer.AUDIENCE,
+                "sub",
+                "aud");
     }
 
     private long inAnHour() {
@@ -214,5 +223,45 @@ class TokenVerifierTest {
                     .isInstanceOf(StartRefusedException.class)
                     .hasMessageContaining(file.toString());
         }
+    }
+
+    @Test
+    void typeMayBeAFullMediaTypeOfAnAccessToken() throws JOSEException {
+        for (String type :
+                List.of("at+jwt", "application/at+JWT", "application/jwt", "logout+jwt")) {
+            SignedJWT token =
+                    new SignedJWT(
+                            new JWSHeader.Builder(JWSAlgorithm.ES256)
+                                    .type(new JOSEObjectType(type))
+                                    .build(),
+                            TokenIssuer.claims("alice", inAnHour()).build());
+            token.sign(new ECDSASigner(issuer.key()));
+            assertThat(verifier.holds(token.serialize()))
+                    .as(type)
+                    .isEqualTo(!type.startsWith("logout"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "client_id, kq, true",
+        "client_id, not kq, false",
+        "scope, openid kq, true",
+        "scope, kq2, false",
+        "scope, , false",
+        "aud, not kq, false",
+        "aud, , false"
+    })
+    void audienceIsTakenFromTheConfiguredClaim(String claim, String value, boolean holds) {
+        TokenRules rules =
+                new TokenRules(
+                        keys.toUri(), Optional.empty(), TokenIssuer.ISSUER, "kq", "sub", claim);
+        String token =
+                issuer.sign(
+                        TokenIssuer.claims("alice", inAnHour())
+                                .claim("aud", null)
+                                .claim(claim, value));
+
+        assertThat(TokenVerifier.open(rules, clock).holds(token)).isEqualTo(holds);
     }
 }

@@ -3,6 +3,8 @@ package io.kq.broker.kafka.security;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 import io.kq.broker.access.TokenIssuer;
 import io.kq.broker.kafka.testing.KafkaCluster;
 import io.kq.broker.kafka.testing.RawKafkaClient;
@@ -11,6 +13,9 @@ import io.kq.kafka.shaded.common.message.SaslAuthenticateRequestData;
 import io.kq.kafka.shaded.common.message.SaslAuthenticateResponseData;
 import io.kq.kafka.shaded.common.message.SaslHandshakeResponseData;
 import io.kq.kafka.shaded.common.protocol.Errors;
+import io.kq.protocol.rpc.CallHeaders;
+import io.kq.v1.ClusterServiceGrpc;
+import io.kq.v1.GetMetadataRequest;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
@@ -26,7 +31,7 @@ class TokensOnlyIT {
     @Test
     void onlyATokenAdmitsAKafkaClient(@TempDir Path directory) throws Exception {
         TokenIssuer issuer = TokenIssuer.make();
-        String token = issuer.token("alice", System.currentTimeMillis() + 3_600_000);
+        String token = issuer.tokenWithGroups("alice", System.currentTimeMillis() + 3_600_000);
         try (KafkaCluster cluster =
                 KafkaCluster.start(
                         directory,
@@ -45,6 +50,7 @@ class TokensOnlyIT {
                 assertThat(anonymous.isClosedByNode()).isTrue();
             }
             assertAStoredUserCannotLogIn(cluster);
+            assertGrpcAccepts(cluster, token);
         }
     }
 
@@ -63,5 +69,14 @@ class TokensOnlyIT {
                     .isEqualTo(Errors.SASL_AUTHENTICATION_FAILED.code());
             assertThat(client.isClosedByNode()).isTrue();
         }
+    }
+
+    private static void assertGrpcAccepts(KafkaCluster cluster, String token) {
+        Metadata headers = new Metadata();
+        headers.put(CallHeaders.AUTHORIZATION, CallHeaders.BEARER + token);
+        var stub =
+                ClusterServiceGrpc.newBlockingStub(cluster.channel(0))
+                        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
+        assertThat(stub.getMetadata(GetMetadataRequest.getDefaultInstance()).hasCluster()).isTrue();
     }
 }

@@ -68,6 +68,11 @@ public record Credentials(
         // As over Kafka's protocol, the password of SASL PLAIN may be a token.
         Optional<String> inlineToken =
                 password.flatMap(PasswordFile::inline).filter(JWT.asMatchPredicate());
+        Optional<String> problem = inlineToken.flatMap(TokenFile::whyTooLong);
+        if (problem.isPresent()) {
+            throw new RejectedException(
+                    ErrorCode.INVALID_ARGUMENT, "The token " + problem.get() + ".");
+        }
         if (inlineToken.isPresent()) {
             return new Credentials(
                     tls.map(Credentials::loaded),

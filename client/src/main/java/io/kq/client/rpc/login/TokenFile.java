@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +26,9 @@ public final class TokenFile {
 
     /** Characters of a bearer token (RFC 6750, 2.1). */
     private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/-]+=*");
+
+    /** With the other headers, a longer one exceeds what a node reads, and gets no response. */
+    private static final int TOKEN_LENGTH_MAX = 30 << 10;
 
     /** A replaced file is noticed after this. */
     private static final Duration LOOK_INTERVAL = Duration.ofSeconds(1);
@@ -103,7 +107,22 @@ public final class TokenFile {
                             + " must contain exactly one token, without quotes, JSON or the word"
                             + " Bearer");
         }
+        Optional<String> problem = whyTooLong(text);
+        if (problem.isPresent()) {
+            throw new IOException(path + " " + problem.get());
+        }
         return text;
+    }
+
+    static Optional<String> whyTooLong(String token) {
+        return token.length() <= TOKEN_LENGTH_MAX
+                ? Optional.empty()
+                : Optional.of(
+                        "has "
+                                + token.length()
+                                + " characters, but the limit is "
+                                + TOKEN_LENGTH_MAX
+                                + "; have the identity provider leave out claims such as groups");
     }
 
     /** The newest one. */

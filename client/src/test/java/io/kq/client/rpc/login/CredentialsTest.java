@@ -77,4 +77,10 @@ class CredentialsTest {
         clock.advance(Duration.ofSeconds(1));
         assertThat(token.value()).isEqualTo("second");
     }
+
+    @Test
+    void tokenThatNoNodeWouldReadIsRefusedWithItsLength() {
+        assertThatThrownBy(() -> read(file("a".repeat(40_000)), HERE))
+                .hasMessageContainingAll("40000 characters", "limit is 30720");
+    }
 }

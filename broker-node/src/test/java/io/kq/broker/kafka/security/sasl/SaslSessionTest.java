@@ -62,7 +62,8 @@ class SaslSessionTest {
                         Optional.empty(),
                         TokenIssuer.ISSUER,
                         TokenIssuer.AUDIENCE,
-                        "sub");
+                        "sub",
+                        "aud");
         passwords =
                 new PasswordVerifier(
                         user -> users.getOrDefault(user, List.of()),
