@@ -36,6 +36,9 @@ class LostAcknowledgementIT {
 
     private static final String CONTENT = "entry-under-test";
 
+    /** An election timeout with which the leader stays until the test resets its connection. */
+    private static final Duration OUTLASTS_THE_LOSS = Duration.ofSeconds(2);
+
     @TempDir private Path directory;
 
     private final List<Integer> ports = List.of(FreePorts.next(), FreePorts.next());
@@ -63,7 +66,7 @@ class LostAcknowledgementIT {
 
     @Test
     void entryIsCommittedAfterAResetLostItsAcknowledgement() throws Exception {
-        RatisQuorum leader = start();
+        RatisQuorum leader = start(OUTLASTS_THE_LOSS);
         proxies.get(1).loseResponsesAfter(CONTENT);
         CompletableFuture<AppliedEntry> entry = append(leader);
         eventually("the follower has the entry", () -> followerLogContains(CONTENT));
@@ -81,21 +84,21 @@ class LostAcknowledgementIT {
         // Appends name the leader's address, and vote requests do not.
         String leaderAddress = "127.0.0.1:" + proxies.get(0).port();
         proxies.get(1).loseResponsesAfter(leaderAddress);
-        RatisGroup leader = start().metadata();
+        RatisGroup leader = start(OUTLASTS_THE_LOSS).metadata();
         eventually("the follower has the first entry", () -> followerLogContains(leaderAddress));
         assertThat(leader.readyTerm()).isEmpty();
         long term = leader.view().term();
 
         proxies.get(1).resetAll();
 
-        eventually("a ready leader", () -> leader.readyTerm().isPresent());
+        eventually("a ready leader", Duration.ofSeconds(20), () -> leader.readyTerm().isPresent());
         assertThat(leader.readyTerm()).hasValue(term);
     }
 
     @Test
     @Tag("slow")
     void entryIsCommittedAfterItsConnectionBecameHalfOpen() throws Exception {
-        RatisQuorum leader = start();
+        RatisQuorum leader = start(Duration.ofSeconds(1));
         proxies.get(1).loseResponsesAfter(CONTENT);
 
         CompletableFuture<AppliedEntry> entry = append(leader);
@@ -107,9 +110,9 @@ class LostAcknowledgementIT {
     }
 
     /** Returns voter 0, which alone stands for election. */
-    private RatisQuorum start() throws IOException {
+    private RatisQuorum start(Duration electionTimeout) throws IOException {
         start(1, Duration.ofHours(1));
-        return start(0, Duration.ofSeconds(1));
+        return start(0, electionTimeout);
     }
 
     private RatisQuorum start(int id, Duration electionTimeout) throws IOException {
