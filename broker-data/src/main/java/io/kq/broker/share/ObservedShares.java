@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The last description of each share partition that this node leads. With it the metrics cover
@@ -95,13 +94,22 @@ public final class ObservedShares {
             return;
         }
         Key key = new Key(groupId, leader.partition());
+        Observation first =
+                new Observation(
+                        leader,
+                        backlog,
+                        clock.epochMillis(),
+                        NO_TIMESTAMP,
+                        backlog.totals().deleted());
+        Observation last =
+                observations.computeIfAbsent(
+                        key, absent -> memory.tryAdd(ENTRY_BYTES) ? first : null);
+        if (last == null) {
+            return;
+        }
         disk.execute(
                 () -> {
-                    Observation last = observations.get(key);
-                    long deletedBefore =
-                            (loaded || last == null)
-                                    ? backlog.totals().deleted()
-                                    : last.deletedBefore();
+                    long deletedBefore = (loaded ? first : last).deletedBefore();
                     Observation next =
                             new Observation(
                                     leader,
@@ -109,23 +117,16 @@ public final class ObservedShares {
                                     clock.epochMillis(),
                                     oldestMillis(leader, group.isolation(), backlog, last),
                                     deletedBefore);
-                    observations.compute(
-                            key,
-                            (same, old) ->
-                                    (old != null || memory.tryAdd(ENTRY_BYTES)) ? next : null);
+                    observations.replace(key, next);
                 });
     }
 
     private static long oldestMillis(
-            PartitionLeader leader,
-            Isolation isolation,
-            ShareBacklog backlog,
-            @Nullable Observation last) {
+            PartitionLeader leader, Isolation isolation, ShareBacklog backlog, Observation last) {
         if (backlog.backlog() == 0) {
             return NO_TIMESTAMP;
         }
-        if (last != null
-                && last.oldestMillis() != NO_TIMESTAMP
+        if (last.oldestMillis() != NO_TIMESTAMP
                 && last.leader().equals(leader)
                 && last.backlog().startOffset() == backlog.startOffset()) {
             return last.oldestMillis();
@@ -158,6 +159,13 @@ public final class ObservedShares {
                 (key, seen) ->
                         all.add(seen.asIdle(key).withAge(seen.age(seen.backlog(), nowMillis))));
         return all;
+    }
+
+    /** For a partition whose offsets the group has deleted. */
+    public void forget(String groupId, TopicPartition partition) {
+        if (observations.remove(new Key(groupId, partition)) != null) {
+            memory.add(-ENTRY_BYTES);
+        }
     }
 
     /** Forgets deleted groups, and partitions that this node no longer leads. */

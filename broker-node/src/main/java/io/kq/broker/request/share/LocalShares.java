@@ -126,17 +126,45 @@ final class LocalShares implements ShareNode, AutoCloseable {
     private CompletableFuture<ShareBacklog> describe(ShareKey key, ShareStart start) {
         TopicIdPartition id = key.partition();
         PartitionLeader leader = host.leader(host.topicName(id), id.partition(), id.topicId());
-        CompletableFuture<ShareBacklog> described = partitions.describe(key, leader, start);
-        var unused =
-                described.thenAccept(
-                        backlog ->
-                                observed.observe(
-                                        key.groupId(),
-                                        leader,
-                                        host.group(key.groupId()),
-                                        backlog,
-                                        partitions.find(key).isPresent()));
-        return described;
+        return partitions
+                .describe(key, leader, start)
+                .thenApply(
+                        backlog -> {
+                            observed.observe(
+                                    key.groupId(),
+                                    leader,
+                                    host.group(key.groupId()),
+                                    backlog,
+                                    partitions.find(key).isPresent());
+                            return backlog;
+                        });
+    }
+
+    /** Frees the memory of idle, deleted and resigned share partitions. */
+    void cleanUp() {
+        states.dropResigned();
+        observed.expire();
+        partitions.cleanUp(
+                (groupId, ids) ->
+                        completedFuture(ids)
+                                .thenCompose(asked -> host.starts().find(groupId, asked))
+                                .thenApply(
+                                        starts -> {
+                                            ids.stream()
+                                                    .filter(id -> !starts.containsKey(id))
+                                                    .forEach(id -> forget(groupId, id));
+                                            return starts;
+                                        }));
+    }
+
+    private void forget(String groupId, TopicIdPartition id) {
+        host.metadata()
+                .image()
+                .topic(id.topicId())
+                .ifPresent(
+                        topic ->
+                                observed.forget(
+                                        groupId, new TopicPartition(topic.name(), id.partition())));
     }
 
     @Override

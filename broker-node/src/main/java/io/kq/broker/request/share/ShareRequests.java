@@ -319,13 +319,7 @@ public final class ShareRequests implements AutoCloseable {
     /** Frees the memory that is no longer needed. */
     void cleanUp() {
         sessions.expireIdle();
-        local.states().dropResigned();
-        local.observed().expire();
-        local.partitions()
-                .cleanUp(
-                        (groupId, ids) ->
-                                completedFuture(ids)
-                                        .thenCompose(asked -> host.starts().find(groupId, asked)));
+        local.cleanUp();
     }
 
     CompletableFuture<Void> sweep() {
