@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** What came out of a check. */
 public final class Verdict {
@@ -25,6 +26,11 @@ public final class Verdict {
         this.doesNotCount = doesNotCount;
         this.faults = faults;
         this.tally = tally;
+    }
+
+    /** Of a check that measures no gaps. */
+    public static Verdict of(Findings findings, List<String> doesNotCount, String tally) {
+        return new Verdict(new TreeMap<>(findings.broken()), doesNotCount, List.of(), tally);
     }
 
     /** By the id of the invariant. */

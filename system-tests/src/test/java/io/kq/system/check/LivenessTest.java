@@ -1,0 +1,130 @@
+package io.kq.system.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class LivenessTest {
+    private final Liveness liveness = new Liveness();
+    private long second;
+    private long commits;
+
+    /** Writes always progress, and must not hide that commits do not. */
+    private void pass(int seconds, boolean committing, boolean healthy) {
+        for (int i = 0; i < seconds; i++) {
+            second++;
+            commits += committing ? 1 : 0;
+            liveness.sample(now(), Map.of("writes", second, "commits", commits), healthy);
+        }
+    }
+
+    private void work(int seconds) {
+        pass(seconds, true, true);
+    }
+
+    private void stallSilently(int seconds) {
+        pass(seconds, false, true);
+    }
+
+    private void stallVisibly(int seconds) {
+        pass(seconds, false, false);
+    }
+
+    private Duration now() {
+        return Duration.ofSeconds(second);
+    }
+
+    private Set<String> broken() {
+        return liveness.verdict().broken().keySet();
+    }
+
+    @Test
+    void acceptsALongOutageThatHealthReports() {
+        work(5);
+        liveness.faultBegan("two nodes down");
+        stallVisibly(200);
+        liveness.faultEnded(now());
+        stallSilently(10);
+        work(200);
+
+        assertThat(liveness.verdict().exitCode()).isZero();
+    }
+
+    @Test
+    void findsAWorkloadThatDoesNotRecover() {
+        work(5);
+        liveness.faultBegan("kill");
+        stallVisibly(20);
+        liveness.faultEnded(now());
+        Duration ended = now();
+        stallVisibly(89);
+        assertThat(broken()).isEmpty();
+
+        stallVisibly(1);
+        assertThat(broken()).containsExactly("L1");
+        assertThat(liveness.stuckSince(ended)).containsExactly("commits");
+    }
+
+    @Test
+    void findsAWorkloadThatStopsAfterItHadRecovered() {
+        liveness.faultBegan("kill");
+        liveness.faultEnded(now());
+        work(5);
+        stallVisibly(90);
+
+        assertThat(broken()).containsExactly("L1");
+    }
+
+    @Test
+    void findsASilentStallAlsoDuringAFaultAndIfItEnds() {
+        work(5);
+        liveness.faultBegan("resets");
+        stallSilently(29);
+        assertThat(broken()).isEmpty();
+
+        stallSilently(1);
+        work(5);
+        assertThat(broken()).containsExactly("L2");
+    }
+
+    @Test
+    void acceptsHealthThatReportsAStallWithinThirtySeconds() {
+        work(5);
+        stallSilently(29);
+        stallVisibly(30);
+        work(5);
+
+        assertThat(broken()).isEmpty();
+    }
+
+    @Test
+    void flappingHealthExcusesNothing() {
+        work(5);
+        for (int i = 0; i < 6; i++) {
+            stallVisibly(3);
+            stallSilently(2);
+        }
+
+        assertThat(broken()).containsExactly("L2");
+    }
+
+    @Test
+    void aRestingWorkloadIsNotStuck() {
+        work(5);
+        second += 200;
+        liveness.sample(now(), Map.of(), true);
+        stallSilently(20);
+
+        assertThat(broken()).isEmpty();
+    }
+
+    @Test
+    void isInconclusiveIfHealthWasNeverSeen() {
+        pass(60, true, false);
+
+        assertThat(liveness.verdict().exitCode()).isEqualTo(3);
+    }
+}
