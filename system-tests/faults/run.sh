@@ -126,6 +126,7 @@ run_row() { # run_row ROW: 0 good, 1 violation, 3 does not count
     say "      doctored: $(tail -n 1 "$work/doctored")"
   fi
   ((judged == 0)) || code=$judged
+  if grep -m 1 KQ_BUG "$work"/node-*/err >&2; then code=1; fi
   end_cluster
   grep -vE '^history|^fault|^gap' "$work/verdict" | sed 's/^/      /' >&2
   tell "$row" "$counts"

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Sourced by transactions.sh and queues.sh: builds and starts their main classes.
+# Sourced by the scripts of the fault tests: builds and starts their main classes.
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd -P)
 jars=$root/system-tests/target/kafka
 

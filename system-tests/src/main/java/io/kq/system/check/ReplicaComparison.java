@@ -57,7 +57,8 @@ public final class ReplicaComparison {
                         batch.getKey(),
                         one.node(),
                         batch.getValue(),
-                        other.node(), other.batches().getOrDefault(batch.getKey(), List.of()));
+                        other.node(),
+                        other.batches().getOrDefault(batch.getKey(), List.of()));
                 return;
             }
         }

@@ -89,7 +89,7 @@ public final class DriverMain {
                         Duration.ofMillis(
                                 number(options, "--pause", (int) defaults.pause().toMillis())),
                         defaults.deliveryMax(),
-                        tls);
+                        new ClientProfile(tls, Optional.empty(), true, 1));
         if (!options.isEmpty()) {
             throw new IllegalArgumentException("unknown options " + options.keySet());
         }

@@ -69,13 +69,17 @@ final class Group implements AutoCloseable {
         }
         var unused =
                 asks.scheduleWithFixedDelay(
-                        this::ask, 0, ASK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+                        this::ask,
+                        0,
+                        plan.profile().paced(ASK_EVERY).toMillis(),
+                        TimeUnit.MILLISECONDS);
     }
 
     /** One member after the other. */
     private void sit(int seat) {
         Clock clock = Clock.system();
-        long endNanos = clock.nanoTime() + CHANGE_EVERY.toNanos() * (seat + 1);
+        long changeNanos = plan.profile().paced(CHANGE_EVERY).toNanos();
+        long endNanos = clock.nanoTime() + changeNanos * (seat + 1);
         for (int life = 0; !stopped; life++) {
             long end = endNanos;
             String name = "member-" + seat + "-" + life;
@@ -86,7 +90,7 @@ final class Group implements AutoCloseable {
                 // The next one tries again.
                 Progress.await(ASK_EVERY, () -> stopped);
             }
-            endNanos = clock.nanoTime() + CHANGE_EVERY.toNanos() * SEATS;
+            endNanos = clock.nanoTime() + changeNanos * SEATS;
         }
     }
 

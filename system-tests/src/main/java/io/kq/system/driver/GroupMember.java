@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class GroupMember implements Clients.Listener, AutoCloseable {
 
     private static final Duration WAIT = Duration.ofMillis(100);
-    private static final long COMMIT_EVERY_NANOS = Duration.ofMillis(200).toNanos();
+    private static final Duration COMMIT_EVERY = Duration.ofMillis(200);
 
     private final String name;
 
@@ -30,6 +30,7 @@ final class GroupMember implements Clients.Listener, AutoCloseable {
     private final AtomicLong commits;
     private final Clients.Member consumer;
     private final ReadLog log;
+    private final long commitEveryNanos;
 
     /** Partitions of which something was read that is not committed yet. */
     private final Set<Integer> news = new HashSet<>();
@@ -50,6 +51,7 @@ final class GroupMember implements Clients.Listener, AutoCloseable {
         this.history = history;
         this.progress = progress;
         this.commits = commits;
+        commitEveryNanos = plan.profile().paced(COMMIT_EVERY).toNanos();
         log = new ReadLog(name, history);
         consumer = clients.member(plan, plan.group(), name);
     }
@@ -63,7 +65,7 @@ final class GroupMember implements Clients.Listener, AutoCloseable {
             List<Delivered> records = consumer.poll(WAIT);
             log.read(records);
             records.forEach(record -> news.add(record.partition()));
-            if (clock.nanoTime() - committedNanos >= COMMIT_EVERY_NANOS) {
+            if (clock.nanoTime() - committedNanos >= commitEveryNanos) {
                 committedNanos = clock.nanoTime();
                 commit(Set.copyOf(news));
             }

@@ -31,12 +31,13 @@ final class GrpcClients implements Clients {
     private static final Duration SESSION = Duration.ofSeconds(3);
 
     private static ClientConfig client(Plan plan, String name) {
-        return plan.client(plan.bootstrap(), name, Duration.ofSeconds(10));
+        return plan.profile().client(plan.bootstrap(), name);
     }
 
     @Override
     public Producer producer(Plan plan, String name, Acks acks) {
         ProducerConfig defaults = ProducerConfig.defaults();
+        boolean quick = plan.profile().shortTimeouts();
         ProducerConfig config =
                 new ProducerConfig(
                         switch (acks) {
@@ -48,8 +49,8 @@ final class GrpcClients implements Clients {
                         defaults.linger(),
                         defaults.batchBytesMax(),
                         defaults.bufferBytesMax(),
-                        Duration.ofSeconds(5),
-                        plan.deliveryMax(),
+                        quick ? Duration.ofSeconds(5) : defaults.blockMax(),
+                        quick ? plan.deliveryMax() : defaults.deliveryTimeout(),
                         defaults.compression());
         return new GrpcProducer(plan.topic(), KqProducer.open(client(plan, name), config));
     }
@@ -77,7 +78,9 @@ final class GrpcClients implements Clients {
                                 "",
                                 name,
                                 defaults.assignor(),
-                                SESSION,
+                                plan.profile().shortTimeouts()
+                                        ? SESSION
+                                        : defaults.sessionTimeout(),
                                 defaults.rebalanceTimeout(),
                                 defaults.pollInterval(),
                                 Optional.empty())));

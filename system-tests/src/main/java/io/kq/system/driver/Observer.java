@@ -90,8 +90,8 @@ final class Observer implements AutoCloseable {
     }
 
     void start() {
-        repeat(asks, this::ask, ASK_EVERY);
-        repeat(changes, this::change, CHANGE_EVERY);
+        repeat(asks, this::ask, plan.profile().paced(ASK_EVERY));
+        repeat(changes, this::change, plan.profile().paced(CHANGE_EVERY));
     }
 
     private static void repeat(ScheduledExecutorService on, Runnable turn, Duration every) {

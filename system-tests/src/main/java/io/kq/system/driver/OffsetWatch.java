@@ -41,7 +41,14 @@ final class OffsetWatch implements AutoCloseable {
         nexts = new long[plan.partitions()];
         probes =
                 plan.bootstrap().stream()
-                        .map(address -> new WireProbe(address, plan.tls(), plan.topic(), BOUND))
+                        .map(
+                                address ->
+                                        new WireProbe(
+                                                address,
+                                                plan.profile().tls(),
+                                                plan.profile().authorization(),
+                                                plan.topic(),
+                                                BOUND))
                         .toList();
     }
 
@@ -52,7 +59,10 @@ final class OffsetWatch implements AutoCloseable {
         }
         var unused =
                 thread.scheduleWithFixedDelay(
-                        this::turn, 0, EVERY.toMillis(), TimeUnit.MILLISECONDS);
+                        this::turn,
+                        0,
+                        plan.profile().paced(EVERY).toMillis(),
+                        TimeUnit.MILLISECONDS);
     }
 
     private void turn() {

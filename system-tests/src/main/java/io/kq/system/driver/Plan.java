@@ -1,12 +1,10 @@
 package io.kq.system.driver;
 
 import io.kq.client.ClientConfig;
-import io.kq.protocol.rpc.tls.TlsFiles;
 import io.kq.system.history.Event.Acks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * What a workload does.
@@ -16,8 +14,7 @@ import java.util.Optional;
  *     places them
  * @param writers one for each entry; those with {@link Acks#ALL} are idempotent
  * @param pause between two records of a writer to one partition
- * @param deliveryMax after it a write fails
- * @param tls whom the clients trust; empty: connections are not encrypted
+ * @param deliveryMax after it a write fails, if the profile has short timeouts
  */
 public record Plan(
         List<String> bootstrap,
@@ -30,7 +27,7 @@ public record Plan(
         List<Acks> writers,
         Duration pause,
         Duration deliveryMax,
-        Optional<TlsFiles> tls) {
+        ClientProfile profile) {
 
     public Plan {
         bootstrap = List.copyOf(bootstrap);
@@ -52,7 +49,7 @@ public record Plan(
                 List.of(Acks.ALL, Acks.ALL, Acks.LEADER),
                 Duration.ofMillis(15),
                 Duration.ofSeconds(40),
-                Optional.empty());
+                ClientProfile.PLAIN);
     }
 
     /** Named after the topic, so that workloads on different topics can share a cluster. */
@@ -73,7 +70,7 @@ public record Plan(
                 writers,
                 longer,
                 deliveryMax,
-                tls);
+                profile);
     }
 
     /** The same with another {@code min.insync.replicas}. */
@@ -89,11 +86,27 @@ public record Plan(
                 writers,
                 pause,
                 deliveryMax,
-                tls);
+                profile);
     }
 
-    /** The same over TLS. */
-    public Plan withTls(TlsFiles files) {
+    /** The same on another topic. */
+    public Plan withTopic(String name) {
+        return new Plan(
+                bootstrap,
+                name,
+                partitions,
+                replicas,
+                minIsr,
+                assignments,
+                configs,
+                writers,
+                pause,
+                deliveryMax,
+                profile);
+    }
+
+    /** The same with other credentials and timeouts. */
+    public Plan withProfile(ClientProfile clients) {
         return new Plan(
                 bootstrap,
                 topic,
@@ -105,12 +118,11 @@ public record Plan(
                 writers,
                 pause,
                 deliveryMax,
-                Optional.of(files));
+                clients);
     }
 
     /** How a client reaches some of the nodes. */
     public ClientConfig client(List<String> nodes, String name, Duration requestTimeout) {
-        ClientConfig plain = new ClientConfig(nodes, name, requestTimeout);
-        return tls.map(plain::withTls).orElse(plain);
+        return profile.client(nodes, name, requestTimeout);
     }
 }

@@ -1,6 +1,8 @@
 package io.kq.system.driver;
 
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -67,6 +69,16 @@ public final class Progress {
                 () ->
                         IntStream.range(0, before.length)
                                 .allMatch(partition -> counts.get(partition) > before[partition]));
+    }
+
+    /** The acknowledged writes and commits of each partition. */
+    Map<String, Long> counters() {
+        Map<String, Long> counters = new HashMap<>();
+        for (int partition = 0; partition < acked.length(); partition++) {
+            counters.put("writes to partition " + partition, (long) acked.get(partition));
+            counters.put("commits of partition " + partition, (long) committed.get(partition));
+        }
+        return counters;
     }
 
     /** In one line. */

@@ -4,9 +4,9 @@ import io.kq.system.driver.Clients.Delivered;
 import io.kq.system.history.Event;
 import io.kq.system.history.HistoryWriter;
 import io.kq.system.history.WrittenValue;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Writes down what one reader is given. One thread. */
 final class ReadLog {
@@ -15,14 +15,14 @@ final class ReadLog {
     private final HistoryWriter history;
 
     /** By partition: the offset that is asked for next. */
-    private final Map<Integer, Long> nexts = new HashMap<>();
+    private final Map<Integer, Long> nexts = new ConcurrentHashMap<>();
 
     ReadLog(String reader, HistoryWriter history) {
         this.reader = reader;
         this.history = history;
     }
 
-    /** By partition: the offset that is asked for next. */
+    /** By partition: the offset that is asked for next. Any thread. */
     Map<Integer, Long> nexts() {
         return nexts;
     }

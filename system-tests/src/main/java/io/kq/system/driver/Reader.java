@@ -16,9 +16,11 @@ final class Reader implements AutoCloseable {
 
     private final Clients.Consumer consumer;
     private final ReadLog log;
+    private final Duration rereadPause;
 
     Reader(String name, Plan plan, Clients clients, HistoryWriter history) {
         log = new ReadLog(name, history);
+        rereadPause = plan.profile().paced(Duration.ofSeconds(2));
         consumer = clients.consumer(plan, name);
     }
 
@@ -30,6 +32,11 @@ final class Reader implements AutoCloseable {
         } catch (RejectedException e) {
             return false;
         }
+    }
+
+    /** The next offset of each partition; 0 before it has begun. Any thread. */
+    long position(int partition) {
+        return log.nexts().getOrDefault(partition, 0L);
     }
 
     /** Follows what is written, until it is told to stop. */
@@ -48,9 +55,7 @@ final class Reader implements AutoCloseable {
             if (begin()) {
                 readToTheEnd(stopped);
             }
-            for (int i = 0; i < 10 && !stopped.getAsBoolean(); i++) {
-                pause();
-            }
+            Progress.await(rereadPause, stopped);
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writers, readers, a consumer group and observers of one topic, and the history of what they are
@@ -41,6 +42,8 @@ public final class Workload implements AutoCloseable {
     private final List<Reader> readers = new ArrayList<>();
     private final List<ExecutorService> readerThreads = new ArrayList<>();
     private volatile boolean stopped;
+    private volatile boolean suspended;
+    private volatile @Nullable Reader tailing;
 
     /** Does nothing yet. */
     public Workload(Plan plan, Path historyFile) {
@@ -86,6 +89,7 @@ public final class Workload implements AutoCloseable {
         Reader again = reader("again");
         read("again", () -> again.again(() -> stopped));
         group.start();
+        tailing = tail;
     }
 
     private Reader reader(String name) {
@@ -123,6 +127,28 @@ public final class Workload implements AutoCloseable {
     /** How many writes were acknowledged, are unknown and failed, and commits, in one line. */
     public String counts() {
         return progress.words();
+    }
+
+    /** Counters that rise while the cluster works; none while the workload rests. Any thread. */
+    public Map<String, Long> counters() {
+        Reader tail = tailing;
+        if (tail == null || suspended) {
+            return Map.of();
+        }
+        Map<String, Long> counters = progress.counters();
+        for (int partition = 0; partition < plan.partitions(); partition++) {
+            counters.put("reads of partition " + partition, tail.position(partition));
+        }
+        for (int number = 0; number < writers.size(); number++) {
+            counters.put("writes of producer " + number, writers.get(number).acknowledged());
+        }
+        counters.put("metadata changes", observer.changesDone());
+        return counters;
+    }
+
+    /** Completes the history file now, without waiting for clients that may be stuck. */
+    public void endHistory() {
+        history.close();
     }
 
     /** Waits for a leader and so many in-sync replicas in each partition. */
@@ -167,14 +193,16 @@ public final class Workload implements AutoCloseable {
      * nothing left to commit. False: it went on committing.
      */
     public boolean suspend(Duration bound) {
+        suspended = true;
         writers.forEach(Writer::suspend);
         observer.suspendChanges(true);
-        return progress.awaitNoCommits(QUIET, bound);
+        return progress.awaitNoCommits(plan.profile().paced(QUIET), bound);
     }
 
     public void resume() {
         writers.forEach(Writer::resume);
         observer.suspendChanges(false);
+        suspended = false;
     }
 
     /**
@@ -192,6 +220,7 @@ public final class Workload implements AutoCloseable {
      * history shows.
      */
     public boolean finish() {
+        suspended = true;
         writers.forEach(Writer::finish);
         mark(Mark.FINAL, -1, "");
         stopped = true;

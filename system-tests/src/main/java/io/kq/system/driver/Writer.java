@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,7 @@ final class Writer implements AutoCloseable {
     private final Clients.Producer producer;
     private final ScheduledExecutorService ticks;
     private final AtomicIntegerArray underWay;
+    private final AtomicLong acknowledged = new AtomicLong();
     private long written;
     private boolean suspended;
 
@@ -81,6 +83,7 @@ final class Writer implements AutoCloseable {
             long value, int partition, @Nullable Long offset, @Nullable Throwable failure) {
         if (offset != null) {
             history.write(t -> new Event.Acked(t, value, partition, offset));
+            acknowledged.incrementAndGet();
             if (acks == Acks.ALL) {
                 progress.acked(partition);
             }
@@ -94,6 +97,11 @@ final class Writer implements AutoCloseable {
         String code = cause instanceof RejectedException e ? e.code().name() : "" + cause;
         progress.failed(definite);
         history.write(t -> new Event.Failed(t, value, partition, definite, code));
+    }
+
+    /** Any thread. */
+    long acknowledged() {
+        return acknowledged.get();
     }
 
     /** Sends nothing until {@link #resume}; returns when every write has its outcome. */

@@ -5,6 +5,7 @@ import static io.kq.runtime.Eventually.eventually;
 import io.kq.client.KqAdmin;
 import io.kq.system.check.HistoryCheck;
 import io.kq.system.check.Verdict;
+import io.kq.system.driver.ClientProfile;
 import io.kq.system.driver.Plan;
 import io.kq.system.driver.Progress;
 import io.kq.system.driver.Workload;
@@ -20,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
@@ -84,7 +84,7 @@ public final class BalanceMain {
                         List.of(Acks.ALL, Acks.ALL),
                         Duration.ofMillis(200),
                         Duration.ofSeconds(40),
-                        Optional.empty());
+                        ClientProfile.PLAIN);
         Path history = directory.resolve("history.jsonl");
         try (Workload workload = new Workload(plan, history);
                 KqAdmin admin =

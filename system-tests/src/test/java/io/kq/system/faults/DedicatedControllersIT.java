@@ -13,6 +13,7 @@ import io.kq.protocol.schema.SchemaDefinition;
 import io.kq.protocol.schema.SchemaType;
 import io.kq.system.check.HistoryCheck;
 import io.kq.system.check.Verdict;
+import io.kq.system.driver.ClientProfile;
 import io.kq.system.driver.Clients;
 import io.kq.system.driver.Plan;
 import io.kq.system.driver.Workload;
@@ -32,7 +33,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
@@ -150,7 +150,7 @@ class DedicatedControllersIT {
                         List.of(Acks.ALL, Acks.ALL),
                         Duration.ofMillis(500),
                         TIMEOUT,
-                        Optional.empty());
+                        ClientProfile.PLAIN);
         Workload workload = new Workload(plan, clients, history(topic));
         workloads.put(topic, workload);
         workload.start();

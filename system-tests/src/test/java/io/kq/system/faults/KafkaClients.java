@@ -8,7 +8,6 @@ import io.kq.system.history.Event.Acks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,24 +51,13 @@ public enum KafkaClients implements Clients {
 
     private static Map<String, Object> classic(Class<?> assignor) {
         return Map.of(
-                "group.protocol",
-                "classic",
-                "partition.assignment.strategy",
-                assignor.getName(),
-                "session.timeout.ms",
-                6_000,
-                "heartbeat.interval.ms",
-                500);
+                "group.protocol", "classic", "partition.assignment.strategy", assignor.getName());
     }
 
     private static Map<String, Object> settings(Plan plan, String name) {
-        if (plan.tls().isPresent()) {
-            throw new IllegalArgumentException("the Kafka workload does not use TLS");
-        }
-        Map<String, Object> settings = new HashMap<>();
-        settings.put("bootstrap.servers", plan.bootstrap());
-        settings.put("client.id", name);
-        settings.put("request.timeout.ms", REQUEST_TIMEOUT_MILLIS);
+        Map<String, Object> settings = plan.profile().kafkaSettings(plan.bootstrap(), name);
+        settings.putAll(
+                plan.profile().ifShort(Map.of("request.timeout.ms", REQUEST_TIMEOUT_MILLIS)));
         return settings;
     }
 
@@ -84,8 +72,10 @@ public enum KafkaClients implements Clients {
                     case ALL -> "all";
                 });
         settings.put("enable.idempotence", acks == Acks.ALL);
-        settings.put("max.block.ms", REQUEST_TIMEOUT_MILLIS);
-        settings.put("delivery.timeout.ms", Math.toIntExact(plan.deliveryMax().toMillis()));
+        if (plan.profile().shortTimeouts()) {
+            settings.put("max.block.ms", REQUEST_TIMEOUT_MILLIS);
+            settings.put("delivery.timeout.ms", Math.toIntExact(plan.deliveryMax().toMillis()));
+        }
         return new Sender(
                 plan.topic(),
                 new KafkaProducer<>(
@@ -103,7 +93,13 @@ public enum KafkaClients implements Clients {
         settings.putAll(groupSettings);
         settings.put("group.id", group);
         settings.put("enable.auto.commit", false);
-        settings.put("max.poll.interval.ms", 20_000);
+        if (plan.profile().shortTimeouts()) {
+            settings.put("max.poll.interval.ms", 20_000);
+            if (this != CONSUMER) {
+                settings.put("session.timeout.ms", 6_000);
+                settings.put("heartbeat.interval.ms", 500);
+            }
+        }
         return new Receiver(plan, settings);
     }
 
@@ -175,7 +171,9 @@ public enum KafkaClients implements Clients {
             this.plan = plan;
             // A false OFFSET_OUT_OF_RANGE then rewinds the consumer, which the checker detects.
             settings.put("auto.offset.reset", "earliest");
-            settings.put("default.api.timeout.ms", 2 * REQUEST_TIMEOUT_MILLIS);
+            if (plan.profile().shortTimeouts()) {
+                settings.put("default.api.timeout.ms", 2 * REQUEST_TIMEOUT_MILLIS);
+            }
             consumer =
                     new KafkaConsumer<>(
                             settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
@@ -243,9 +241,12 @@ public enum KafkaClients implements Clients {
         @Override
         public CompletableFuture<?> commit(int partition, long offset) {
             try {
-                consumer.commitSync(
-                        Map.of(partition(partition), new OffsetAndMetadata(offset)),
-                        COMMIT_TIMEOUT);
+                var offsets = Map.of(partition(partition), new OffsetAndMetadata(offset));
+                if (plan.profile().shortTimeouts()) {
+                    consumer.commitSync(offsets, COMMIT_TIMEOUT);
+                } else {
+                    consumer.commitSync(offsets);
+                }
                 return CompletableFuture.completedFuture(offset);
             } catch (KafkaException failure) {
                 return CompletableFuture.failedFuture(unknownOutcome(failure));
@@ -260,7 +261,11 @@ public enum KafkaClients implements Clients {
         @Override
         public void close() {
             try {
-                consumer.close(CloseOptions.timeout(CLOSE_TIMEOUT));
+                if (plan.profile().shortTimeouts()) {
+                    consumer.close(CloseOptions.timeout(CLOSE_TIMEOUT));
+                } else {
+                    KafkaGroupExit.leaveAndClose(consumer, plan.topic());
+                }
             } catch (KafkaException failure) {
                 System.err.println("Kafka's consumer did not close cleanly: " + failure);
             }

@@ -19,6 +19,8 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -40,6 +42,8 @@ public final class ClusterUnderLoad implements AutoCloseable {
     private final Plan plan;
     private final Workload workload;
     private final KqAdmin admin;
+    private final List<Companion> companions = new ArrayList<>();
+    private boolean finished;
     private String operation = "the start";
 
     /** Starts nothing yet. The history and the replicas' dumps go to {@code directory}. */
@@ -66,6 +70,24 @@ public final class ClusterUnderLoad implements AutoCloseable {
     public void start() {
         workload.start();
         awaitProgress();
+    }
+
+    /**
+     * From now on it is told of each fault, and must recover. The caller finishes and closes it.
+     */
+    public void add(Companion companion) {
+        companions.add(companion);
+    }
+
+    /** Returns when no workload has a write in flight. */
+    public void suspend() {
+        companions.forEach(Companion::suspend);
+        require("rest", workload.suspend(TIMEOUT));
+    }
+
+    public void resume() {
+        workload.resume();
+        companions.forEach(Companion::resume);
     }
 
     public Cluster cluster() {
@@ -99,13 +121,24 @@ public final class ClusterUnderLoad implements AutoCloseable {
     /** Marks the beginning of a fault or operation on {@code node}. */
     public void begin(String name, NodeProcess node) {
         operation = name + " (node " + node.id() + ")";
-        workload.mark(Mark.FAULT, node.id(), operation);
+        mark(Mark.FAULT, node.id(), operation);
+    }
+
+    /** The same for one that chooses its nodes itself. */
+    public void begin(String name) {
+        operation = name;
+        mark(Mark.FAULT, -1, name);
+    }
+
+    private void mark(Mark mark, int node, String text) {
+        workload.mark(mark, node, text);
+        companions.forEach(companion -> companion.mark(mark, node, text));
     }
 
     /** Records the evidence that it had its effect; without any the history check fails. */
     public void tookEffect(String evidence) {
         System.out.println(operation + ": " + evidence);
-        workload.mark(Mark.BIT, -1, evidence);
+        mark(Mark.BIT, -1, evidence);
     }
 
     /** Waits until the other nodes lead and write all partitions. */
@@ -124,14 +157,15 @@ public final class ClusterUnderLoad implements AutoCloseable {
     /** Waits until the cluster is HEALTHY with full ISRs, and writes and commits work. */
     public void awaitHealed() {
         cluster.nodes().forEach(NodeProcess::awaitReady);
-        workload.mark(Mark.HEALED, -1, "all nodes run");
+        mark(Mark.HEALED, -1, "all nodes run");
+        companions.forEach(Companion::awaitRecovery);
         // Progress comes first: it shows that the health and the ISRs are not from before.
         awaitProgress();
         eventually("HEALTHY after " + operation, TIMEOUT, this::isHealthy);
         require("full ISRs", workload.awaitInSync(plan.replicas(), TIMEOUT));
     }
 
-    private void awaitProgress() {
+    public void awaitProgress() {
         awaitWrites();
         require("metadata changes", workload.awaitChange(TIMEOUT));
         require("commits", workload.awaitCommits(TIMEOUT));
@@ -153,10 +187,23 @@ public final class ClusterUnderLoad implements AutoCloseable {
                 .isTrue();
     }
 
-    /** Ends the workload, stops the nodes, and checks the history against their disks. */
-    public void checkHistory() throws IOException {
-        assertThat(workload.finish()).as("everything is read at the end").isTrue();
-        cluster.nodes().forEach(NodeProcess::stop);
+    /** Ends the workload with its final read, unless it has ended. */
+    public void finish() {
+        if (!finished) {
+            assertThat(workload.finish()).as("everything is read at the end").isTrue();
+            finished = true;
+        }
+    }
+
+    /**
+     * Judges the history and the disks of the stopped nodes; only the history if it is unfinished.
+     */
+    public Verdict verdict() throws IOException {
+        workload.endHistory();
+        return HistoryCheck.check(history(), finished ? dumps() : Map.of(), ACKNOWLEDGED_MIN);
+    }
+
+    private Map<Integer, Path> dumps() throws IOException {
         EmbeddedCli kq = EmbeddedCli.against(cluster);
         Map<Integer, Path> dumps = new TreeMap<>();
         for (NodeProcess node : cluster.nodes()) {
@@ -165,7 +212,14 @@ public final class ClusterUnderLoad implements AutoCloseable {
                     kq.output("inspect", data, "--topic", plan.topic(), "--records", "-o", "jsonl");
             dumps.put(node.id(), Files.writeString(directory.resolve("dump-" + node.id()), dump));
         }
-        Verdict verdict = HistoryCheck.check(history(), dumps, ACKNOWLEDGED_MIN);
+        return dumps;
+    }
+
+    /** Ends the workload, stops the nodes, and checks the history against their disks. */
+    public void checkHistory() throws IOException {
+        finish();
+        cluster.nodes().forEach(NodeProcess::stop);
+        Verdict verdict = verdict();
         ByteArrayOutputStream report = new ByteArrayOutputStream();
         verdict.print(new PrintStream(report, true, UTF_8));
         System.out.print(report.toString(UTF_8));

@@ -30,9 +30,15 @@ final class CertificateRenewal {
             throws IOException, GeneralSecurityException {
         certificates = new Certificates(directory);
         for (NodeProcess node : cluster.nodes()) {
-            longLived.add(certificates.issue(node, Duration.ofDays(1)));
-            certificates.install(node, longLived.get(node.id()));
+            longLived.add(equip(node));
         }
+    }
+
+    /** Gives a node a certificate that outlasts the run. */
+    Certificates.Issued equip(NodeProcess node) throws IOException, GeneralSecurityException {
+        Certificates.Issued issued = certificates.issue(node, Duration.ofDays(1));
+        certificates.install(node, issued);
+        return issued;
     }
 
     TlsFiles ofClients() {

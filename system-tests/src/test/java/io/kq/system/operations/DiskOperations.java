@@ -70,13 +70,13 @@ final class DiskOperations {
     void restoreAfterCrash(Roles roles) {
         Path copy = takeCopy(roles.victim());
         load.begin("restore the volume after kill -9 of all", roles.victim());
-        suspendWorkload();
+        load.suspend();
         // Frozen first, so that no node sees another one die and decides something alone.
         load.cluster().nodes().forEach(NodeProcess::pause);
         load.cluster().nodes().forEach(NodeProcess::kill);
         restore(roles.victim(), copy);
         load.cluster().nodes().forEach(NodeProcess::start);
-        load.workload().resume();
+        load.resume();
     }
 
     /**
@@ -86,16 +86,12 @@ final class DiskOperations {
     void restoreAfterShutdown(Roles roles) {
         Path copy = takeCopy(roles.victim());
         load.begin("restore the volume after SIGTERM of all", roles.victim());
-        suspendWorkload();
+        // With writes going on, the victim could acknowledge records that no other node gets.
+        load.suspend();
         List.of(roles.third(), roles.second(), roles.victim()).forEach(NodeProcess::stop);
         restore(roles.victim(), copy);
-        load.workload().resume();
+        load.resume();
         startWithHeadStart(List.of(roles.victim(), roles.second()), roles.third());
-    }
-
-    /** With writes going on, the victim could acknowledge records that no other node gets. */
-    private void suspendWorkload() {
-        assertThat(load.workload().suspend(TIMEOUT)).as("the workload comes to rest").isTrue();
     }
 
     /** Copies the stopped node's volume, and lets the node catch up and go on. */
@@ -115,13 +111,23 @@ final class DiskOperations {
 
     private void restore(NodeProcess node, Path copy) {
         long lost =
-                new ReplicaFiles(load, node.dataDirectory()).recordCount()
-                        - new ReplicaFiles(load, copy).recordCount();
+                new ReplicaFiles(load, node.dataDirectory()).endOffsetSum()
+                        - new ReplicaFiles(load, copy).endOffsetSum();
         assertThat(lost).as("records that the copy lacks").isPositive();
         FileTrees.delete(node.dataDirectory());
         FileTrees.copy(copy, node.dataDirectory());
         FileTrees.delete(copy);
         load.tookEffect("the node went back by " + lost + " records");
+    }
+
+    void loseIndex(NodeProcess victim) {
+        load.begin("lose the index", victim);
+        victim.kill();
+        Path index = victim.dataDirectory().resolve("index");
+        assertThat(index).isNotEmptyDirectory();
+        FileTrees.delete(index);
+        load.tookEffect("the RocksDB is deleted");
+        victim.start();
     }
 
     void loseTail(Roles roles) throws IOException {

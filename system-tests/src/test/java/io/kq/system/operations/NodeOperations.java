@@ -1,5 +1,7 @@
 package io.kq.system.operations;
 
+import static io.kq.runtime.Eventually.eventually;
+import static io.kq.system.harness.ClusterUnderLoad.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.client.admin.ClusterDescription;
@@ -28,6 +30,40 @@ final class NodeOperations {
         load.begin("SIGTERM", victim);
         assertThat(victim.stop()).isEqualTo(NodeProcess.STOPPED);
         failOverAndRestart(victim);
+    }
+
+    void pause(NodeProcess victim) {
+        load.begin("SIGSTOP", victim);
+        victim.pause();
+        load.awaitFailover(victim);
+        load.tookEffect("the others lead and write all partitions");
+        victim.resume();
+    }
+
+    void rollingRestart(Roles roles) {
+        load.begin("rolling restart");
+        for (NodeProcess node : List.of(roles.victim(), roles.second(), roles.third())) {
+            eventually("HEALTHY", TIMEOUT, () -> load.admin().health().join().healthy());
+            assertThat(node.stop()).isEqualTo(NodeProcess.STOPPED);
+            node.start();
+            node.awaitReady();
+        }
+        load.tookEffect("each node stopped cleanly");
+    }
+
+    void killTwo(Roles roles) {
+        load.begin("kill -9 of two", roles.victim());
+        roles.victim().kill();
+        roles.second().kill();
+        roles.second().start();
+        failOverAndRestart(roles.victim());
+    }
+
+    void killAll() {
+        load.begin("kill -9 of all");
+        load.cluster().nodes().forEach(NodeProcess::kill);
+        load.tookEffect("no node runs");
+        load.cluster().nodes().forEach(NodeProcess::start);
     }
 
     private void failOverAndRestart(NodeProcess victim) {

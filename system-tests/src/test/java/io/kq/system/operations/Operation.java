@@ -1,29 +1,50 @@
 package io.kq.system.operations;
 
-/** What a schedule does to the cluster. Each begins and ends with a healthy cluster. */
-enum Operation {
-    /** kill -9 of a node, and its restart. */
-    KILL,
-    /** SIGTERM of a node, and its restart. */
-    RESTART,
-    /** A voter returns with an empty disk and is replaced; then another node is killed. */
-    REPLACE_DISK,
-    /** A node's volume is restored from an older copy while the others run. */
-    RESTORE_VOLUME,
-    /** The same after all nodes were killed; all start together. */
-    RESTORE_AFTER_CRASH,
-    /** The same after all nodes were stopped in turn, the restored one last. */
-    RESTORE_AFTER_SHUTDOWN,
-    /** A killed node loses what it had not synced, under the same boot id. */
-    LOSE_TAIL,
-    /** The same when only one other node has those records, and that one returns last. */
-    LOSE_TAIL_IN_OUTAGE,
-    /** Records are deleted, and their leader is killed at once. */
-    DELETE_RECORDS,
-    /** The same while the only follower is down; it leads next. */
-    DELETE_RECORDS_WITHOUT_FOLLOWER,
-    /** Certificates are renewed, the old ones expire, and the controller is killed. */
-    RENEW_CERTIFICATES,
-    /** All nodes stop, and start with other node and Raft ports. */
-    MOVE_PORTS
+import java.util.Set;
+
+/**
+ * A fault or a routine operation. It begins with a healthy cluster, shows that it took effect, and
+ * ends with all nodes started.
+ *
+ * @param needs the features that it brings into a schedule
+ * @param excludes those with which it cannot have its effect
+ */
+record Operation(
+        String name, String description, Set<Feature> needs, Set<Feature> excludes, Action action) {
+    /** Carries it out. */
+    @FunctionalInterface
+    interface Action {
+        void perform(ScheduleRun run, Roles roles) throws Exception;
+    }
+
+    static Operation of(String name, String description, Action action) {
+        return new Operation(name, description, Set.of(), Set.of(), action);
+    }
+
+    Operation needing(Feature... features) {
+        return new Operation(name, description, Set.of(features), excludes, action);
+    }
+
+    Operation excluding(Feature... features) {
+        return new Operation(name, description, needs, Set.of(features), action);
+    }
+
+    /** The same with the active controller as its victim. */
+    Operation onController() {
+        return new Operation(
+                name + "-controller",
+                name + " of the active controller",
+                needs,
+                excludes,
+                (run, roles) -> action.perform(run, roles.withVictim(run.load().controller())));
+    }
+
+    boolean needsRoot() {
+        return needs.stream().anyMatch(Feature::needsRoot);
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
 }

@@ -24,8 +24,19 @@ final class ReplicaFiles {
                                 "--output=jsonl");
     }
 
-    long recordCount() {
-        return inspection.stream().filter(line -> kind(line).equals("record")).count();
+    /** Unlike the number of records, it does not fall when uploaded segments are deleted. */
+    long endOffsetSum() {
+        long sum = 0;
+        long end = 0;
+        for (JsonObject line : inspection) {
+            if (kind(line).equals("partition")) {
+                sum += end;
+                end = line.get("logStartOffset").getAsLong();
+            } else if (kind(line).equals("batch")) {
+                end = line.get("lastOffset").getAsLong() + 1;
+            }
+        }
+        return sum + end;
     }
 
     /**

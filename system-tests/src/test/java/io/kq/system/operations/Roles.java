@@ -6,6 +6,14 @@ import io.kq.system.harness.NodeProcess;
 /** The three nodes as one step of a schedule casts them. */
 record Roles(NodeProcess victim, NodeProcess second, NodeProcess third) {
 
+    /** That node and the victim swap roles. */
+    Roles withVictim(NodeProcess node) {
+        return new Roles(
+                node,
+                second.id() == node.id() ? victim : second,
+                third.id() == node.id() ? victim : third);
+    }
+
     static Roles of(Schedule.Step step, Cluster cluster) {
         return new Roles(
                 cluster.node(step.victim()),

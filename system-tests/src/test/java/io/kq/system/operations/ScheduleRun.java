@@ -1,83 +1,194 @@
 package io.kq.system.operations;
 
-import io.kq.system.driver.Plan;
-import io.kq.system.harness.Cluster;
+import static io.kq.runtime.Eventually.eventually;
+import static io.kq.system.harness.ClusterUnderLoad.TIMEOUT;
+
+import io.kq.runtime.Threads;
+import io.kq.system.check.Verdict;
+import io.kq.system.driver.transaction.TransactionWorkload;
+import io.kq.system.faults.queue.QueueRow;
+import io.kq.system.faults.queue.QueueRows;
+import io.kq.system.faults.transaction.Placement;
+import io.kq.system.faults.transaction.Row;
+import io.kq.system.faults.transaction.Scenario;
 import io.kq.system.harness.ClusterUnderLoad;
+import io.kq.system.harness.Distribution;
+import io.kq.system.harness.NodeProcess;
+import io.kq.system.harness.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.time.Duration;
-import java.util.Optional;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
 
-/** Carries out one schedule on a new cluster; fails unless it heals and its history is good. */
+/** Carries out one schedule on a new cluster, and has all checkers judge it. */
 final class ScheduleRun {
-
-    private final ClusterUnderLoad load;
-    private final NodeOperations nodes;
-    private final DiskOperations disks;
+    private final Schedule schedule;
+    private final Testbed testbed;
+    private final Workloads workloads;
     private final RecordDeletions deletions;
 
-    /** Present if the cluster uses TLS. */
-    private final Optional<CertificateRenewal> renewal;
-
-    private final Duration startup;
-
-    private ScheduleRun(
-            ClusterUnderLoad load, Optional<CertificateRenewal> renewal, Duration startup) {
-        this.load = load;
-        this.renewal = renewal;
-        this.startup = startup;
-        nodes = new NodeOperations(load);
-        disks = new DiskOperations(load);
-        deletions = new RecordDeletions(load);
+    private ScheduleRun(Schedule schedule, Testbed testbed) {
+        this.schedule = schedule;
+        this.testbed = testbed;
+        workloads = new Workloads(schedule, testbed);
+        deletions = new RecordDeletions(workloads.load());
     }
 
-    static void run(Schedule schedule, Path directory)
-            throws IOException, GeneralSecurityException {
-        try (Cluster cluster = Cluster.prepare(directory.resolve("cluster"), Schedule.NODES)) {
-            Plan plan = ClusterUnderLoad.planFor(cluster).withMinIsr(schedule.minIsr());
-            Optional<CertificateRenewal> renewal = Optional.empty();
-            if (schedule.has(Operation.RENEW_CERTIFICATES)) {
-                renewal = Optional.of(new CertificateRenewal(directory.resolve("tls"), cluster));
-                plan = plan.withTls(renewal.get().ofClients());
-            }
-            long beganNanos = System.nanoTime();
-            cluster.startDeadNodes();
-            Duration startup = Duration.ofNanos(System.nanoTime() - beganNanos);
-            try (ClusterUnderLoad load = new ClusterUnderLoad(directory, cluster, plan)) {
-                new ScheduleRun(load, renewal, startup).run(schedule);
-            }
+    /**
+     * Prints the verdicts, and returns 0, 1 for a failure, or 3 if the run is inconclusive. After a
+     * failure the clients may be stuck for minutes, so they are left to the end of the process.
+     */
+    static int run(RunOptions options, Path directory) {
+        Path distribution = options.distribution().orElseGet(Distribution::home);
+        try (Testbed testbed =
+                new Testbed(directory, options.schedule().features(), distribution)) {
+            // A paused node does not notice that this process has ended.
+            Threads.onShutdown("end-cluster", testbed::close);
+            testbed.start();
+            return new ScheduleRun(options.schedule(), testbed).runAndCheck();
+        } catch (Exception | AssertionError failure) {
+            report(failure);
+            return 1;
         }
     }
 
-    private void run(Schedule schedule) throws IOException, GeneralSecurityException {
-        load.start();
+    /** The histories of a failed run are checked too: a violation may be the cause. */
+    private int runAndCheck() throws IOException {
+        try {
+            perform();
+        } catch (Exception | AssertionError failure) {
+            report(failure);
+            testbed.cluster().nodes().stream()
+                    .filter(NodeProcess::isAlive)
+                    .forEach(this::dumpThreadsAndKill);
+            print(workloads.check());
+            return 1;
+        }
+        return print(workloads.check());
+    }
+
+    private void perform() throws Exception {
+        announce("the workloads start");
+        workloads.start();
+        if (schedule.has(Feature.QUOTAS)) {
+            eventually("a quota throttles a client", TIMEOUT, testbed::hasThrottled);
+        }
         for (Schedule.Step step : schedule.steps()) {
+            announce(step.operation().name());
             // Leadership gathers on the nodes that stayed up; the next victim should lead too.
-            load.workload().electPreferred();
-            load.awaitWrites();
-            perform(step.operation(), Roles.of(step, load.cluster()));
-            load.awaitHealed();
-            deletions.check();
+            load().workload().electPreferred();
+            load().awaitWrites();
+            step.operation().action().perform(this, Roles.of(step, testbed.cluster()));
+            if (!step.operation().equals(Operations.RESTORE_METADATA)) {
+                load().awaitHealed();
+                deletions.check();
+            }
         }
-        load.checkHistory();
+        announce("the final reads");
+        workloads.finish();
+        workloads.close();
+        testbed.cluster().nodes().forEach(NodeProcess::stop);
     }
 
-    private void perform(Operation operation, Roles roles)
-            throws IOException, GeneralSecurityException {
-        switch (operation) {
-            case KILL -> nodes.kill(roles.victim());
-            case RESTART -> nodes.restart(roles.victim());
-            case REPLACE_DISK -> disks.replaceDisk(roles);
-            case RESTORE_VOLUME -> disks.restoreVolume(roles);
-            case RESTORE_AFTER_CRASH -> disks.restoreAfterCrash(roles);
-            case RESTORE_AFTER_SHUTDOWN -> disks.restoreAfterShutdown(roles);
-            case LOSE_TAIL -> disks.loseTail(roles);
-            case LOSE_TAIL_IN_OUTAGE -> disks.loseTailInOutage(roles);
-            case DELETE_RECORDS -> deletions.deleteAndKillLeader(roles);
-            case DELETE_RECORDS_WITHOUT_FOLLOWER -> deletions.deleteWithoutFollower(roles);
-            case RENEW_CERTIFICATES -> renewal.orElseThrow().renew(load, roles, startup);
-            case MOVE_PORTS -> nodes.movePorts(roles);
+    /** With the time as the nodes' logs have it. */
+    private static void announce(String step) {
+        System.out.println("step    " + Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + step);
+    }
+
+    static void report(Throwable failure) {
+        System.out.print("failed  ");
+        failure.printStackTrace(System.out);
+    }
+
+    private void dumpThreadsAndKill(NodeProcess node) {
+        try {
+            if (!node.isPaused()) {
+                testbed.jcmd(node, "Thread.print > threads-" + node.id());
+            }
+        } catch (IllegalStateException e) {
+            System.out.println("Failed to dump the threads of node " + node.id() + ": " + e);
         }
+        node.kill();
+    }
+
+    /** Returns the worst exit code. */
+    static int print(Map<String, Verdict> verdicts) {
+        verdicts.forEach(
+                (name, verdict) -> {
+                    System.out.println("-- " + name);
+                    verdict.print(System.out);
+                });
+        return verdicts.values().stream()
+                .mapToInt(Verdict::exitCode)
+                .filter(code -> code != 0)
+                .min()
+                .orElse(0);
+    }
+
+    void perform(Row row) throws IOException, InterruptedException {
+        load().begin("transaction-" + row);
+        load().tookEffect(transactionRows().perform(row));
+        new Placement(transactions()).spreadLeaders();
+        transactions().scan();
+    }
+
+    void perform(QueueRow row) throws Exception {
+        load().begin("queue-" + row);
+        load().tookEffect(
+                        new QueueRows(
+                                        transactions(),
+                                        workloads.transactions().queues(),
+                                        testbed.cluster())
+                                .perform(row));
+    }
+
+    void restoreMetadata() throws Exception {
+        workloads.finishAllButTransactions();
+        Scenario.perform(
+                transactions(),
+                Row.RESTORE.toString(),
+                Row.RESTORE.description(),
+                () -> transactionRows().perform(Row.RESTORE));
+    }
+
+    private Scenario.Rows transactionRows() {
+        return Scenario.onCluster(transactions(), testbed.cluster(), testbed.directory());
+    }
+
+    private TransactionWorkload transactions() {
+        return workloads.transactions().workload();
+    }
+
+    ClusterUnderLoad load() {
+        return workloads.load();
+    }
+
+    Testbed testbed() {
+        return testbed;
+    }
+
+    RecordDeletions deletions() {
+        return deletions;
+    }
+
+    NodeOperations nodes() {
+        return new NodeOperations(load());
+    }
+
+    DiskOperations disks() {
+        return new DiskOperations(load());
+    }
+
+    VolumeOperations volumes() {
+        return new VolumeOperations(load(), testbed.directory());
+    }
+
+    NetworkOperations network() {
+        return new NetworkOperations(load(), Shell.in(testbed.directory()));
+    }
+
+    Balancing balancing() {
+        return new Balancing(load(), testbed);
     }
 }

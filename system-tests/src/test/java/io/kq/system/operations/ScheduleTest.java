@@ -1,37 +1,86 @@
 package io.kq.system.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ScheduleTest {
+    private static Schedule parse(String line, boolean asRoot) {
+        return RunOptions.parse(List.of(line.split(" ", -1)), asRoot).schedule();
+    }
 
-    @Test
-    void anyTwentyConsecutiveSeedsHaveEveryOperationWithBothMinIsrs() {
+    private static List<Schedule> seeds(long first, int count, boolean asRoot) {
+        return LongStream.range(first, first + count)
+                .mapToObj(seed -> Schedule.of(seed, asRoot))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anyTwentyConsecutiveSeedsHaveEveryOperation(boolean asRoot) {
         for (long first = -25; first < 25; first++) {
-            List<Schedule> twenty =
-                    LongStream.range(first, first + 20).mapToObj(Schedule::of).toList();
-            for (Operation operation : Schedule.FEATURED) {
-                assertThat(twenty.stream().filter(each -> each.has(operation)))
-                        .as("%s from seed %d", operation, first)
-                        .extracting(Schedule::minIsr)
-                        .contains(1, 2);
-            }
+            assertThat(
+                            seeds(first, Schedule.SEEDS_PER_CYCLE, asRoot).stream()
+                                    .flatMap(one -> one.operations().stream()))
+                    .hasSameElementsAs(Schedule.choices(asRoot));
         }
     }
 
     @Test
-    void scheduleDependsOnlyOnItsSeedAndHasAKill() {
-        for (long seed = 0; seed < 100; seed++) {
-            Schedule schedule = Schedule.of(seed);
-            assertThat(schedule).isEqualTo(Schedule.of(seed));
-            assertThat(schedule.has(Operation.KILL)).isTrue();
+    void everyOperationMeetsEveryFeatureThatItAllowsAndNoShortTimeouts() {
+        List<Schedule> schedules = seeds(0, 200, true);
+        for (Operation operation : Schedule.choices(true)) {
+            Set<Feature> allowed = Feature.optional();
+            allowed.removeAll(operation.excludes());
+            assertThat(
+                            schedules.stream()
+                                    .filter(one -> one.operations().contains(operation))
+                                    .flatMap(one -> one.features().stream()))
+                    .as(operation.name())
+                    .containsAll(allowed)
+                    .doesNotContain(Feature.SHORT_TIMEOUTS);
+        }
+    }
+
+    @Test
+    void aScheduleIsRepeatedByItsSeedAndByItsPrintedArguments() {
+        for (Schedule schedule : seeds(0, 100, true)) {
+            assertThat(parse("--seed=" + schedule.seed(), true)).isEqualTo(schedule);
+            assertThat(parse(schedule.toString(), true)).isEqualTo(schedule);
             for (Schedule.Step step : schedule.steps()) {
                 assertThat(List.of(step.victim(), step.second(), step.third()))
                         .containsExactlyInAnyOrder(0, 1, 2);
             }
         }
+    }
+
+    @Test
+    void everyOperationIsInANamedSchedule() {
+        assertThat(Schedule.named(1).values().stream().flatMap(one -> one.operations().stream()))
+                .hasSameElementsAs(Operations.ALL);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--operations=kil | is not one of [kill,",
+                "--sed=1 | is not one of [--schedule,",
+                "short | is not --OPTION=VALUE",
+                "--schedule=network | need root",
+                "--operations=lose-tail --features=fsync | lose-tail cannot run with fsync",
+                "--features= --operations=transaction-restore,kill | must be the last"
+            })
+    void rejectsWhatCannotRun(String line, String message) {
+        assertThatThrownBy(() -> parse(line, false))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(message);
     }
 }

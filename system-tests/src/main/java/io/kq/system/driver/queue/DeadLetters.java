@@ -44,8 +44,7 @@ record DeadLetters(TransactionWorkload log) {
                                 .listOffsets(Map.of(PARTITION, Position.LATEST))
                                 .join()
                                 .get(PARTITION));
-        ClientConfig client =
-                new ClientConfig(log.bootstrap(), "dead-letters", QueueClient.REQUEST_TIMEOUT);
+        ClientConfig client = log.profile().client(log.bootstrap(), "dead-letters");
         try (KqConsumer consumer = KqConsumer.open(client, ConsumerConfig.defaults())) {
             consumer.assign(Map.of(PARTITION, Position.EARLIEST));
             boolean complete =

@@ -8,6 +8,7 @@ import io.kq.client.share.AcknowledgeType;
 import io.kq.client.share.ShareConfig;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
+import io.kq.system.driver.ClientProfile;
 import io.kq.system.driver.transaction.TransactionalClients.Delivered;
 import io.kq.system.history.QueueEvent.Answer;
 import io.kq.system.history.TransactionEvent.Result;
@@ -19,13 +20,19 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** kq's own Java client, over gRPC. Unlike Kafka's, it says which errors are definite. */
-public final class GrpcQueueClient implements QueueClient {
+public record GrpcQueueClient(ClientProfile profile) implements QueueClient {
+    private static final Duration DEFAULT_TIMEOUT = ClientConfig.of("any:1").requestTimeout();
+
+    @Override
+    public Duration requestTimeout() {
+        return profile.shortTimeouts() ? SHORT_TIMEOUT : DEFAULT_TIMEOUT;
+    }
 
     @Override
     public Member join(List<String> bootstrap, String name, String group, Set<String> topics) {
         return new Joined(
                 KqShareConsumer.open(
-                        new ClientConfig(bootstrap, name, REQUEST_TIMEOUT),
+                        profile.client(bootstrap, name, requestTimeout()),
                         ShareConfig.of(group, topics).withRecordsMax(RECORDS_MAX)));
     }
 

@@ -11,9 +11,11 @@ import java.util.Set;
 public interface QueueClient {
 
     /** Short, so that a client leaves a frozen node while the fault lasts. */
-    Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
+    Duration SHORT_TIMEOUT = Duration.ofSeconds(3);
 
     int RECORDS_MAX = 20;
+
+    Duration requestTimeout();
 
     /** A member that acknowledges explicitly. */
     Member join(List<String> bootstrap, String name, String group, Set<String> topics);

@@ -99,6 +99,11 @@ public final class QueueWorkload implements AutoCloseable {
         }
     }
 
+    /** Counters that rise while the cluster works and the input is written. Any thread. */
+    public Map<String, Long> counters() {
+        return log.counters().isEmpty() ? Map.of() : shift.counters();
+    }
+
     /** Meanwhile, each worker keeps its next records and fetches no more. */
     public <T> T duringBreak(Callable<T> action) throws Exception {
         shift.setOnBreak(true);

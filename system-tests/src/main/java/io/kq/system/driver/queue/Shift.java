@@ -4,6 +4,8 @@ import io.kq.protocol.TopicPartition;
 import io.kq.system.driver.Progress;
 import io.kq.system.driver.transaction.TransactionWorkload;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -13,6 +15,7 @@ final class Shift {
 
     private final AtomicInteger numbers = new AtomicInteger();
     private final Set<String> awaited = ConcurrentHashMap.newKeySet();
+    private final Map<String, Long> accepts = new ConcurrentHashMap<>();
     private volatile boolean over;
     private volatile boolean onBreak;
 
@@ -43,11 +46,19 @@ final class Shift {
         for (ShareGroup group : ShareGroup.values()) {
             partitions.forEach(partition -> awaited.add(name(group, partition)));
         }
+        awaited.forEach(name -> accepts.putIfAbsent(name, 0L));
     }
 
     void accepted(String worker, ShareGroup group, TopicPartition partition) {
-        awaited.remove(worker);
-        awaited.remove(name(group, partition));
+        for (String name : List.of(worker, name(group, partition))) {
+            awaited.remove(name);
+            accepts.computeIfPresent(name, (same, count) -> count + 1);
+        }
+    }
+
+    /** The confirmed accepts of all that were ever awaited; none while the workers rest. */
+    Map<String, Long> counters() {
+        return over || onBreak ? Map.of() : Map.copyOf(accepts);
     }
 
     Set<String> awaited() {

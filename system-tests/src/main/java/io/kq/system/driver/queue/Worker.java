@@ -27,7 +27,7 @@ final class Worker {
     private static final Duration WORK = Duration.ofMillis(40);
 
     /** Both libraries drop a response that comes much later than the request timeout. */
-    private static final Duration FETCH_AGE_MAX = QueueClient.REQUEST_TIMEOUT.multipliedBy(3);
+    private static final int FETCH_AGE_MAX_TIMEOUTS = 3;
 
     private static final int BATCHES_PER_LIFE = 60;
 
@@ -84,14 +84,18 @@ final class Worker {
                 emptyAtNanos = beganNanos;
                 continue;
             }
-            long fetchedAfterNanos = emptyAtNanos - FETCH_AGE_MAX.toNanos();
+            long fetchedAfterNanos =
+                    emptyAtNanos - FETCH_AGE_MAX_TIMEOUTS * client.requestTimeout().toNanos();
             List<Job> jobs =
                     records.stream().map(one -> take(one, name, fetchedAfterNanos)).toList();
             if (--batchesLeft == 0) {
                 return;
             }
             Progress.await(
-                    batchesLeft == slowBatch ? ShareGroup.LOCK.plus(POLL) : WORK, shift::isOver);
+                    batchesLeft == slowBatch
+                            ? ShareGroup.LOCK.plus(POLL)
+                            : log.profile().paced(WORK),
+                    shift::isOver);
             shift.awaitEndOfBreak();
             acknowledge(member, jobs);
         }

@@ -1,8 +1,10 @@
 package io.kq.system.driver.rpc;
 
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
 import io.kq.protocol.rpc.tls.TlsCredentials;
 import io.kq.protocol.rpc.tls.TlsFiles;
 import io.kq.v1.FetchData;
@@ -25,6 +27,8 @@ import java.util.concurrent.TimeUnit;
 public final class WireProbe implements AutoCloseable {
 
     private static final int RECORD_BYTES_MAX = 64 * 1024;
+    private static final Metadata.Key<String> AUTHORIZATION =
+            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
     private final ManagedChannel channel;
     private final String topic;
@@ -33,10 +37,19 @@ public final class WireProbe implements AutoCloseable {
     /**
      * @param address {@code host:port}
      * @param tls whom to trust; empty: not encrypted
+     * @param authorization the value of that header; empty: anonymous
      * @param bound of one question
      */
-    public WireProbe(String address, Optional<TlsFiles> tls, String topic, Duration bound) {
+    public WireProbe(
+            String address,
+            Optional<TlsFiles> tls,
+            Optional<String> authorization,
+            String topic,
+            Duration bound) {
         NettyChannelBuilder builder = NettyChannelBuilder.forTarget(address);
+        Metadata headers = new Metadata();
+        authorization.ifPresent(value -> headers.put(AUTHORIZATION, value));
+        builder.intercept(MetadataUtils.newAttachHeadersInterceptor(headers));
         channel =
                 tls.map(files -> builder.sslContext(trust(files)))
                         .orElseGet(builder::usePlaintext)

@@ -67,7 +67,7 @@ final class Copier {
 
     /** Returns whether the clients may go on. */
     private boolean transact(RecordedProducer producer, TransactionalClients.Member member) {
-        run.pause(PAUSE);
+        run.pace(PAUSE);
         Batch batch = next(member);
         if (run.isStopped()) {
             return false;

@@ -1,6 +1,5 @@
 package io.kq.system.driver.transaction;
 
-import io.kq.client.ClientConfig;
 import io.kq.client.ConsumerConfig;
 import io.kq.client.ConsumerConfig.Isolation;
 import io.kq.client.KqConsumer;
@@ -20,6 +19,7 @@ import io.kq.client.transaction.TransactionState;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
+import io.kq.system.driver.ClientProfile;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -29,17 +29,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** kq's own Java client, over gRPC. Unlike Kafka's, it says which errors are definite. */
-public final class GrpcTransactionalClients implements TransactionalClients {
+public record GrpcTransactionalClients(ClientProfile profile) implements TransactionalClients {
 
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration BLOCK_MAX = Duration.ofSeconds(10);
     private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(50);
     private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(6);
 
     private record Epoch(GroupMetadata metadata) implements Membership {}
-
-    private static ClientConfig client(List<String> bootstrap, String name) {
-        return new ClientConfig(bootstrap, name, REQUEST_TIMEOUT);
-    }
 
     private static ConsumerConfig fetching(boolean readCommitted) {
         ConsumerConfig defaults = ConsumerConfig.defaults();
@@ -52,27 +48,21 @@ public final class GrpcTransactionalClients implements TransactionalClients {
 
     @Override
     public Producer producer(List<String> bootstrap, String id, Duration transactionTimeout) {
-        ProducerConfig defaults = ProducerConfig.defaults();
-        ProducerConfig config =
-                new ProducerConfig(
-                        ProducerConfig.Acks.ALL,
-                        true,
-                        defaults.linger(),
-                        defaults.batchBytesMax(),
-                        defaults.bufferBytesMax(),
-                        REQUEST_TIMEOUT,
-                        DELIVERY_TIMEOUT,
-                        defaults.compression());
+        ProducerConfig.Builder config = ProducerConfig.builder();
+        if (profile.shortTimeouts()) {
+            config.blockMax(BLOCK_MAX).deliveryTimeout(DELIVERY_TIMEOUT);
+        }
         return new Sender(
                 KqTransactionalProducer.open(
-                        client(bootstrap, id),
-                        config,
+                        profile.client(bootstrap, id),
+                        config.build(),
                         new TransactionConfig(id, transactionTimeout)));
     }
 
     @Override
     public Consumer consumer(List<String> bootstrap, String name, boolean readCommitted) {
-        return new Assigned(KqConsumer.open(client(bootstrap, name), fetching(readCommitted)));
+        return new Assigned(
+                KqConsumer.open(profile.client(bootstrap, name), fetching(readCommitted)));
     }
 
     @Override
@@ -84,12 +74,12 @@ public final class GrpcTransactionalClients implements TransactionalClients {
                         "",
                         name,
                         defaults.assignor(),
-                        SESSION_TIMEOUT,
+                        profile.shortTimeouts() ? SESSION_TIMEOUT : defaults.sessionTimeout(),
                         defaults.rebalanceTimeout(),
                         defaults.pollInterval(),
                         Optional.empty());
         KqGroupConsumer consumer =
-                KqGroupConsumer.open(client(bootstrap, name), fetching(true), config);
+                KqGroupConsumer.open(profile.client(bootstrap, name), fetching(true), config);
         consumer.subscribe(Subscription.topics(topic));
         return new Subscribed(consumer);
     }

@@ -93,6 +93,11 @@ final class Run {
         stopped = value;
     }
 
+    /** A pause between two actions of a client. */
+    void pace(Duration time) {
+        pause(clients.profile().paced(time));
+    }
+
     /** Returns early if the workload stops. */
     void pause(Duration time) {
         Progress.await(time, this::isStopped);

@@ -18,7 +18,7 @@ record StalledWriter(Run run) {
             producer.begin();
             run.topics().of(Topics.LEDGER).forEach(producer::write);
             boolean stored = producer.flush();
-            run.pause(STALL);
+            run.pace(STALL);
             if (stored && !run.isStopped()) {
                 producer.commit();
                 run.reach(Milestone.TIMEOUT);

@@ -1,11 +1,11 @@
 package io.kq.system.driver.transaction;
 
-import io.kq.client.ClientConfig;
 import io.kq.client.KqAdmin;
 import io.kq.client.KqConsumer.Position;
 import io.kq.client.admin.NewTopic;
 import io.kq.protocol.TopicPartition;
 import io.kq.runtime.Clock;
+import io.kq.system.driver.ClientProfile;
 import io.kq.system.driver.Progress;
 import io.kq.system.history.Event;
 import io.kq.system.history.Event.Mark;
@@ -54,8 +54,8 @@ public final class TransactionWorkload implements AutoCloseable {
         admin = openAdmin(bootstrap);
     }
 
-    private static KqAdmin openAdmin(List<String> bootstrap) {
-        return KqAdmin.open(new ClientConfig(bootstrap, "scenario", ADMIN_TIMEOUT));
+    private KqAdmin openAdmin(List<String> bootstrap) {
+        return KqAdmin.open(profile().client(bootstrap, "scenario", ADMIN_TIMEOUT));
     }
 
     /** It is kq's own, whatever the other clients are. */
@@ -67,6 +67,30 @@ public final class TransactionWorkload implements AutoCloseable {
     public void reconnectAdmin() {
         admin.close();
         admin = openAdmin(run.bootstrap());
+    }
+
+    public ClientProfile profile() {
+        return run.clients().profile();
+    }
+
+    /**
+     * Counters that rise while the cluster works; none while the clients are stopped. Any thread.
+     */
+    public Map<String, Long> counters() {
+        return run.isStopped()
+                ? Map.of()
+                : Map.of(
+                        "commits",
+                        run.count(Milestone.COMMIT),
+                        "copies",
+                        run.count(Milestone.COPY),
+                        "reads",
+                        run.count(Milestone.READ));
+    }
+
+    /** Completes the history file now, without waiting for clients that may be stuck. */
+    public void endHistory() {
+        history.close();
     }
 
     public List<String> bootstrap() {

@@ -1,6 +1,7 @@
 package io.kq.system.driver.transaction;
 
 import io.kq.protocol.TopicPartition;
+import io.kq.system.driver.ClientProfile;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * may be repeated.
  */
 public interface TransactionalClients {
+
+    /** The credentials and timeouts of these clients. */
+    ClientProfile profile();
 
     /** A producer that has not initialized. */
     Producer producer(List<String> bootstrap, String id, Duration transactionTimeout);

@@ -37,7 +37,7 @@ final class Writer {
                 if (run.isStopped() || !transact(producer)) {
                     return;
                 }
-                run.pause(PAUSE);
+                run.pace(PAUSE);
             }
             becomeZombie(producer);
         }

@@ -3,6 +3,7 @@ package io.kq.system.faults.queue;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
+import io.kq.system.driver.ClientProfile;
 import io.kq.system.driver.queue.QueueClient;
 import io.kq.system.driver.transaction.TransactionalClients.Delivered;
 import io.kq.system.history.QueueEvent.Answer;
@@ -22,18 +23,21 @@ import org.apache.kafka.common.errors.UnknownServerException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Kafka's share consumer. It retries by itself, so no error proves that nothing was stored. */
-final class KafkaQueueClient implements QueueClient {
+public record KafkaQueueClient(ClientProfile profile) implements QueueClient {
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+
+    @Override
+    public Duration requestTimeout() {
+        return profile.shortTimeouts() ? SHORT_TIMEOUT : DEFAULT_TIMEOUT;
+    }
 
     @Override
     public Member join(List<String> bootstrap, String name, String group, Set<String> topics) {
-        Map<String, Object> settings =
-                Map.of(
-                        "bootstrap.servers", bootstrap,
-                        "client.id", name,
-                        "group.id", group,
-                        "request.timeout.ms", Math.toIntExact(REQUEST_TIMEOUT.toMillis()),
-                        "max.poll.records", RECORDS_MAX,
-                        "share.acknowledgement.mode", "explicit");
+        Map<String, Object> settings = profile.kafkaSettings(bootstrap, name);
+        settings.put("group.id", group);
+        settings.put("request.timeout.ms", Math.toIntExact(requestTimeout().toMillis()));
+        settings.put("max.poll.records", RECORDS_MAX);
+        settings.put("share.acknowledgement.mode", "explicit");
         KafkaShareConsumer<byte[], byte[]> consumer =
                 new KafkaShareConsumer<>(
                         settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
@@ -41,7 +45,7 @@ final class KafkaQueueClient implements QueueClient {
         return new Joined(consumer);
     }
 
-    private static final class Joined implements Member {
+    private final class Joined implements Member {
         private final KafkaShareConsumer<byte[], byte[]> consumer;
         private final List<ConsumerRecord<byte[], byte[]>> held = new ArrayList<>();
 
@@ -78,7 +82,7 @@ final class KafkaQueueClient implements QueueClient {
             }
             Set<TopicPartition> stored = new HashSet<>();
             try {
-                consumer.commitSync(REQUEST_TIMEOUT)
+                consumer.commitSync(requestTimeout())
                         .forEach(
                                 (id, error) -> {
                                     if (error.isEmpty()) {

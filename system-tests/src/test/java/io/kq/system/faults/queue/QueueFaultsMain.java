@@ -1,5 +1,6 @@
 package io.kq.system.faults.queue;
 
+import io.kq.system.driver.ClientProfile;
 import io.kq.system.driver.queue.GrpcQueueClient;
 import io.kq.system.driver.queue.QueueWorkload;
 import io.kq.system.driver.transaction.GrpcTransactionalClients;
@@ -55,7 +56,11 @@ public final class QueueFaultsMain {
             System.err.println("error: " + e.getMessage());
             return 2;
         }
-        return new FaultRun("queues", NODE_SETTINGS, new GrpcTransactionalClients(), seed)
+        return new FaultRun(
+                        "queues",
+                        NODE_SETTINGS,
+                        new GrpcTransactionalClients(ClientProfile.PLAIN),
+                        seed)
                 .check((log, cluster, directory) -> perform(rows, log, cluster, seed));
     }
 
@@ -65,7 +70,12 @@ public final class QueueFaultsMain {
         Scenario.begin(log);
         try (QueueWorkload queues = new QueueWorkload(log)) {
             queues.start(
-                    Map.of("kafka", new KafkaQueueClient(), "grpc", new GrpcQueueClient()), seed);
+                    Map.of(
+                            "kafka",
+                            new KafkaQueueClient(ClientProfile.PLAIN),
+                            "grpc",
+                            new GrpcQueueClient(ClientProfile.PLAIN)),
+                    seed);
             queues.awaitProgress();
             QueueRows actions = new QueueRows(log, queues, cluster);
             for (QueueRow row : rows) {

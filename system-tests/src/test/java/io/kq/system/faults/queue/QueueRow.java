@@ -3,7 +3,7 @@ package io.kq.system.faults.queue;
 import java.util.Locale;
 
 /** A fault or an operation that happens while workers hold records. */
-enum QueueRow {
+public enum QueueRow {
     ABORTED_TRANSACTIONS("a transaction is aborted while the groups wait behind it"),
     RETENTION("retention deletes records that are held or not yet delivered"),
     COMPACTION("compaction removes records that are held or not yet delivered"),
@@ -20,7 +20,7 @@ enum QueueRow {
         this.description = description;
     }
 
-    String description() {
+    public String description() {
         return description;
     }
 

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Carries out the rows. Each returns the evidence of its effect, and leaves all nodes running. */
-record QueueRows(TransactionWorkload log, QueueWorkload queues, Cluster cluster) {
+public record QueueRows(TransactionWorkload log, QueueWorkload queues, Cluster cluster) {
 
     /** The only one, so that its leader is that of every share partition's state. */
     private static final TopicPartition STATE = new TopicPartition(ShareStateTopic.NAME, 0);
@@ -35,7 +35,7 @@ record QueueRows(TransactionWorkload log, QueueWorkload queues, Cluster cluster)
     private static final int STATE_LEADER = 1;
     private static final int NEW_REPLICA = 2;
 
-    String perform(QueueRow row) throws Exception {
+    public String perform(QueueRow row) throws Exception {
         return switch (row) {
             case ABORTED_TRANSACTIONS -> abortedTransactions();
             case RETENTION -> queues.duringBreak(this::retention);

@@ -59,6 +59,6 @@ public final class TieredFaultsMain {
                 usual.writers(),
                 Duration.ofMillis(100),
                 usual.deliveryMax(),
-                usual.tls());
+                usual.profile());
     }
 }

@@ -11,7 +11,7 @@ import io.kq.system.driver.transaction.Topics;
 import io.kq.system.driver.transaction.TransactionWorkload;
 import io.kq.system.faults.transaction.FaultRun;
 import io.kq.system.faults.transaction.Scenario;
-import io.kq.system.faults.transaction.TransactionFaultsMain;
+import io.kq.system.faults.transaction.TransactionClient;
 import io.kq.system.harness.Cluster;
 import io.kq.system.harness.EmbeddedCli;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * {@code TieredTransactionsMain CLIENT SEED}, under {@code remote-s3/with-seaweedfs.sh}: the
- * transactional workload on tiered topics. Exits as {@link TransactionFaultsMain} does.
+ * transactional workload on tiered topics. Exits with the code of {@link FaultRun#check}.
  */
 public final class TieredTransactionsMain {
 
@@ -47,7 +47,7 @@ public final class TieredTransactionsMain {
                 new FaultRun(
                         "tiered-transactions",
                         Bucket.nodeSettings(),
-                        TransactionFaultsMain.clients(arguments[0]),
+                        TransactionClient.named(arguments[0]),
                         Long.parseLong(arguments[1]));
         System.exit(run.check(TieredTransactionsMain::script));
     }

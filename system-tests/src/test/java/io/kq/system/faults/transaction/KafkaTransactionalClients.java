@@ -3,7 +3,10 @@ package io.kq.system.faults.transaction;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
+import io.kq.system.driver.ClientProfile;
+import io.kq.system.driver.transaction.Topics;
 import io.kq.system.driver.transaction.TransactionalClients;
+import io.kq.system.faults.KafkaGroupExit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,11 +31,12 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /**
  * Kafka's Java client, with one of its group protocols. It calls only methods that version 3 has
  * too, whose producer takes the explicit path instead of KIP-890.
+ *
+ * @param classic whether the group is classic. With KIP-848, the nodes' settings decide the session
+ *     timeout and the heartbeat interval
  */
-enum KafkaTransactionalClients implements TransactionalClients {
-    CLASSIC,
-    /** KIP-848. The nodes' settings decide its session timeout and heartbeat interval. */
-    CONSUMER;
+public record KafkaTransactionalClients(boolean classic, ClientProfile profile)
+        implements TransactionalClients {
 
     /** Short, so that a client leaves a frozen node while the fault lasts. */
     private static final int REQUEST_TIMEOUT_MILLIS = 5_000;
@@ -43,11 +47,9 @@ enum KafkaTransactionalClients implements TransactionalClients {
 
     private record Generation(ConsumerGroupMetadata metadata) implements Membership {}
 
-    private static Map<String, Object> settings(List<String> bootstrap, String name) {
-        Map<String, Object> settings = new HashMap<>();
-        settings.put("bootstrap.servers", bootstrap);
-        settings.put("client.id", name);
-        settings.put("request.timeout.ms", REQUEST_TIMEOUT_MILLIS);
+    private Map<String, Object> settings(List<String> bootstrap, String name) {
+        Map<String, Object> settings = profile.kafkaSettings(bootstrap, name);
+        settings.putAll(profile.ifShort(Map.of("request.timeout.ms", REQUEST_TIMEOUT_MILLIS)));
         return settings;
     }
 
@@ -57,8 +59,10 @@ enum KafkaTransactionalClients implements TransactionalClients {
         Map<String, Object> settings = settings(bootstrap, id + "-" + UUID.randomUUID());
         settings.put("transactional.id", id);
         settings.put("transaction.timeout.ms", Math.toIntExact(transactionTimeout.toMillis()));
-        settings.put("max.block.ms", CALL_TIMEOUT_MILLIS);
-        settings.put("delivery.timeout.ms", DELIVERY_TIMEOUT_MILLIS);
+        if (profile.shortTimeouts()) {
+            settings.put("max.block.ms", CALL_TIMEOUT_MILLIS);
+            settings.put("delivery.timeout.ms", DELIVERY_TIMEOUT_MILLIS);
+        }
         return new Sender(
                 new KafkaProducer<>(
                         settings, new ByteArraySerializer(), new ByteArraySerializer()));
@@ -73,25 +77,25 @@ enum KafkaTransactionalClients implements TransactionalClients {
     public Member member(List<String> bootstrap, String name, String group, String topic) {
         Map<String, Object> settings = settings(bootstrap, name);
         settings.put("group.id", group);
-        if (this == CONSUMER) {
+        if (!classic) {
             settings.put("group.protocol", "consumer");
-        } else {
+        } else if (profile.shortTimeouts()) {
             settings.put("session.timeout.ms", 6_000);
             settings.put("heartbeat.interval.ms", 500);
         }
         // Also the longest time for which a rebalance waits for a member that is in a transaction.
-        settings.put("max.poll.interval.ms", 20_000);
+        settings.putAll(profile.ifShort(Map.of("max.poll.interval.ms", 20_000)));
         KafkaConsumer<byte[], byte[]> consumer = open(settings, true);
         consumer.subscribe(List.of(topic));
-        return new Subscribed(consumer);
+        return new Subscribed(consumer, profile.shortTimeouts());
     }
 
-    private static KafkaConsumer<byte[], byte[]> open(
+    private KafkaConsumer<byte[], byte[]> open(
             Map<String, Object> settings, boolean readCommitted) {
         settings.put("isolation.level", readCommitted ? "read_committed" : "read_uncommitted");
         settings.put("enable.auto.commit", false);
         settings.put("auto.offset.reset", "earliest");
-        settings.put("default.api.timeout.ms", CALL_TIMEOUT_MILLIS);
+        settings.putAll(profile.ifShort(Map.of("default.api.timeout.ms", CALL_TIMEOUT_MILLIS)));
         return new KafkaConsumer<>(
                 settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
@@ -233,7 +237,8 @@ enum KafkaTransactionalClients implements TransactionalClients {
         }
     }
 
-    private record Subscribed(KafkaConsumer<byte[], byte[]> consumer) implements Member {
+    private record Subscribed(KafkaConsumer<byte[], byte[]> consumer, boolean shortTimeouts)
+            implements Member {
         @Override
         public Batch poll(Duration timeout) {
             List<Delivered> records = records(consumer, timeout);
@@ -247,7 +252,11 @@ enum KafkaTransactionalClients implements TransactionalClients {
 
         @Override
         public void close() {
-            closeConsumer(consumer);
+            if (shortTimeouts) {
+                closeConsumer(consumer);
+            } else {
+                run(() -> KafkaGroupExit.leaveAndClose(consumer, Topics.LEDGER));
+            }
         }
     }
 }

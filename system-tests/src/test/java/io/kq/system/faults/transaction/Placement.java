@@ -19,7 +19,7 @@ import java.util.function.Function;
 public record Placement(TransactionWorkload workload) {
 
     /** Each broker leads some partitions, as at the start. */
-    void spreadLeaders() {
+    public void spreadLeaders() {
         Topics topics = workload.topics();
         assign(partition -> topics.replicasLedBy(topics.number(partition)));
     }

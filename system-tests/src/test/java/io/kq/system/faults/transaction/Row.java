@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** A fault or an operation that happens while transactions are open. */
-enum Row {
+public enum Row {
     COMPACTION("compaction passes committed and aborted transactions"),
     RETENTION("retention deletes the first records of open transactions"),
     DELETE_RECORDS("DeleteRecords deletes the first records of open transactions"),
@@ -26,7 +26,7 @@ enum Row {
         this.description = description;
     }
 
-    String description() {
+    public String description() {
         return description;
     }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.Callable;
 public final class Scenario {
 
     /** What the nodes need for the rows and the clients to be quick. */
-    static final Map<String, String> NODE_SETTINGS =
+    public static final Map<String, String> NODE_SETTINGS =
             Map.of(
                     "auto.create.topics.enable", "false",
                     "group.consumer.session.timeout.ms", "6000",
@@ -22,14 +22,14 @@ public final class Scenario {
 
     /** Carries out a row, and returns the evidence that it had its effect. */
     @FunctionalInterface
-    interface Rows {
+    public interface Rows {
         String perform(Row row) throws IOException, InterruptedException;
     }
 
     private Scenario() {}
 
     /** All rows, on three nodes behind proxies. */
-    static Rows onCluster(TransactionWorkload workload, Cluster cluster, Path directory) {
+    public static Rows onCluster(TransactionWorkload workload, Cluster cluster, Path directory) {
         NodeRows nodes = new NodeRows(workload, cluster);
         return row ->
                 switch (row) {

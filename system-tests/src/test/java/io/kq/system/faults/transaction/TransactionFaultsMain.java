@@ -1,6 +1,5 @@
 package io.kq.system.faults.transaction;
 
-import io.kq.system.driver.transaction.GrpcTransactionalClients;
 import io.kq.system.driver.transaction.TransactionalClients;
 import java.io.IOException;
 import java.util.List;
@@ -36,7 +35,7 @@ public final class TransactionFaultsMain {
             if (arguments.size() < 2) {
                 throw new IllegalArgumentException("expected CLIENT SEED [ROW...]");
             }
-            clients = clients(arguments.get(0));
+            clients = TransactionClient.named(arguments.get(0));
             seed = Long.parseLong(arguments.get(1));
             rows = FaultRun.rows(Row.values(), arguments.subList(2, arguments.size()));
         } catch (IllegalArgumentException e) {
@@ -50,15 +49,5 @@ public final class TransactionFaultsMain {
                                         workload,
                                         rows,
                                         Scenario.onCluster(workload, cluster, directory)));
-    }
-
-    /** The clients with this name in the scripts. */
-    public static TransactionalClients clients(String name) {
-        return switch (name) {
-            case "grpc" -> new GrpcTransactionalClients();
-            case "kafka-classic" -> KafkaTransactionalClients.CLASSIC;
-            case "kafka-consumer" -> KafkaTransactionalClients.CONSUMER;
-            default -> throw new IllegalArgumentException("there is no client '" + name + "'");
-        };
     }
 }

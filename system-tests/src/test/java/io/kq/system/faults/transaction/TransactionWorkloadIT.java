@@ -37,7 +37,7 @@ class TransactionWorkloadIT {
                 TransactionWorkload workload =
                         new TransactionWorkload(
                                 List.of(node.address()),
-                                TransactionFaultsMain.clients(client),
+                                TransactionClient.named(client),
                                 history,
                                 1)) {
             Scenario.run(workload, Row.OF_ONE_NODE, Scenario.onOneNode(workload));

@@ -1,0 +1,60 @@
+package io.kq.system.operations;
+
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** What a schedule adds to three nodes with producers, consumers and a group on gRPC. */
+enum Feature {
+    /** The same workload with Kafka's client, in a classic group with eager rebalances. */
+    KAFKA_EAGER,
+    /** The same with cooperative rebalances. */
+    KAFKA_COOPERATIVE,
+    /** The same with KIP-848. */
+    KAFKA_CONSUMER,
+    /** The transactional workload, which also has a compacted topic and one with retention. */
+    TRANSACTIONS,
+    /** Share groups of both protocols, on the transactional topics. */
+    QUEUES,
+    TIERS,
+    SCHEMAS,
+    TLS,
+    SASL,
+    ACLS,
+    QUOTAS,
+    /** {@code flush=fsync} for the cluster. */
+    FSYNC,
+    /** {@code min.insync.replicas=1} for the topics without transactions. */
+    MIN_ISR_1,
+    /** Clients give up on a node sooner than by default. */
+    SHORT_TIMEOUTS,
+    /** Nodes reach each other's node ports through proxies. */
+    PROXIES,
+    /** Packets can be dropped and connections reset. Needs root. */
+    FIREWALL,
+    /** Each node has an ext4 of its own. Needs root. */
+    LOOP_DISKS;
+
+    /** Those that a seed chooses from. The others come with an operation or a named schedule. */
+    static Set<Feature> optional() {
+        return EnumSet.range(KAFKA_EAGER, MIN_ISR_1);
+    }
+
+    boolean needsRoot() {
+        return this == FIREWALL || this == LOOP_DISKS;
+    }
+
+    Optional<Feature> prerequisite() {
+        return switch (this) {
+            case QUEUES -> Optional.of(TRANSACTIONS);
+            case ACLS -> Optional.of(SASL);
+            default -> Optional.empty();
+        };
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,47 @@
+package io.kq.system.operations;
+
+import io.kq.system.harness.NodeProcess;
+import io.kq.system.harness.Shell;
+import java.nio.file.Path;
+
+/** An ext4 in a file, mounted on a node's directory. It is unmounted with the run's namespace. */
+record LoopDisk(NodeProcess node, Path directory) {
+    private static final Path FUNCTIONS = Path.of("faults/loop-disk.sh").toAbsolutePath();
+
+    /** The node's log stays outside, so that it survives the disk's faults. */
+    void create() {
+        run(
+                "mkdir -p \"$work/logs\" && make_disk 512 && ln -s \"$work/logs\" \"$disk/logs\" &&"
+                        + " sync -f \"$disk\"");
+    }
+
+    /** Fails unless the disk rejects writes afterwards. */
+    void cutPower() {
+        run("cut_power && ! touch \"$disk/after\"");
+    }
+
+    /** Only what was synced is left. */
+    void restorePower() {
+        run("unmount_disk && mount_disk");
+    }
+
+    /** Takes most of the space at once, and then writes until nothing is left. */
+    void fill() {
+        run(
+                "fallocate -l \"$(df --output=avail -B1 \"$disk\" | tail -n 1 | tr -d ' ')\""
+                        + " \"$disk/filler\"; ! head -c 512M /dev/zero >> \"$disk/filler\"");
+    }
+
+    void free() {
+        run("rm \"$disk/filler\"");
+    }
+
+    private void run(String commands) {
+        Shell shell =
+                Shell.in(directory)
+                        .with("work", directory.resolve("disk-" + node.id()).toString())
+                        .with("functions", FUNCTIONS.toString())
+                        .with("mount", String.valueOf(node.dataDirectory().getParent()));
+        Host.output(shell, "source \"$functions\" || exit; disk=$mount; " + commands);
+    }
+}

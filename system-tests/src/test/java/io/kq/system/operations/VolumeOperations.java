@@ -1,0 +1,30 @@
+package io.kq.system.operations;
+
+import io.kq.system.harness.ClusterUnderLoad;
+import io.kq.system.harness.NodeProcess;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Faults of the file systems below running nodes. */
+record VolumeOperations(ClusterUnderLoad load, Path directory) {
+    void cutPower(List<NodeProcess> victims) {
+        load.begin("power cut of " + victims.size(), victims.get(0));
+        List<LoopDisk> disks = victims.stream().map(node -> new LoopDisk(node, directory)).toList();
+        // Frozen first: a machine without power does not see its disk fail.
+        victims.forEach(NodeProcess::pause);
+        disks.forEach(LoopDisk::cutPower);
+        victims.forEach(NodeProcess::kill);
+        disks.forEach(LoopDisk::restorePower);
+        load.tookEffect("the file systems were shut down without a sync");
+        victims.forEach(NodeProcess::start);
+    }
+
+    void fill(NodeProcess victim) {
+        LoopDisk disk = new LoopDisk(victim, directory);
+        load.begin("full disk", victim);
+        disk.fill();
+        load.awaitFailover(victim);
+        disk.free();
+        load.tookEffect("the others lead and write all partitions");
+    }
+}

@@ -1,0 +1,160 @@
+package io.kq.system.operations;
+
+import io.kq.system.check.Verdict;
+import io.kq.system.driver.Plan;
+import io.kq.system.faults.KafkaClients;
+import io.kq.system.harness.ClusterUnderLoad;
+import io.kq.system.harness.Companion;
+import io.kq.system.operations.load.DeniedLoad;
+import io.kq.system.operations.load.LogLoad;
+import io.kq.system.operations.load.ProgressWatch;
+import io.kq.system.operations.load.SchemaLoad;
+import io.kq.system.operations.load.TierLoad;
+import io.kq.system.operations.load.TransactionLoad;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The workloads that a schedule's features ask for, all on one cluster. */
+final class Workloads implements AutoCloseable {
+    private static final Map<Feature, KafkaClients> KAFKA =
+            Map.of(
+                    Feature.KAFKA_EAGER,
+                    KafkaClients.EAGER,
+                    Feature.KAFKA_COOPERATIVE,
+                    KafkaClients.COOPERATIVE,
+                    Feature.KAFKA_CONSUMER,
+                    KafkaClients.CONSUMER);
+
+    private final Schedule schedule;
+    private final Testbed testbed;
+    private final ClusterUnderLoad load;
+    private final ProgressWatch watch;
+    private final List<Companion> companions = new ArrayList<>();
+    private final List<Companion> unfinished = new ArrayList<>();
+    private Optional<TransactionLoad> transactions = Optional.empty();
+
+    Workloads(Schedule schedule, Testbed testbed) {
+        this.schedule = schedule;
+        this.testbed = testbed;
+        Plan plan =
+                ClusterUnderLoad.planFor(testbed.cluster())
+                        .withPause(Duration.ofMillis(weight() == 0 ? 200 : 400))
+                        .withMinIsr(schedule.has(Feature.MIN_ISR_1) ? 1 : 2)
+                        .withProfile(testbed.application().withSlowdown(Math.max(2, 1 + weight())));
+        load = new ClusterUnderLoad(testbed.directory(), testbed.cluster(), plan);
+        watch = new ProgressWatch(plan.bootstrap(), plan.profile());
+    }
+
+    /** The number of costly features. Clients slow down by it, so that two cores are enough. */
+    private int weight() {
+        return (int)
+                Stream.concat(
+                                KAFKA.keySet().stream(),
+                                Stream.of(Feature.TRANSACTIONS, Feature.QUEUES, Feature.TLS))
+                        .filter(schedule::has)
+                        .count();
+    }
+
+    /** Returns when all of them progress. */
+    void start() throws IOException {
+        load.start();
+        load.add(watch);
+        watch.watch("grpc", load.workload()::counters);
+        watch.start();
+        List<String> topics = new ArrayList<>(List.of(load.plan().topic()));
+        for (Feature feature : schedule.features()) {
+            KafkaClients clients = KAFKA.get(feature);
+            if (clients != null) {
+                String name = feature.toString();
+                Path directory = Files.createDirectory(testbed.directory().resolve(name));
+                start(
+                        name,
+                        new LogLoad(
+                                new ClusterUnderLoad(
+                                        directory,
+                                        load.cluster(),
+                                        load.plan().withTopic(name),
+                                        clients)));
+                topics.add(name);
+            }
+        }
+        if (schedule.has(Feature.SCHEMAS)) {
+            start("schemas", new SchemaLoad(load.client()));
+        }
+        if (schedule.has(Feature.ACLS)) {
+            start("acls", new DeniedLoad(load.plan(), testbed.stranger()));
+        }
+        if (schedule.has(Feature.TRANSACTIONS)) {
+            transactions =
+                    Optional.of(
+                            new TransactionLoad(
+                                    load.cluster(),
+                                    testbed.directory(),
+                                    schedule.client()
+                                            .with(testbed.application().withSlowdown(weight())),
+                                    schedule.has(Feature.QUEUES),
+                                    schedule.seed()));
+            start("transactions", transactions());
+            topics.addAll(TransactionLoad.UNCOMPACTED);
+        }
+        if (schedule.has(Feature.TIERS)) {
+            start("tiers", new TierLoad(load, topics));
+        }
+        watch.awaitRecovery();
+    }
+
+    private void start(String name, Companion companion) {
+        companions.add(companion);
+        unfinished.add(companion);
+        companion.start();
+        load.add(companion);
+        watch.watch(name, companion::counters);
+    }
+
+    /** The workload on gRPC, which passes each fault on to the others. */
+    ClusterUnderLoad load() {
+        return load;
+    }
+
+    TransactionLoad transactions() {
+        return transactions.orElseThrow();
+    }
+
+    void finishAllButTransactions() {
+        transactions.ifPresent(unfinished::remove);
+        load.finish();
+        unfinished.forEach(Companion::finish);
+        unfinished.clear();
+    }
+
+    void finish() {
+        finishAllButTransactions();
+        transactions.ifPresent(TransactionLoad::finish);
+        watch.finish();
+    }
+
+    /** The verdicts by name, once the nodes have stopped. */
+    Map<String, Verdict> check() throws IOException {
+        Map<String, Verdict> verdicts = new TreeMap<>(watch.check());
+        verdicts.put("grpc", load.verdict());
+        for (Companion companion : companions) {
+            verdicts.putAll(companion.check());
+        }
+        return verdicts;
+    }
+
+    @Override
+    public void close() {
+        watch.close();
+        companions.forEach(Companion::close);
+        load.close();
+    }
+}
