@@ -5,9 +5,15 @@ import static io.kq.broker.config.StartRefusedException.config;
 import io.kq.log.remote.BucketAccess;
 import io.kq.log.remote.ObjectStores;
 import io.kq.log.remote.StoreUrl;
+import io.kq.protocol.rpc.tls.PemFile;
 import io.kq.runtime.heap.MemoryPlan;
+import io.kq.runtime.io.FileProblem;
+import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +67,21 @@ public final class RemoteKeys {
                     "required with `remote.storage.access.key`",
                     "The secret of that access key.");
 
+    public static final ConfigKey<String> CREDENTIALS_FILE =
+            ConfigKey.absent(
+                    "remote.storage.credentials.file",
+                    ConfigType.text(),
+                    "none",
+                    "An AWS credentials file, in place of a static access key. The node reads it"
+                            + " for each request, so its keys can be rotated without a restart.");
+
+    public static final ConfigKey<String> TLS_CA =
+            ConfigKey.absent(
+                    "remote.storage.tls.ca",
+                    ConfigType.text(),
+                    "the JVM's trust store",
+                    "A PEM file with the CAs to trust for `remote.storage.endpoint`.");
+
     public static final ConfigKey<Duration> REQUEST_TIMEOUT =
             ConfigKey.of(
                     "remote.storage.request.timeout",
@@ -94,6 +115,8 @@ public final class RemoteKeys {
                     PATH_STYLE,
                     ACCESS_KEY,
                     SECRET_KEY,
+                    CREDENTIALS_FILE,
+                    TLS_CA,
                     REQUEST_TIMEOUT,
                     CACHE_BYTES,
                     READ_THREADS,
@@ -121,6 +144,8 @@ public final class RemoteKeys {
                     "only one of " + ACCESS_KEY.name() + " and " + SECRET_KEY.name() + " is set",
                     "set both, or neither for the credentials that the AWS SDK finds");
         }
+        checkCredentialsFile(settings);
+        var unused = trusted(settings);
         if (!ObjectStores.canOpen(url.get())) {
             throw config(
                     "INVALID_CONFIG",
@@ -141,7 +166,42 @@ public final class RemoteKeys {
                 settings.find(PATH_STYLE).orElse(endpoint.isPresent()),
                 settings.find(ACCESS_KEY)
                         .map(id -> new BucketAccess.Keys(id, settings.get(SECRET_KEY))),
-                settings.get(REQUEST_TIMEOUT));
+                settings.get(REQUEST_TIMEOUT),
+                settings.find(CREDENTIALS_FILE).map(Path::of),
+                trusted(settings));
+    }
+
+    private static void checkCredentialsFile(Settings settings) {
+        Optional<Path> file = settings.find(CREDENTIALS_FILE).map(Path::of);
+        if (file.isPresent() && settings.find(ACCESS_KEY).isPresent()) {
+            throw config(
+                    "INVALID_CONFIG",
+                    "both " + CREDENTIALS_FILE.name() + " and " + ACCESS_KEY.name() + " are set",
+                    "remove one of them");
+        }
+        if (file.isPresent()
+                && !(Files.isRegularFile(file.get()) && Files.isReadable(file.get()))) {
+            throw config(
+                    "INVALID_CONFIG",
+                    CREDENTIALS_FILE.name() + "=" + file.get() + " is not a readable file",
+                    "correct the path or the file's permissions");
+        }
+    }
+
+    private static List<X509Certificate> trusted(Settings settings) {
+        Optional<Path> file = settings.find(TLS_CA).map(Path::of);
+        try {
+            return file.isEmpty() ? List.of() : PemFile.read(file.get()).certificates();
+        } catch (IOException e) {
+            throw config(
+                    "INVALID_CONFIG",
+                    TLS_CA.name()
+                            + "="
+                            + file.orElseThrow()
+                            + " cannot be used: "
+                            + FileProblem.of(e),
+                    "name a PEM file with the certificate of the endpoint's CA");
+        }
     }
 
     private static URI endpoint(String text) {

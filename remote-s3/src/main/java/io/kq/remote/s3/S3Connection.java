@@ -3,7 +3,12 @@ package io.kq.remote.s3;
 import io.kq.log.remote.BucketAccess;
 import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.ObjectStoreException.Kind;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -11,12 +16,15 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -25,6 +33,7 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.useragent.BusinessMetricFeatureId;
 import software.amazon.awssdk.http.urlconnection.ProxyConfiguration;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -64,6 +73,15 @@ final class S3Connection implements AutoCloseable {
                 LOG.info("Found credentials for remote storage source={}", readable(source));
             }
         } catch (RuntimeException e) {
+            if (access.credentialsFile().isPresent()) {
+                throw new ObjectStoreException(
+                        Kind.CREDENTIALS,
+                        "remote.storage.credentials.file="
+                                + access.credentialsFile().get()
+                                + " has no usable profile: it needs [default] with"
+                                + " aws_access_key_id and aws_secret_access_key",
+                        e);
+            }
             throw new ObjectStoreException(
                     Kind.CREDENTIALS,
                     "there are no credentials for remote storage: set remote.storage.access.key"
@@ -145,8 +163,22 @@ final class S3Connection implements AutoCloseable {
     }
 
     private AwsCredentialsProvider credentials() {
+        // Files are read for each request: a mounted secret can change without a newer timestamp.
+        if (access.credentialsFile().isPresent()) {
+            Path file = access.credentialsFile().get();
+            return ProfileCredentialsProvider.builder()
+                    .profileFile(
+                            () ->
+                                    ProfileFile.builder()
+                                            .type(ProfileFile.Type.CREDENTIALS)
+                                            .content(file)
+                                            .build())
+                    .build();
+        }
         if (access.keys().isEmpty()) {
-            return DefaultCredentialsProvider.builder().build();
+            return DefaultCredentialsProvider.builder()
+                    .profileFile(ProfileFile::defaultProfileFile)
+                    .build();
         }
         BucketAccess.Keys keys = access.keys().get();
         return StaticCredentialsProvider.create(
@@ -167,7 +199,26 @@ final class S3Connection implements AutoCloseable {
                             .useEnvironmentVariablesValues(false)
                             .build());
         }
+        if (!access.trusted().isEmpty()) {
+            http.tlsTrustManagersProvider(this::trustManagers);
+        }
         return http;
+    }
+
+    private TrustManager[] trustManagers() {
+        try {
+            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+            store.load(null, null);
+            for (X509Certificate certificate : access.trusted()) {
+                store.setCertificateEntry("ca-" + store.size(), certificate);
+            }
+            TrustManagerFactory factory =
+                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            factory.init(store);
+            return factory.getTrustManagers();
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("the JVM has no trust store in memory", e);
+        }
     }
 
     @Override

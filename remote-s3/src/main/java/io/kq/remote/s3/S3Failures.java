@@ -9,6 +9,7 @@ import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
 import java.util.Objects;
 import java.util.Set;
 import javax.net.ssl.SSLException;
@@ -97,6 +98,17 @@ record S3Failures(StoreUrl.Bucket bucket, BucketAccess access) {
             return new ObjectStoreException(
                     Kind.REJECTED, "this node's clock differs from that of " + server() + response);
         }
+        if (code.equals("InvalidObjectState")) {
+            return new ObjectStoreException(
+                    Kind.REJECTED,
+                    "the object "
+                            + bucket
+                            + "/"
+                            + key
+                            + " is archived: restore it, and remove the lifecycle rule that"
+                            + " archived it"
+                            + response);
+        }
         if (status == 403) {
             // Without s3:ListBucket, S3 reports a missing object in this way too.
             String needed = action.equals("s3:GetObject") ? action + " and s3:ListBucket" : action;
@@ -140,6 +152,11 @@ record S3Failures(StoreUrl.Bucket bucket, BucketAccess access) {
         String what;
         if (cause(failure, UnknownHostException.class) != null) {
             what = "the host name of " + server() + " is unknown";
+        } else if (cause(failure, CertificateException.class) != null) {
+            what =
+                    "the certificate of "
+                            + server()
+                            + " is not accepted (a private CA needs remote.storage.tls.ca)";
         } else if (cause(failure, SSLException.class) != null) {
             what = "TLS with " + server() + " failed";
         } else if (cause(failure, ConnectException.class) != null

@@ -124,6 +124,13 @@ class S3ObjectStoreTest implements ObjectStoreContract {
     }
 
     @Test
+    void namesAnArchivedObject() {
+        server.faults.add(exchange -> MockS3.error(exchange, 403, "InvalidObjectState"));
+
+        assertFails(Kind.REJECTED, () -> store.get("a")).hasMessageContaining("is archived");
+    }
+
+    @Test
     void namesAnEndpointThatRefusesConnections() throws IOException {
         try (Socket notListening = new Socket()) {
             notListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
