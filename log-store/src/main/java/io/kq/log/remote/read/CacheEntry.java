@@ -26,8 +26,11 @@ final class CacheEntry<T> {
     long stateSinceNanos;
     long wantedNanos;
 
-    /** Until then only a read that waits may evict it, and only if it is {@link #speculative}. */
+    /** Until then it stays for its reader, also while the queue is stuck. */
     long protectedUntilNanos;
+
+    /** Its readers have reached its end, or have stayed away while others waited for memory. */
+    boolean spent;
 
     /** It was read ahead, and no reader has asked for it yet. */
     boolean speculative;

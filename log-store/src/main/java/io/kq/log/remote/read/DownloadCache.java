@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Memory is taken before a download starts. When there is too little, downloads wait in a queue
  * rather than evict what a reader is in the middle of, so that more readers than fit take turns and
- * download nothing twice.
+ * download nothing twice. A slow reader keeps its downloads until another one is stuck behind them.
  */
 final class DownloadCache {
 
@@ -76,6 +76,10 @@ final class DownloadCache {
     /** Of the entries that are loading or loaded. */
     private long usedBytes;
 
+    /** The part of {@link #usedBytes} that can be evicted. */
+    private long spentBytes;
+
+    private long scarceUntilNanos;
     private int runningCount;
     private long lastStartNanos;
     private long hitCount;
@@ -88,6 +92,7 @@ final class DownloadCache {
         this.heap = heap;
         this.clock = clock;
         this.lastStartNanos = clock.nanoTime();
+        this.scarceUntilNanos = lastStartNanos;
     }
 
     /**
@@ -111,7 +116,7 @@ final class DownloadCache {
             throw miss(entry, nowNanos);
         }
         hitCount++;
-        entry.protectedUntilNanos = nowNanos;
+        setSpent(entry, true);
         loaded.remove(entry);
         loaded.add(entry);
         return entry;
@@ -171,7 +176,10 @@ final class DownloadCache {
         if (entry == null) {
             entry = new CacheEntry<>(download, nowNanos);
             entry.speculative = true;
-            if (closed || !queue.isEmpty() || !tryStart(entry, nowNanos)) {
+            if (closed
+                    || !queue.isEmpty()
+                    || !hasRoomAhead(download)
+                    || !tryStart(entry, nowNanos)) {
                 return null;
             }
             entries.put(download.key(), entry);
@@ -179,6 +187,23 @@ final class DownloadCache {
         entry.wantedNanos = nowNanos;
         entry.readAheadCount = Math.max(entry.readAheadCount, readAheadCount);
         return entry.state == State.LOADED ? entry.value() : null;
+    }
+
+    /** A quarter stays for the reads that wait, which would otherwise evict what was read ahead. */
+    private boolean hasRoomAhead(Download<?> download) {
+        return usedBytes - spentBytes + download.heapBytes() <= limits.bytesMax() / 4 * 3;
+    }
+
+    /** Whether it has recently given up downloads that their readers had not finished. */
+    synchronized boolean isScarce() {
+        return scarceUntilNanos - clock.nanoTime() > 0;
+    }
+
+    private void setSpent(CacheEntry<?> entry, boolean spent) {
+        if (entry.state == State.LOADED && entry.spent != spent) {
+            entry.spent = spent;
+            spentBytes += spent ? entry.heapBytes : -entry.heapBytes;
+        }
     }
 
     /** The download in the cache, finished or not, whose key contains an offset. */
@@ -224,6 +249,7 @@ final class DownloadCache {
      */
     synchronized Runnable hold(CacheEntry<?> entry, boolean continues) {
         if (continues) {
+            setSpent(entry, false);
             entry.protectedUntilNanos = clock.nanoTime() + IN_USE.toNanos();
         }
         entry.sliceCount++;
@@ -243,7 +269,7 @@ final class DownloadCache {
     }
 
     private boolean tryStart(CacheEntry<?> entry, long nowNanos) {
-        if (runningCount >= limits.runningMax() || !reserve(entry, nowNanos)) {
+        if (runningCount >= limits.runningMax() || !reserve(entry)) {
             return false;
         }
         try {
@@ -258,7 +284,7 @@ final class DownloadCache {
         return true;
     }
 
-    private boolean reserve(CacheEntry<?> entry, long nowNanos) {
+    private boolean reserve(CacheEntry<?> entry) {
         long bytes = entry.download.heapBytes();
         // A batch that is larger than the cache is loaded alone.
         RequestHeap.Priority priority =
@@ -270,7 +296,7 @@ final class DownloadCache {
                 usedBytes += entry.heapBytes;
                 return true;
             }
-            CacheEntry<?> victim = victim(nowNanos, !entry.speculative, !fits);
+            CacheEntry<?> victim = victim(!entry.speculative, !fits);
             if (victim == null) {
                 return false;
             }
@@ -284,10 +310,10 @@ final class DownloadCache {
      * @param evenIfHeld a client that does not read its response must not keep the cache full. Its
      *     slice then counts only against the heap.
      */
-    private @Nullable CacheEntry<?> victim(long nowNanos, boolean forReader, boolean evenIfHeld) {
+    private @Nullable CacheEntry<?> victim(boolean forReader, boolean evenIfHeld) {
         CacheEntry<?> furthestAhead = null;
         for (CacheEntry<?> entry : loaded) {
-            if (!entry.isProtected(nowNanos) && (evenIfHeld || entry.sliceCount == 0)) {
+            if (entry.spent && (evenIfHeld || entry.sliceCount == 0)) {
                 return entry;
             }
             if (forReader && entry.speculative) {
@@ -342,6 +368,7 @@ final class DownloadCache {
 
     /** Not for an entry that is loading. */
     private void remove(CacheEntry<?> entry) {
+        setSpent(entry, false);
         entries.remove(entry.download.key());
         if (entry.state == State.QUEUED) {
             queue.remove(entry);
@@ -383,9 +410,12 @@ final class DownloadCache {
                 entry.drainWaiters(woken);
             }
         }
+        if (isStuck() || heap.usedBytes() > heap.limitBytes() / 2) {
+            giveUpUnfinished(nowNanos);
+        }
         // Requests may have taken more, or stores may have grown, since the cache took its part.
         while (heap.usedBytes() > heap.limitBytes() / 2) {
-            CacheEntry<?> victim = victim(nowNanos, true, false);
+            CacheEntry<?> victim = victim(true, false);
             if (victim == null) {
                 break;
             }
@@ -393,6 +423,22 @@ final class DownloadCache {
         }
         startQueued(nowNanos);
         return woken;
+    }
+
+    /** Whether a reader still asks for a download, although none has started for a while. */
+    private boolean isStuck() {
+        return runningCount < limits.runningMax()
+                && queue.stream()
+                        .anyMatch(entry -> entry.wantedNanos - lastStartNanos >= IN_USE.toNanos());
+    }
+
+    private void giveUpUnfinished(long nowNanos) {
+        for (CacheEntry<?> entry : loaded) {
+            if (!entry.spent && !entry.isProtected(nowNanos)) {
+                setSpent(entry, true);
+                scarceUntilNanos = nowNanos + IDLE_MAX.toNanos();
+            }
+        }
     }
 
     synchronized RemoteLogs.CacheUse use() {

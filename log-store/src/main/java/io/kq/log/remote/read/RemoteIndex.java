@@ -60,20 +60,16 @@ record RemoteIndex(Downloads downloads, DownloadCache cache) {
     }
 
     /**
-     * The chunk that contains an offset. Chunks are counted from the start of the object, so all
-     * readers get the same ones. One has at most {@code bytesMax}, or else a single block.
+     * The chunk that starts with the block of an offset. It has at most {@code bytesMax}, or else a
+     * single block.
      */
     static Chunk.Range chunkAt(TierEntry object, ObjectFooter footer, long offset, int bytesMax) {
         List<Block> blocks = footer.blocks();
-        int wanted = footer.blockIndexOf(offset);
-        int first = 0;
-        int end = 0;
-        while (end <= wanted) {
-            first = end;
-            long sizeBytes = blocks.get(end++).sizeBytes();
-            while (end < blocks.size() && sizeBytes + blocks.get(end).sizeBytes() <= bytesMax) {
-                sizeBytes += blocks.get(end++).sizeBytes();
-            }
+        int first = footer.blockIndexOf(offset);
+        int end = first + 1;
+        long sizeBytes = blocks.get(first).sizeBytes();
+        while (end < blocks.size() && sizeBytes + blocks.get(end).sizeBytes() <= bytesMax) {
+            sizeBytes += blocks.get(end++).sizeBytes();
         }
         return range(object, footer, first, end);
     }

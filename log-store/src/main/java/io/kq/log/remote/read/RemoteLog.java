@@ -71,7 +71,11 @@ public final class RemoteLog {
     }
 
     private LogSlice readChunk(long offset, long bound, int bytesMax, boolean committed) {
-        CacheEntry<Chunk> entry = chunks.get(chunkAt(offset), Order.LAST);
+        // In a scarce cache, what this read does not return is evicted before the next one.
+        boolean scarce = chunks.isScarce();
+        int chunkBytes =
+                scarce ? Math.min(bytesMax, tuning.chunkBytesMax()) : tuning.chunkBytesMax();
+        CacheEntry<Chunk> entry = chunks.get(chunkAt(offset, chunkBytes), Order.LAST);
         Chunk chunk = entry.value();
         Chunk.Range range = chunk.range();
         if (chunk.isDamagedAt(offset)) {
@@ -80,18 +84,20 @@ public final class RemoteLog {
             return slice(index.cache(), block, offset, bound, bytesMax, committed);
         }
         LogSlice slice = slice(chunks, entry, offset, bound, bytesMax, committed);
-        readAhead(range.endOffset(), chunks.readAheadCount(entry, tuning.readAheadMax()));
+        if (!scarce) {
+            readAhead(range.endOffset(), chunks.readAheadCount(entry, tuning.readAheadMax()));
+        }
         return slice;
     }
 
     /** A chunk in the cache needs no manifest, which each upload replaces. */
-    private Download<Chunk> chunkAt(long offset) {
+    private Download<Chunk> chunkAt(long offset, int bytesMax) {
         Download<Chunk> cached = chunks.covering(downloads.recordScope(), offset);
         if (cached != null) {
             return cached;
         }
         TierEntry object = index.objectAt(offset);
-        return chunkAt(object, index.footer(object), offset);
+        return downloads.chunk(RemoteIndex.chunkAt(object, index.footer(object), offset, bytesMax));
     }
 
     private Download<Chunk> chunkAt(TierEntry object, ObjectFooter footer, long offset) {
