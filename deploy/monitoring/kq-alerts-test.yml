@@ -372,6 +372,21 @@ tests:
         eval_time: 23m
         exp_samples: []
 
+  - name: uploads lag
+    interval: 1m
+    input_series:
+      - series: kq_remote_upload_lag_seconds{job="kq", instance="a"}
+        values: '0+60x21 0x3'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 20m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 21m
+        exp_samples:
+          - labels: ALERTS{alertname="KqRemoteUploadLagging", alertstate="firing", job="kq", severity="warning"}
+            value: 1
+
   - name: a Raft commit is stuck
     interval: 1m
     input_series:

@@ -153,6 +153,16 @@ groups:
           runbook: "Backups wait for the store, every group coordinator and the schema registry. The active controller logs the cause."
           command: "kq doctor"
 
+      - alert: KqRemoteUploadLagging
+        expr: max by (job) (kq_remote_upload_lag_seconds) > 900
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A record of a tiered topic has waited over 15 minutes for its upload"
+          runbook: "A restore from the bucket would lose it. Uploads wait for the store and for open transactions."
+          command: "kq topics --describe"
+
       - alert: KqRemoteObjectDamaged
         expr: max by (job, instance) (kq_health_findings{finding=~"remote_object_damaged"}) > 0
         for: 1m

@@ -38,7 +38,7 @@ if %_KQ_MAJOR% GEQ 24 set _KQ_OPTIONS=%_KQ_OPTIONS% "@%_KQ_JVM%\java-24"
 set "_KQ_COMMAND=%~1"
 if "%_KQ_COMMAND%"=="kafka-server-start" goto node_or_help
 if not "%_KQ_COMMAND%"=="server" goto cli
-for %%V in (start check-config show-config backup restore) do if "%~2"=="%%V" goto node_or_help
+for %%V in (start check-config show-config backup restore verify reclaim) do if "%~2"=="%%V" goto node_or_help
 goto cli
 
 :node_or_help

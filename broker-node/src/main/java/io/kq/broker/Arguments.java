@@ -1,26 +1,26 @@
 package io.kq.broker;
 
 import io.kq.broker.config.StartRefusedException;
+import io.kq.broker.restore.Flag;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What {@link BrokerMain} was called with.
  *
  * @param backup the file that is to be made or used; only in those modes, and empty for a restore
  *     from the object store
- * @param execute not only say what would be done
- * @param allowLoss restore although objects are missing or damaged
  */
 record Arguments(
         Mode mode,
         Optional<Path> config,
         List<String> overrides,
         Optional<Path> backup,
-        boolean execute,
-        boolean allowLoss) {
+        Set<Flag> flags) {
 
     static final String USAGE =
             """
@@ -36,12 +36,15 @@ record Arguments(
               --restore --from-bucket
                                      the same from remote.storage.url alone
               --allow-loss           restore although objects are missing or damaged
+              --verify               check that remote.storage.url can be restored
+              --reclaim              give remote.storage.url back to this node's cluster
               --version              print the version
               --help                 print this help
             """;
 
     Arguments {
         overrides = List.copyOf(overrides);
+        flags = Set.copyOf(flags);
     }
 
     /** What is to be done. */
@@ -51,6 +54,8 @@ record Arguments(
         SHOW_CONFIG,
         BACKUP,
         RESTORE,
+        VERIFY,
+        RECLAIM,
         VERSION,
         HELP
     }
@@ -88,9 +93,7 @@ record Arguments(
         Optional<Path> config = Optional.empty();
         List<String> overrides = new ArrayList<>();
         Optional<Path> backup = Optional.empty();
-        boolean execute = false;
-        boolean fromBucket = false;
-        boolean allowLoss = false;
+        Set<Flag> flags = EnumSet.noneOf(Flag.class);
         for (int i = 0; i < arguments.length; i++) {
             switch (arguments[i]) {
                 case "--config" -> config = Optional.of(Path.of(value(arguments, ++i)));
@@ -107,31 +110,61 @@ record Arguments(
                         backup = Optional.of(Path.of(arguments[++i]));
                     }
                 }
-                case "--from-bucket" -> fromBucket = true;
-                case "--allow-loss" -> allowLoss = true;
-                case "--execute" -> execute = true;
+                case "--verify" -> mode = Mode.VERIFY;
+                case "--reclaim" -> mode = Mode.RECLAIM;
                 case "--version" -> mode = Mode.VERSION;
                 case "--help", "-h" -> mode = Mode.HELP;
-                default ->
-                        throw StartRefusedException.config(
-                                "INVALID_ARGUMENT",
-                                "unknown argument '" + arguments[i] + "'",
-                                "see --help; settings are given as --override KEY=VALUE");
+                default -> flags.add(flag(arguments[i]));
             }
         }
-        if (mode == Mode.RESTORE && backup.isPresent() == fromBucket) {
+        if (mode == Mode.RESTORE && backup.isPresent() == flags.contains(Flag.FROM_BUCKET)) {
             throw StartRefusedException.config(
                     "INVALID_ARGUMENT",
                     "restore needs either a backup file or --from-bucket",
                     "see kq server restore --help");
         }
-        if (mode != Mode.RESTORE && mode != Mode.HELP && (fromBucket || allowLoss)) {
+        if (mode != Mode.HELP) {
+            for (Flag flag : flags) {
+                requireFits(flag, mode, flags);
+            }
+        }
+        return new Arguments(mode, config, overrides, backup, flags);
+    }
+
+    private static Flag flag(String argument) {
+        for (Flag flag : Flag.values()) {
+            if (flag.option().equals(argument)) {
+                return flag;
+            }
+        }
+        throw StartRefusedException.config(
+                "INVALID_ARGUMENT",
+                "unknown argument '" + argument + "'",
+                "see --help; settings are given as --override KEY=VALUE");
+    }
+
+    private static void requireFits(Flag flag, Mode mode, Set<Flag> flags) {
+        switch (flag) {
+            case EXECUTE -> {}
+            case FROM_BUCKET, NO_EXPIRY -> require(mode == Mode.RESTORE, flag, "restore");
+            case ALLOW_LOSS, FORCE ->
+                    require(
+                            mode == Mode.RESTORE || mode == Mode.RECLAIM,
+                            flag,
+                            "restore and reclaim");
+            case READ_ONLY, LATEST_OFFSETS ->
+                    require(flags.contains(Flag.FROM_BUCKET), flag, "restore --from-bucket");
+            case READ_ALL -> require(mode == Mode.VERIFY, flag, "verify");
+        }
+    }
+
+    private static void require(boolean fits, Flag flag, String commands) {
+        if (!fits) {
             throw StartRefusedException.config(
                     "INVALID_ARGUMENT",
-                    "--from-bucket and --allow-loss are options of restore",
-                    "see kq server restore --help");
+                    flag.option() + " is an option of " + commands,
+                    "see kq server --help");
         }
-        return new Arguments(mode, config, overrides, backup, execute, allowLoss);
     }
 
     private static String value(String[] arguments, int i) {

@@ -7,7 +7,6 @@ import io.kq.broker.config.Host;
 import io.kq.broker.config.KernelKeys;
 import io.kq.broker.config.NativeCheck;
 import io.kq.broker.config.NodeKeys;
-import io.kq.broker.config.RemoteKeys;
 import io.kq.broker.config.Settings;
 import io.kq.broker.config.Settings.Origin;
 import io.kq.broker.config.SettingsFile;
@@ -17,13 +16,7 @@ import io.kq.broker.logging.Logging;
 import io.kq.broker.logging.LoggingConfig;
 import io.kq.broker.logging.LoggingConfig.Format;
 import io.kq.broker.paging.MemoryAdvice;
-import io.kq.broker.restore.DiskBackupFile;
-import io.kq.broker.restore.RestoreCommand;
-import io.kq.broker.restore.StoppedNode;
-import io.kq.log.remote.ObjectStore;
-import io.kq.log.remote.ObjectStores;
 import io.kq.runtime.Bugs;
-import io.kq.runtime.Terminals;
 import io.kq.runtime.Threads;
 import io.kq.runtime.io.DiskFull;
 import io.kq.runtime.io.FileProblem;
@@ -43,7 +36,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -107,7 +99,7 @@ public final class BrokerMain {
             switch (arguments.mode()) {
                 case HELP -> out.print(Arguments.USAGE);
                 case VERSION -> out.println(Version.text());
-                case CHECK_CONFIG, SHOW_CONFIG, START, BACKUP, RESTORE ->
+                case CHECK_CONFIG, SHOW_CONFIG, START, BACKUP, RESTORE, VERIFY, RECLAIM ->
                         withSettings(arguments, out, err);
             }
             return 0;
@@ -166,82 +158,12 @@ public final class BrokerMain {
             FileCheck.requireFiles(config, ambiguities(err));
             start(config, settings, host, out, err);
         } else {
-            onDisks(arguments, config, host, out, err);
+            new RecoveryCommands(config, host, out, err).run(arguments);
         }
     }
 
     private static Consumer<String> ambiguities(PrintStream err) {
         return warning -> err.println("warning: " + warning + " [AMBIGUOUS_CONFIG]");
-    }
-
-    /** What is done while the node does not run. */
-    private static void onDisks(
-            Arguments arguments, NodeConfig config, Host host, PrintStream out, PrintStream err) {
-
-        StoppedNode node =
-                new StoppedNode(
-                        config.nodeId(),
-                        config.dataDirectories(),
-                        config.quorum().peers(),
-                        NodeAddresses.raft(config, config.listeners().metadata(), host),
-                        config.settings().get(NodeKeys.COORDINATION_SHARDS));
-        NodeEnvironment environment = NodeEnvironment.ofProcess(host);
-
-        try (DirectoryHold hold = DirectoryHold.take(config.dataDirectories())) {
-            hold.unusable()
-                    .forEach(
-                            (path, problem) -> {
-                                throw StartRefusedException.failed(
-                                        "DATA_DIRECTORY_UNUSABLE",
-                                        "the data directory "
-                                                + path
-                                                + " cannot be used: "
-                                                + problem,
-                                        "fix it, or remove it from data.dirs");
-                            });
-            if (arguments.mode() == Arguments.Mode.BACKUP) {
-                DiskBackupFile.write(
-                        arguments.backup().orElseThrow(),
-                        node,
-                        environment.clock().epochMillis(),
-                        out);
-            } else {
-                restore(
-                        arguments,
-                        node,
-                        config.settings(),
-                        new RestoreCommand.Surroundings(
-                                out,
-                                err,
-                                Terminals.find().isPresent(),
-                                environment.clock(),
-                                environment.random(),
-                                duration -> TimeUnit.MILLISECONDS.sleep(duration.toMillis())));
-            }
-        }
-    }
-
-    private static void restore(
-            Arguments arguments,
-            StoppedNode node,
-            Settings settings,
-            RestoreCommand.Surroundings outside) {
-        Optional<ObjectStore> store =
-                settings.find(RemoteKeys.URL)
-                        .map(
-                                url ->
-                                        ObjectStores.open(
-                                                url, RemoteKeys.access(settings), outside.clock()));
-        try {
-            new RestoreCommand(node, store, outside)
-                    .run(
-                            new RestoreCommand.Options(
-                                    arguments.backup(),
-                                    arguments.execute(),
-                                    arguments.allowLoss()));
-        } finally {
-            store.ifPresent(ObjectStore::close);
-        }
     }
 
     /**

@@ -29,10 +29,8 @@ import io.kq.metadata.MetadataEnvironment;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.completion.TransactionEnvironment;
 import io.kq.metadata.decision.Registration;
-import io.kq.metadata.image.BrokerConfigsImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.record.FeatureLevel;
-import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.config.MinIsr;
 import io.kq.runtime.Clock;
@@ -82,7 +80,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         MetadataSource metadata = knowledge.source();
         stop.add(Stage.LEAVE, "health", metadata.subscribeController(health::onController));
 
-        stop.add(Stage.LEAVE, "settings", follow(settings, nodeId, metadata));
+        stop.add(Stage.LEAVE, "settings", follow(settings, NodeRetention.of(config), metadata));
 
         ImageNodeChannels channels = channels(config, born, addresses, metadata, clock, stop);
 
@@ -157,11 +155,12 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
 
     /** Has settings that are changed while the node runs come from the metadata. */
     private static AutoCloseable follow(
-            LiveSettings settings, int nodeId, MetadataSource metadata) {
+            LiveSettings settings, NodeRetention retention, MetadataSource metadata) {
         return metadata.subscribe(
                 delta -> {
-                    BrokerConfigsImage set = delta.after().brokerConfigs();
-                    settings.set(set.of(BrokerConfigChanged.ALL), set.of(nodeId));
+                    settings.set(
+                            retention.clusterSettings(delta.after()),
+                            retention.nodeSettings(delta.after()));
                     // Last, so that a default never applies in place of a stored value.
                     if (delta.after().cluster().hasDefaultsOf(FeatureLevel.METADATA_0_3)) {
                         settings.addDefaults(KeyCatalog.DEFAULTS_SINCE_0_3);

@@ -2,14 +2,19 @@ package io.kq.broker;
 
 import io.kq.broker.config.RemoteKeys;
 import io.kq.broker.config.Settings;
+import io.kq.broker.restore.ReadOnlyRestore;
 import io.kq.log.remote.BucketAccess;
 import io.kq.log.remote.MeteredObjectStore;
+import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.ObjectStores;
+import io.kq.log.remote.OverlayStore;
 import io.kq.log.remote.StoreUrl;
 import io.kq.log.remote.read.RemoteLogs;
 import io.kq.runtime.Clock;
 import io.kq.runtime.Threads;
 import io.kq.runtime.heap.RequestHeap;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
@@ -22,13 +27,20 @@ final class NodeRemoteStorage implements AutoCloseable {
     private final ExecutorService downloads;
     private final ScheduledExecutorService timer = Threads.scheduler("kq-remote-cache");
     private final RemoteLogs reads;
+    private final boolean readOnly;
 
-    private NodeRemoteStorage(StoreUrl url, Settings settings, Clock clock) {
+    private NodeRemoteStorage(StoreUrl url, NodeConfig config, Clock clock) {
+        Settings settings = config.settings();
         BucketAccess access = RemoteKeys.access(settings);
         int threadCount = settings.get(RemoteKeys.READ_THREADS);
+        ObjectStore opened = ObjectStores.open(url, access, clock);
+        Path overlay = ReadOnlyRestore.overlayIn(config.dataDirectory());
+        this.readOnly = Files.exists(overlay);
         this.store =
                 new MeteredObjectStore(
-                        ObjectStores.open(url, access, clock), clock, access.timeout());
+                        readOnly ? new OverlayStore(opened, overlay, clock) : opened,
+                        clock,
+                        access.timeout());
         this.downloads = Threads.refusing("kq-remote-read", threadCount, 2 * threadCount);
         RemoteLogs.Limits limits =
                 new RemoteLogs.Limits(
@@ -41,9 +53,15 @@ final class NodeRemoteStorage implements AutoCloseable {
     }
 
     /** Empty without the setting. It makes no request. */
-    static Optional<NodeRemoteStorage> open(Settings settings, Clock clock) {
-        return settings.find(RemoteKeys.URL)
-                .map(url -> new NodeRemoteStorage(url, settings, clock));
+    static Optional<NodeRemoteStorage> open(NodeConfig config, Clock clock) {
+        return config.settings()
+                .find(RemoteKeys.URL)
+                .map(url -> new NodeRemoteStorage(url, config, clock));
+    }
+
+    /** Whether the node runs a read-only restore. */
+    boolean isReadOnly() {
+        return readOnly;
     }
 
     MeteredObjectStore store() {

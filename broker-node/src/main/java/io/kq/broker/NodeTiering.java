@@ -7,10 +7,13 @@ import io.kq.broker.config.RemoteKeys;
 import io.kq.broker.config.Settings;
 import io.kq.broker.config.TieringKeys;
 import io.kq.broker.config.TopicDefaultKeys;
+import io.kq.broker.health.RemoteFindings;
 import io.kq.broker.health.RemoteReport;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.request.admin.ImageWaits;
 import io.kq.broker.rpc.node.GrpcTierPeers;
+import io.kq.broker.tiering.RetentionReport;
+import io.kq.broker.tiering.TierPeers;
 import io.kq.broker.tiering.TieredStorage;
 import io.kq.broker.tiering.Tiering;
 import io.kq.broker.tiering.TieringConfig;
@@ -19,6 +22,7 @@ import io.kq.metadata.MetadataSource;
 import io.kq.metadata.decision.TierConfigs;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.runtime.work.WorkKind;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -33,11 +37,26 @@ record NodeTiering(Optional<NodeRemoteStorage> remote, Tiering tiering) {
     static NodeTiering create(NodeServices node, StopSequence stop) {
         Settings settings = node.config().settings();
         NodeEnvironment environment = node.environment();
-        Optional<NodeRemoteStorage> remote = NodeRemoteStorage.open(settings, environment.clock());
+        Optional<NodeRemoteStorage> remote =
+                NodeRemoteStorage.open(node.config(), environment.clock());
         remote.ifPresent(opened -> stop.add(Stage.REST, "object store", opened));
         MetadataSource metadata = node.knowledge().source();
         ImageWaits waits = new ImageWaits(metadata, node.born().control());
         stop.add(Stage.PARTITIONS, "image waits of tiering", waits);
+        TierPeers peers =
+                new GrpcTierPeers(
+                        node.controller(),
+                        node.channels(),
+                        waits,
+                        node.born().work().track(WorkKind.TIER_COMMIT));
+        RetentionReport retention =
+                new RetentionReport(
+                        node.config().nodeId(),
+                        NodeRetention.of(node.config()).own(),
+                        metadata,
+                        peers,
+                        node.born().control());
+        stop.add(Stage.LEAVE, "retention report", retention.start());
         Tiering tiering =
                 new Tiering(
                         new Tiering.Host(
@@ -47,17 +66,14 @@ record NodeTiering(Optional<NodeRemoteStorage> remote, Tiering tiering) {
                                 environment.random(),
                                 environment.faults()),
                         remote.map(NodeRemoteStorage::store),
-                        new GrpcTierPeers(
-                                node.controller(),
-                                node.channels(),
-                                waits,
-                                node.born().work().track(WorkKind.TIER_COMMIT)),
+                        peers,
                         new TieringConfig(
                                 settings.get(TieringKeys.UPLOAD_INTERVAL),
                                 settings.get(NodeKeys.LOG_RETENTION_CHECK_INTERVAL),
                                 settings.get(TieringKeys.DELETE_DELAY)),
                         settings.get(TieringKeys.UPLOAD_THREADS));
         stop.add(Stage.SERVICES, "tiering", tiering);
+        remote.ifPresent(opened -> opened.reads().onDamage(tiering::onDamage));
         return new NodeTiering(remote, tiering);
     }
 
@@ -69,9 +85,16 @@ record NodeTiering(Optional<NodeRemoteStorage> remote, Tiering tiering) {
         TieredStorage tiered = state(partitions).orElseThrow();
         Supplier<RemoteReport> current =
                 () -> RemoteReport.of(tiered, metadata.image(), storage.directories());
-        return NodeFeature.NONE
-                .withMeters(RemoteMetrics.of(tiered))
-                .withHealth(report -> report.withRemote(current.get()));
+        NodeFeature feature =
+                NodeFeature.NONE
+                        .withMeters(RemoteMetrics.of(tiered))
+                        .withHealth(report -> report.withRemote(current.get()));
+        return remote.get().isReadOnly()
+                ? feature.withHealth(
+                        report ->
+                                report.withFindings(
+                                        List.of(RemoteFindings.readOnly(report.nodeId()))))
+                : feature;
     }
 
     /** Empty without {@code remote.storage.url}. */

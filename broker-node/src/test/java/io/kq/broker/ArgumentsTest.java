@@ -32,6 +32,7 @@ class ArgumentsTest {
     @CsvSource({
         "server restore --config f",
         "server restore b --from-bucket",
+        "server restore b --read-only",
         "server start --from-bucket"
     })
     void restoreNeedsExactlyOneSource(String typed) {

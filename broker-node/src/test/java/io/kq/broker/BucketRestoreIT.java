@@ -4,10 +4,12 @@ import static io.kq.runtime.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.broker.backup.Coverage;
 import io.kq.broker.backup.StoredBackups;
 import io.kq.broker.config.HostPort;
 import io.kq.broker.config.HostPort.Peer;
 import io.kq.broker.request.RequestContext;
+import io.kq.broker.restore.Flag;
 import io.kq.broker.restore.RestoreCommand;
 import io.kq.broker.restore.StoppedNode;
 import io.kq.broker.tiering.StoreTakeover;
@@ -39,6 +41,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -191,7 +194,6 @@ class BucketRestoreIT {
             }
             send(producer, PLAIN, "lost");
         }
-        endTransactionsAfterAnOpenOne();
         admin.alterConsumerGroupOffsets(
                         "readers",
                         Map.of(
@@ -204,6 +206,21 @@ class BucketRestoreIT {
                 .all()
                 .get();
         admin.alterShareGroupOffsets("workers", Map.of(COMMITS, 9L, ABORTS, END + 2)).all().get();
+        long committedMillis = Clock.system().epochMillis();
+        eventually(
+                "a backup has these offsets, and the store all records before it",
+                () ->
+                        newestBackup(node)
+                                .filter(
+                                        backup ->
+                                                backup.takenAtMillis() > committedMillis
+                                                        && Coverage.isCovered(backup, backup))
+                                .isPresent());
+        endTransactionsAfterAnOpenOne();
+        // It follows records that are never uploaded, so the restore must undo it.
+        admin.alterConsumerGroupOffsets("readers", Map.of(COMMITS, new OffsetAndMetadata(15)))
+                .all()
+                .get();
     }
 
     /** Nothing is uploaded from the open transaction on, so the markers of the others are lost. */
@@ -225,6 +242,9 @@ class BucketRestoreIT {
     private static boolean isComplete(ClusterBackup backup) {
         return ends(backup).equals(List.of(END, END))
                 && !backup.schemas().isEmpty()
+                && backup.groups().stream()
+                        .flatMap(group -> group.offsets().values().stream())
+                        .anyMatch(at -> at.offset() == 15)
                 && backup.groups().stream()
                         .flatMap(group -> group.shareOffsets().stream())
                         .anyMatch(
@@ -317,7 +337,7 @@ class BucketRestoreIT {
                                 Clock.system(),
                                 RandomSource.secure(),
                                 stopped -> {}))
-                .run(new RestoreCommand.Options(Optional.empty(), true, false));
+                .run(new RestoreCommand.Options(Optional.empty(), Set.of(Flag.EXECUTE)));
     }
 
     private Producer<String, String> producer(Map<String, Object> more) {

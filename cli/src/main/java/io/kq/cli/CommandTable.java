@@ -18,6 +18,7 @@ import io.kq.cli.configs.ConfigsCommand;
 import io.kq.cli.consume.ConsumeCommand;
 import io.kq.cli.deadletters.DeadLettersCommand;
 import io.kq.cli.dev.DevCommand;
+import io.kq.cli.dev.ObjectStoreCommand;
 import io.kq.cli.dev.ServerCommand;
 import io.kq.cli.dev.StoppedServerCommand;
 import io.kq.cli.doctor.DoctorCommand;
@@ -349,6 +350,16 @@ final class CommandTable {
                             RUN,
                             "Restore a cluster from a backup, node by node",
                             StoppedServerCommand.Restore::new),
+                    new Entry(
+                            "server verify",
+                            RUN,
+                            "Check that the object store can be restored",
+                            ObjectStoreCommand.Verify::new),
+                    new Entry(
+                            "server reclaim",
+                            RUN,
+                            "Take the object store back from a restore",
+                            ObjectStoreCommand.Reclaim::new),
                     new Entry(
                             "certs dev",
                             RUN,

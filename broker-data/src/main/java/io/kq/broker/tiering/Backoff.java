@@ -1,8 +1,5 @@
 package io.kq.broker.tiering;
 
-import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,11 +9,10 @@ final class Backoff {
 
     private static final Logger LOG = LoggerFactory.getLogger(Backoff.class);
 
-    private static final Duration FIRST = Duration.ofMillis(250);
-    private static final Duration LONGEST = Duration.ofSeconds(30);
+    private static final io.kq.runtime.Backoff DELAYS = io.kq.runtime.Backoff.ofMillis(250, 30_000);
 
     private final String task;
-    private Duration pause = Duration.ZERO;
+    private int earlierFailures;
     private Moment failedAt = new Moment(0, 0);
     private volatile Optional<String> error = Optional.empty();
 
@@ -31,7 +27,7 @@ final class Backoff {
     }
 
     boolean isOver(Moment now) {
-        return error.isEmpty() || now.isAtLeast(pause, failedAt);
+        return error.isEmpty() || now.isAtLeast(DELAYS.delay(earlierFailures), failedAt);
     }
 
     void failed(Throwable failure, Moment now) {
@@ -39,7 +35,7 @@ final class Backoff {
         if (error.isEmpty()) {
             LOG.warn("Failed to {}, retrying reason={}", task, message);
         }
-        pause = error.isEmpty() ? FIRST : Collections.min(List.of(pause.multipliedBy(2), LONGEST));
+        earlierFailures = error.isEmpty() ? 0 : earlierFailures + 1;
         failedAt = now;
         error = Optional.of(message);
     }

@@ -1,12 +1,14 @@
 package io.kq.broker.tiering;
 
 import io.kq.log.remote.ObjectContent;
+import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.StoredObject;
 import io.kq.metadata.decision.TierCommit;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.Invariant;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,7 +76,10 @@ final class StoreOwnership {
             return false;
         }
         List<String> own = listOwn(prefix);
-        if (!own.remove(prefix + claim.get())) {
+        boolean claimed = own.remove(prefix + claim.get());
+        if (!claimed && own.contains(prefix + StoreTakeover.GRANT)) {
+            services.store().put(prefix + claim.get(), CONTENT);
+        } else if (!claimed) {
             throw refused(
                     "lacks this cluster's owner object "
                             + prefix
@@ -83,7 +88,7 @@ final class StoreOwnership {
                             + " changed, or a restored cluster has taken the store over");
         }
         for (String lost : own) {
-            services.store().delete(lost);
+            deleteOwner(services.store(), lost);
         }
         problem = Optional.empty();
         verified = now;
@@ -106,7 +111,7 @@ final class StoreOwnership {
         } catch (RejectedException foreign) {
             // The object would stop the other cluster for good. One that was sent may be committed.
             if (written && claiming == null) {
-                services.store().delete(prefix + ownClaim);
+                deleteOwner(services.store(), prefix + ownClaim);
                 written = false;
             }
             throw foreign;
@@ -128,6 +133,12 @@ final class StoreOwnership {
             keys.add(owner.key());
         }
         return keys;
+    }
+
+    /** These deletions are the only ones that need no ownership. */
+    static void deleteOwner(ObjectStore store, String key) throws ObjectStoreException {
+        Invariant.check(key.startsWith(OWNERS), "%s is an owner object", key);
+        store.delete(key);
     }
 
     private RejectedException refused(String reason) {

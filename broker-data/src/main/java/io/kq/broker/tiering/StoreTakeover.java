@@ -18,6 +18,12 @@ public record StoreTakeover(ObjectStore store) {
 
     private static final String PLACEHOLDER = "restore";
 
+    /** Stops every cluster, also the one that is reclaiming the store. */
+    private static final String FENCE = "fence";
+
+    /** Lets a cluster write its owner object again. */
+    static final String GRANT = "reclaim";
+
     /**
      * The clusters that have owner objects.
      *
@@ -47,11 +53,25 @@ public record StoreTakeover(ObjectStore store) {
 
     /** Makes a cluster the only owner. It can be repeated after an interruption. */
     public void handTo(String clusterId) throws ObjectStoreException {
-        String placeholder = StoreOwnership.OWNERS + clusterId + "/" + PLACEHOLDER;
+        replaceOwners(clusterId, PLACEHOLDER);
+    }
+
+    /** Stops the owner on behalf of a cluster that {@link #returnTo} will admit. */
+    public void fenceFor(String clusterId) throws ObjectStoreException {
+        replaceOwners(clusterId, FENCE);
+    }
+
+    /** Admits a former owner again, {@link #SETTLES_AFTER} its {@link #fenceFor}. */
+    public void returnTo(String clusterId) throws ObjectStoreException {
+        store.put(StoreOwnership.OWNERS + clusterId + "/" + GRANT, StoreOwnership.CONTENT);
+    }
+
+    private void replaceOwners(String clusterId, String name) throws ObjectStoreException {
+        String placeholder = StoreOwnership.OWNERS + clusterId + "/" + name;
         store.put(placeholder, StoreOwnership.CONTENT);
         for (StoredObject owner : store.listAll(StoreOwnership.OWNERS)) {
             if (!owner.key().equals(placeholder)) {
-                store.delete(owner.key());
+                StoreOwnership.deleteOwner(store, owner.key());
             }
         }
     }

@@ -16,6 +16,7 @@ import io.kq.log.remote.format.ObjectFooter;
 import io.kq.log.remote.format.Pages;
 import io.kq.log.remote.format.TierEntry;
 import io.kq.log.remote.format.TierKeys;
+import io.kq.log.retention.RetentionPolicy;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.tier.TierPointer;
@@ -108,6 +109,21 @@ public final class StoredTier implements Pages<ObjectStoreException> {
     public ObjectFooter footer(TierEntry object) throws ObjectStoreException {
         return FooterCodec.decode(
                 store.get(keys.of(object), object.sizeBytes(), object.footerBytes()), object);
+    }
+
+    /** The log start offset that retention gives a partition with only these records. */
+    public long retainedFrom(
+            Manifest manifest, long startOffset, RetentionPolicy policy, long nowMillis)
+            throws ObjectStoreException {
+        long end = manifest.endOffset();
+        return TierPolicy.retainedFrom(
+                policy,
+                startOffset,
+                manifest.entries(),
+                this,
+                TierPolicy.notUploaded(List.of(), end, 0),
+                end,
+                nowMillis);
     }
 
     /** Of a tier that is not empty. */

@@ -10,6 +10,7 @@ import io.kq.log.remote.format.DamagedObjectException;
 import io.kq.log.remote.format.TierEntry;
 import io.kq.log.remote.format.TierKeys;
 import io.kq.log.remote.format.UploadedOutcome;
+import io.kq.log.remote.read.DamagedObject;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.decision.TierCommit;
 import io.kq.metadata.image.MetadataDelta;
@@ -126,6 +127,14 @@ public final class Tiering implements TierLinks, AutoCloseable {
     /** The tiered partitions that this node leads, as of a moment ago. */
     public List<TierStatus> status() {
         return led.values().stream().flatMap(tier -> tier.status().stream()).toList();
+    }
+
+    /** Has the leader rebuild the manifest, if that can repair what a read has found. */
+    public void onDamage(DamagedObject damage) {
+        LedTier tier = led.get(damage.id());
+        if (tier != null && !damage.manifest().isEmpty()) {
+            tier.writer().suspectManifest();
+        }
     }
 
     /** Why the store is not this cluster's, or an ended tier cannot be emptied. */

@@ -45,6 +45,7 @@ public final class ClusterExport implements BackupSource {
     private final Supplier<MetadataImage> image;
     private final GroupRequests groups;
     private final LazyRegistry registry;
+    private final HighWatermarks ends;
     private final Clock clock;
 
     private LogPosition schemasEnd = LogPosition.START;
@@ -53,7 +54,9 @@ public final class ClusterExport implements BackupSource {
             Supplier<MetadataImage> image,
             GroupRequests groups,
             LazyRegistry registry,
+            HighWatermarks ends,
             Clock clock) {
+        this.ends = ends;
         this.image = image;
         this.groups = groups;
         this.registry = registry;
@@ -67,8 +70,15 @@ public final class ClusterExport implements BackupSource {
         metadata.topics().forEach(topic -> topicIds.put(topic.name(), topic.id()));
         Map<String, Group> earlierById = new HashMap<>();
         earlier.forEach(group -> earlierById.put(group.id(), group));
-        return metadata.withGroups(groups(topicIds, earlierById))
-                .withSchemas(topicIds.containsKey(RegistryRecord.TOPIC) ? schemas() : List.of());
+        ClusterBackup backup = metadata.withGroups(groups(topicIds, earlierById));
+        if (Coverage.recordsLogEnds(metadata)) {
+            // After the groups, so that the ends include all that was written before their commits.
+            Map<TopicIdPartition, Long> logEnds =
+                    await(ends.of(Coverage.uploading(metadata).toList(), image.get()));
+            backup = backup.withTiers(metadata.tiers().withLogEnds(logEnds));
+        }
+        return backup.withSchemas(
+                topicIds.containsKey(RegistryRecord.TOPIC) ? schemas() : List.of());
     }
 
     private List<Group> groups(Map<String, UUID> topicIds, Map<String, Group> earlier)

@@ -256,7 +256,8 @@ public final class NodeKeys {
                             Duration.ofMillis(-1), Duration.ofMillis(Long.MAX_VALUE), "-1 or more"),
                     "7d",
                     "How long records are retained; -1: forever. A topic's `retention.ms` overrides"
-                        + " it. Each node applies its own value: keep them equal. Also accepted as"
+                        + " it. Keep it equal on all brokers: the longest applies, but in a cluster"
+                        + " created before 0.4.0 each applies its own. Also accepted as"
                         + " `log.retention.ms`.");
 
     public static final ConfigKey<Long> LOG_RETENTION_BYTES =

@@ -44,6 +44,8 @@ public enum FindingKind {
     CONTROLLER_LACKS_LISTENER(Severity.WARNING, Area.NODES),
     NO_USERS(Severity.NOTE, Area.NODES),
     STORE_NEARLY_FULL(Severity.NOTE, Area.NODES),
+    RETENTION_DIFFERS(Severity.NOTE, Area.NODES),
+    REMOTE_STORAGE_READ_ONLY(Severity.NOTE, Area.DISKS),
     BROKER_DRAINED(Severity.NOTE, Area.NODES),
     NO_BROKERS(Severity.NOTE, Area.NODES),
     CONTROLLER_NOT_VOTER(Severity.NOTE, Area.QUORUM),

@@ -29,6 +29,7 @@ public final class HealthModel {
         findings.addAll(partitions.findings());
         findings.addAll(MoveFindings.of(facts));
         findings.addAll(RemoteFindings.of(facts));
+        RetentionFindings.of(facts.image()).ifPresent(findings::add);
         findings.addAll(QueueProblem.findings(facts.reports().values()));
         findings.addAll(StoreFindings.of(facts.reports().values()));
 

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Findings about tiered storage. Pure. */
-final class RemoteFindings {
+public final class RemoteFindings {
 
     private static final long DAYS_MAX = 365;
 
@@ -31,6 +31,16 @@ final class RemoteFindings {
         return findings;
     }
 
+    /** Of a node that was restored with {@code --read-only}. */
+    public static Finding readOnly(int nodeId) {
+        return Finding.of(
+                FindingKind.REMOTE_STORAGE_READ_ONLY,
+                1,
+                "Node " + nodeId + " runs a read-only restore.",
+                "New records and backups stay on its disk, and never reach the object store.",
+                "for production, restore on empty disks without --read-only");
+    }
+
     private static Finding failing(int nodeId, RemoteReport remote) {
         return Finding.of(
                 FindingKind.REMOTE_STORAGE_FAILING,
@@ -50,7 +60,8 @@ final class RemoteFindings {
                         + " cannot change its remote storage: "
                         + sentence(remote.blocker()),
                 diskOutlook(remote),
-                "give every node the same remote.storage.url, and no other cluster that prefix");
+                "give every node the same remote.storage.url, and no other cluster that prefix",
+                "if a restore took the store over by mistake, run kq server reclaim on this node");
     }
 
     private static String diskOutlook(RemoteReport remote) {

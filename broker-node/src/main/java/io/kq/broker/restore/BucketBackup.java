@@ -8,6 +8,7 @@ import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.StoredObject;
 import io.kq.protocol.backup.ClusterBackup;
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,17 +64,7 @@ record BucketBackup(String key, ClusterBackup backup, List<String> skipped) {
      * A cluster that was lost before its first backup has run, so its id must not be used again.
      */
     private BucketBackup of(String clusterId) {
-        return new BucketBackup(
-                key,
-                new ClusterBackup(
-                        clusterId,
-                        backup.takenAtMillis(),
-                        backup.rules(),
-                        backup.topics(),
-                        backup.groups(),
-                        backup.schemas(),
-                        backup.tiers()),
-                skipped);
+        return new BucketBackup(key, BackupEdits.withClusterId(backup, clusterId), skipped);
     }
 
     /**
@@ -97,6 +88,13 @@ record BucketBackup(String key, ClusterBackup backup, List<String> skipped) {
                 "run this command with --execute on node "
                         + founderId
                         + " first, which bootstraps the cluster");
+    }
+
+    void warnOfSkipped(PrintStream err) {
+        skipped.forEach(
+                why ->
+                        err.println(
+                                "warning: " + why + "; using an older backup. [BACKUP_UNUSABLE]"));
     }
 
     private static BucketBackup firstUsable(StoredBackups backups, List<String> keys)

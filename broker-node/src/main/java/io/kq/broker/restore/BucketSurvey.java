@@ -22,6 +22,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -34,9 +35,25 @@ record BucketSurvey(
         Map<TopicIdPartition, RecoveredTier> tiers,
         List<String> unknownPrefixes) {
 
+    /** What it is for, beyond finding each partition's records. */
+    enum Purpose {
+        /** Nothing else. */
+        LIST,
+        /** Every partition gets a new manifest, also if it has an intact one. */
+        COPY_MANIFESTS,
+        /** All records are downloaded and checked. */
+        READ_RECORDS
+    }
+
     /** Reads the manifests and lists the objects. Changes nothing. Blocking. */
-    static BucketSurvey of(ClusterBackup backup, ObjectStore store, ProgressBar progress)
+    static BucketSurvey of(
+            RestoredRetention retention,
+            ObjectStore store,
+            Purpose purpose,
+            RestoreCommand.Surroundings outside)
             throws ObjectStoreException, InterruptedException {
+        ClusterBackup backup = retention.backup();
+        long nowMillis = outside.clock().epochMillis();
         Set<String> unknown = new TreeSet<>();
         for (String topic : Directories.in(store, TierKeys.TOPICS)) {
             String prefix = TierKeys.TOPICS + topic + "/";
@@ -50,13 +67,30 @@ record BucketSurvey(
             Optional<TierId> tier = tierOf(topic, backup, unknown);
             if (tier.isPresent()) {
                 unknown.remove(TierKeys.prefixOf(tier.get()));
-                searches.addAll(searches(topic, tier.get(), backup, store));
+                for (Supplier<TierSearch> search : searches(topic, tier.get(), backup, store)) {
+                    searches.add(
+                            () -> search.get().run(purpose, retention.policyOf(topic), nowMillis));
+                }
             }
         }
         Map<TopicIdPartition, RecoveredTier> tiers = new TreeMap<>();
+        ProgressBar progress =
+                outside.progress(
+                        purpose == Purpose.READ_RECORDS ? "Reading records" : "Reading manifests",
+                        "partitions");
         StoreTasks.run(searches, progress)
                 .forEach(tier -> tiers.put(tier.keys().partition(), tier));
         return new BucketSurvey(backup, tiers, List.copyOf(unknown));
+    }
+
+    /** The brokers that host replicas, ascending. */
+    static List<Integer> brokersOf(ClusterBackup backup) {
+        return backup.topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .flatMap(partition -> partition.replicas().stream())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     static boolean isTiered(Topic topic) {
@@ -87,7 +121,7 @@ record BucketSurvey(
     }
 
     /** Also for the partitions that were added after the backup. */
-    private static List<Callable<RecoveredTier>> searches(
+    private static List<Supplier<TierSearch>> searches(
             Topic topic, TierId tier, ClusterBackup backup, ObjectStore store)
             throws ObjectStoreException {
         Set<Integer> indexes = new TreeSet<>();
@@ -101,7 +135,7 @@ record BucketSurvey(
         Directories.in(store, TierKeys.prefixOf(tier)).stream()
                 .filter(name -> name.matches("0|[1-9]\\d{0,5}"))
                 .forEach(name -> indexes.add(Integer.valueOf(name)));
-        List<Callable<RecoveredTier>> searches = new ArrayList<>();
+        List<Supplier<TierSearch>> searches = new ArrayList<>();
         for (int index : indexes) {
             TopicIdPartition partition = new TopicIdPartition(topic.id(), index);
             TierPointer known =
@@ -110,9 +144,7 @@ record BucketSurvey(
                             .getOrDefault(partition, TierPointer.initial(tier.generation(), 0));
             TierKeys keys = new TierKeys(partition, tier.generation());
             searches.add(
-                    () ->
-                            new TierSearch(store, keys, topic.name(), known, backup.takenAtMillis())
-                                    .run());
+                    () -> new TierSearch(store, keys, topic.name(), known, backup.takenAtMillis()));
         }
         return searches;
     }
@@ -164,7 +196,10 @@ record BucketSurvey(
                 backup.groups(),
                 backup.schemas(),
                 new ClusterBackup.Tiers(
-                        pointers, backup.tiers().tombstones(), backup.tiers().formerlyCompacted()));
+                        pointers,
+                        backup.tiers().tombstones(),
+                        backup.tiers().formerlyCompacted(),
+                        backup.tiers().logEnds()));
     }
 
     /** Added partitions repeat the assignments of the first ones. */

@@ -42,6 +42,7 @@ import java.util.Set;
 public final class ClusterRestore {
 
     private static final String FROM_BUCKET = "--from-bucket";
+    private static final String READ_ONLY = "--read-only";
 
     /** How the operator names the backup on the other nodes. */
     private final String argument;
@@ -63,7 +64,11 @@ public final class ClusterRestore {
         this.argument = argument;
         this.backup = backup;
         this.node = node;
-        this.clusterId = restoredId(backup);
+        // A rehearsal must not be able to join a real restore of the same backup.
+        this.clusterId =
+                argument.equals(READ_ONLY)
+                        ? ClusterId.restored(restoredId(backup) + READ_ONLY)
+                        : restoredId(backup);
         this.leftAside = leftAside;
         this.lostCount = lostCount;
     }
@@ -92,16 +97,14 @@ public final class ClusterRestore {
         return plan(backup, key, FROM_BUCKET, node);
     }
 
+    /** The same under the cluster id of a read-only restore. */
+    ClusterRestore readOnly() {
+        return new ClusterRestore(READ_ONLY, backup, node, leftAside, lostCount);
+    }
+
     private static ClusterRestore plan(
             ClusterBackup backup, String file, String argument, StoppedNode node) {
-        RestoredCluster.problem(backup)
-                .ifPresent(
-                        why -> {
-                            throw StartRefusedException.failed(
-                                    "BACKUP_TOO_NEW",
-                                    file + " cannot be used: " + why,
-                                    "restore with the version of kq that the cluster ran");
-                        });
+        requireKnownVersion(backup, file);
         for (Path directory : node.directories()) {
             new IdentityFile(directory)
                     .written()
@@ -119,6 +122,26 @@ public final class ClusterRestore {
         } catch (IOException e) {
             throw unusable(e);
         }
+    }
+
+    static void requireKnownVersion(ClusterBackup backup, String file) {
+        RestoredCluster.problem(backup)
+                .ifPresent(
+                        why -> {
+                            throw StartRefusedException.failed(
+                                    "BACKUP_TOO_NEW",
+                                    file + " cannot be used: " + why,
+                                    "restore with the version of kq that the cluster ran");
+                        });
+    }
+
+    static String summary(ClusterBackup backup) {
+        return "Backup of cluster "
+                + backup.clusterId()
+                + ", taken "
+                + time(backup.takenAtMillis())
+                + ": "
+                + backup.contents();
     }
 
     private static int lostCount(ClusterBackup backup, StoppedNode node) throws IOException {
@@ -142,7 +165,7 @@ public final class ClusterRestore {
                 : String.valueOf(e.getMessage());
     }
 
-    private static String time(long millis) {
+    static String time(long millis) {
         return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
@@ -219,13 +242,7 @@ public final class ClusterRestore {
 
     /** Says what {@link #execute} would do. */
     public void describe(PrintStream out) {
-        out.println(
-                "Backup of cluster "
-                        + backup.clusterId()
-                        + ", taken "
-                        + time(backup.takenAtMillis())
-                        + ": "
-                        + backup.contents());
+        out.println(summary(backup));
         out.println(
                 node.isFounder()
                         ? "Node "
@@ -265,6 +282,9 @@ public final class ClusterRestore {
                 left.rename();
             }
             LeftAside.rename(node.raftDirectory());
+            if (!argument.equals(READ_ONLY)) {
+                LeftAside.rename(ReadOnlyRestore.overlayIn(node.firstDirectory()));
+            }
             if (node.isFounder()) {
                 new RestoredCluster(updated, clusterId, node.shardCount(), nowMillis)
                         .firstState()
@@ -307,6 +327,10 @@ public final class ClusterRestore {
                         .filter(id -> id != node.founder().nodeId())
                         .toList();
         out.println("Done. Next:");
+        if (argument.equals(READ_ONLY)) {
+            out.println("  start node " + node.id() + ", and no other");
+            return;
+        }
         out.println(
                 argument.equals(FROM_BUCKET)
                         ? "  on every other node: the same command"
@@ -332,7 +356,7 @@ public final class ClusterRestore {
                 .anyMatch(at -> at.offset() > 0 && at.leaderEpoch() < 0);
     }
 
-    private static StartRefusedException unusable(IOException e) {
+    static StartRefusedException unusable(IOException e) {
         return StartRefusedException.failed(
                 "DATA_DIRECTORY_UNUSABLE",
                 "a data directory cannot be used: " + e,

@@ -12,6 +12,7 @@ import java.util.Optional;
  * What the store has of one partition.
  *
  * @param leaderEpoch the highest that has written to it; -1: none
+ * @param expiringCount the offsets that retention deletes once the cluster runs
  * @param damage which records are lost, for a person
  * @param repair what was wrong without costing a record that the backup knows of
  * @param replacement the manifest that the pointer names, if it is yet to be written
@@ -20,6 +21,7 @@ record RecoveredTier(
         TierKeys keys,
         TierPointer pointer,
         int leaderEpoch,
+        long expiringCount,
         Optional<String> damage,
         Optional<String> repair,
         Optional<Replacement> replacement) {

@@ -1,18 +1,23 @@
 package io.kq.broker.restore;
 
+import io.kq.broker.backup.Coverage;
 import io.kq.broker.backup.StoredBackups;
 import io.kq.broker.config.StartRefusedException;
 import io.kq.broker.tiering.StoreTakeover;
 import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.ObjectStoreException;
+import io.kq.metadata.restore.RestoredCluster;
+import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.backup.ClusterBackup;
-import io.kq.protocol.backup.ClusterBackup.Topic;
+import io.kq.protocol.backup.ClusterBackup.Partition;
 import io.kq.runtime.Clock;
 import io.kq.runtime.RandomSource;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -23,21 +28,26 @@ import java.util.Set;
  */
 public final class RestoreCommand {
 
-    /** Of a list in the output. */
-    private static final int ITEMS_MAX = 10;
-
     private final StoppedNode node;
     private final Optional<ObjectStore> configured;
     private final Surroundings outside;
+    private final RestoreReport report;
 
     /**
      * What the operator asks for.
      *
      * @param file empty: the backup is in the store, and the records on the disks are lost
-     * @param execute false: a dry run
-     * @param allowLoss whether to go on if objects are missing or damaged
      */
-    public record Options(Optional<Path> file, boolean execute, boolean allowLoss) {}
+    public record Options(Optional<Path> file, Set<Flag> flags) {
+
+        public Options {
+            flags = Set.copyOf(flags);
+        }
+
+        boolean has(Flag flag) {
+            return flags.contains(flag);
+        }
+    }
 
     /** Lets time pass. */
     @FunctionalInterface
@@ -56,13 +66,19 @@ public final class RestoreCommand {
             boolean terminal,
             Clock clock,
             RandomSource random,
-            Pause pause) {}
+            Pause pause) {
+
+        ProgressBar progress(String label, String unit) {
+            return new ProgressBar(err, terminal, label, unit);
+        }
+    }
 
     /** {@code store} is empty without {@code remote.storage.url}. */
     public RestoreCommand(StoppedNode node, Optional<ObjectStore> store, Surroundings outside) {
         this.node = node;
         this.configured = store.map(opened -> new RetryingStore(opened, outside));
         this.outside = outside;
+        this.report = new RestoreReport(outside.out());
     }
 
     /**
@@ -71,67 +87,57 @@ public final class RestoreCommand {
      * @throws StartRefusedException it cannot be done; if it was begun, it can be repeated
      */
     public void run(Options options) {
-        try {
-            restore(options);
-        } catch (ObjectStoreException e) {
-            throw StartRefusedException.failed(
-                    "BUCKET_UNUSABLE",
-                    e.getMessage(),
-                    "check the store and the remote.storage settings, and run this command again");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw StartRefusedException.failed(
-                    "INTERRUPTED", "the restore was interrupted", "run this command again");
-        }
+        CommandErrors.reporting(() -> restore(options));
     }
 
-    private void restore(Options options) throws ObjectStoreException, InterruptedException {
+    private void restore(Options options) throws IOException, InterruptedException {
         boolean fromBucket = options.file().isEmpty();
         ClusterRestore restore =
-                fromBucket ? planFromBucket() : ClusterRestore.plan(options.file().get(), node);
+                fromBucket
+                        ? planFromBucket(options)
+                        : ClusterRestore.plan(options.file().get(), node);
         restore.describe(outside.out());
-        boolean takesOver = node.isFounder() && (fromBucket || usesStore(restore));
-        if (takesOver) {
-            BucketSurvey survey = survey(restore.backup());
-            describe(survey, fromBucket);
-            refuseDamage(survey, options);
+        ClusterBackup restored = restore.backup();
+        if (node.isFounder()) {
+            RestoredRetention retention =
+                    RestoredRetention.of(
+                            options.has(Flag.NO_EXPIRY)
+                                    ? RestoredRetention.withoutExpiry(restored)
+                                    : restored,
+                            node.id(),
+                            node.retention());
+            report.retention(retention);
+            if (options.has(Flag.READ_ONLY)) {
+                restored = rehearse(retention, options);
+            } else if (fromBucket || usesStore(restore)) {
+                restored = takeOver(restore, retention, options);
+            } else {
+                restored = retention.backup();
+            }
         }
-        if (!options.execute()) {
+        if (!options.has(Flag.EXECUTE)) {
             outside.err().println("Dry run: nothing changed. Add --execute to apply.");
             return;
         }
-        ClusterBackup restored = takesOver ? takeOver(restore, options) : restore.backup();
-        restore.execute(
-                fromBucket ? LoweredOffsets.of(restored) : restored,
-                outside.random(),
-                outside.clock().epochMillis());
+        restore.execute(restored, outside.random(), outside.clock().epochMillis());
         restore.tellNext(outside.out());
     }
 
     private ObjectStore store() {
-        return configured.orElseThrow(
-                () ->
-                        StartRefusedException.config(
-                                "INVALID_CONFIG",
-                                "--from-bucket needs remote.storage.url, which is not set",
-                                "set it as the lost cluster had it"));
+        return configured.orElseThrow(() -> CommandErrors.noStore("--from-bucket"));
     }
 
-    private ClusterRestore planFromBucket() throws ObjectStoreException {
+    private ClusterRestore planFromBucket(Options options) throws ObjectStoreException {
+        if (options.has(Flag.READ_ONLY)) {
+            ReadOnlyRestore.requireSpare(node);
+        }
         BucketBackup found =
                 node.isFounder()
                         ? BucketBackup.newest(store())
                         : BucketBackup.originOfOwner(store(), node.founder().nodeId());
-        found.skipped()
-                .forEach(
-                        why ->
-                                outside.err()
-                                        .println(
-                                                "warning: "
-                                                        + why
-                                                        + "; using an older backup."
-                                                        + " [BACKUP_UNUSABLE]"));
-        return ClusterRestore.planFromBucket(found.backup(), found.key(), node);
+        found.warnOfSkipped(outside.err());
+        ClusterRestore restore = ClusterRestore.planFromBucket(found.backup(), found.key(), node);
+        return options.has(Flag.READ_ONLY) ? restore.readOnly() : restore;
     }
 
     /** Whether the store belongs to the cluster of a backup file. */
@@ -163,103 +169,105 @@ public final class RestoreCommand {
         return isOwn || hasTiers;
     }
 
-    private BucketSurvey survey(ClusterBackup backup)
+    private ClusterBackup rehearse(RestoredRetention retention, Options options)
+            throws IOException, InterruptedException {
+        BucketSurvey survey =
+                BucketSurvey.of(retention, store(), BucketSurvey.Purpose.COPY_MANIFESTS, outside);
+        report.records("only reads " + store().location(), survey);
+        report.unprotected(survey.updated());
+        report.expiry(survey, retention);
+        ClusterBackup restored = withResumedGroups(survey, options);
+        refuseDamage(survey, options);
+        if (options.has(Flag.EXECUTE)) {
+            ReadOnlyRestore.createOverlay(survey, store(), node, outside.clock());
+        }
+        return ReadOnlyRestore.onOneNode(restored, node.id());
+    }
+
+    /** Returns the backup with what the former owner has left in the store. */
+    private ClusterBackup takeOver(
+            ClusterRestore restore, RestoredRetention retention, Options options)
             throws ObjectStoreException, InterruptedException {
-        return BucketSurvey.of(
-                backup,
-                store(),
-                new ProgressBar(
-                        outside.err(), outside.terminal(), "Reading manifests", "partitions"));
+        BucketSurvey survey =
+                BucketSurvey.of(retention, store(), BucketSurvey.Purpose.LIST, outside);
+        report.records("takes over " + store().location(), survey);
+        if (options.file().isEmpty()) {
+            report.brokers(survey.backup());
+            report.unprotected(survey.updated());
+        }
+        report.expiry(survey, retention);
+        refuseDamage(survey, options);
+
+        StoreTakeover takeover = new StoreTakeover(store());
+        OwnerWatch watch = new OwnerWatch(store(), outside);
+        if (!options.has(Flag.EXECUTE)) {
+            watch.warnIfRecent(takeover.owners().started());
+            return withResumedGroups(survey, options);
+        }
+        if (!options.has(Flag.FORCE)) {
+            watch.requireStopped(
+                    takeover.owners().started(),
+                    "rehearse with --from-bucket --read-only, or stop that cluster; --force takes"
+                            + " the store from it, and it then cannot read its older records");
+        }
+        StoredBackups backups = new StoredBackups(store());
+        backups.write(StoredBackups.originOf(restore.clusterId()), restore.backup());
+        takeover.handTo(restore.clusterId());
+        watch.awaitFence();
+
+        BucketSurvey settled =
+                BucketSurvey.of(retention, store(), BucketSurvey.Purpose.LIST, outside);
+        if (!settled.damage().equals(survey.damage())) {
+            refuseDamage(settled, options);
+        }
+        for (RecoveredTier tier : settled.tiers().values()) {
+            tier.writeReplacement(store());
+        }
+        ClusterBackup restored = withResumedGroups(settled, options);
+        ClusterBackup first = firstBackup(restored, restore.clusterId(), options);
+        backups.write(StoredBackups.keyOf(first, 0), first);
+        return restored;
     }
 
-    private void describe(BucketSurvey survey, boolean fromBucket) {
-        PrintStream out = outside.out();
-        long offsets =
-                survey.tiers().values().stream()
-                        .map(RecoveredTier::pointer)
-                        .mapToLong(at -> at.endOffset() - at.startOffset())
-                        .sum();
-        out.println(
-                "  takes over "
-                        + store().location()
-                        + ": "
-                        + offsets
-                        + " offset(s) in "
-                        + survey.tiers().size()
-                        + " partition(s)");
-        List<Topic> topics = survey.backup().topics();
-        if (fromBucket) {
-            print(
-                    "needs the brokers",
-                    topics.stream()
-                            .flatMap(topic -> topic.partitions().stream())
-                            .flatMap(partition -> partition.replicas().stream())
-                            .distinct()
-                            .sorted()
-                            .map(String::valueOf)
-                            .toList());
-            print(
-                    "not tiered, so restored without records",
-                    topics.stream()
-                            .filter(topic -> !topic.internal() && !BucketSurvey.isTiered(topic))
-                            .map(Topic::name)
-                            .toList());
+    /** What the groups resume from if the restored cluster is lost before its first uploads. */
+    private static ClusterBackup firstBackup(
+            ClusterBackup restored, String clusterId, Options options) {
+        Map<TopicIdPartition, Long> ends = new HashMap<>(restored.tiers().logEnds());
+        if (options.file().isEmpty() && Coverage.recordsLogEnds(restored)) {
+            Coverage.uploading(restored)
+                    .forEach(id -> ends.put(id, Coverage.uploadedEnd(id, restored)));
         }
-        print("not in the backup, and left alone", survey.unknownPrefixes());
-        survey.repairs().forEach(line -> out.println("  repaired: " + line));
+        return BackupEdits.withPartitions(
+                BackupEdits.withClusterId(restored, clusterId)
+                        .withTiers(restored.tiers().withLogEnds(ends)),
+                at ->
+                        new Partition(
+                                at.replicas(),
+                                at.leaderEpoch() + RestoredCluster.EPOCHS_LEFT_OUT,
+                                at.adding(),
+                                at.removing()));
     }
 
-    private void print(String label, List<String> items) {
-        if (!items.isEmpty()) {
-            String shown = String.join(", ", items.subList(0, Math.min(ITEMS_MAX, items.size())));
-            outside.out()
-                    .println(
-                            "  "
-                                    + label
-                                    + ": "
-                                    + shown
-                                    + (items.size() > ITEMS_MAX
-                                            ? " and " + (items.size() - ITEMS_MAX) + " more"
-                                            : ""));
+    /** After a restore from a file the disks have the later records, so the groups stay. */
+    private ClusterBackup withResumedGroups(BucketSurvey survey, Options options)
+            throws ObjectStoreException {
+        ClusterBackup restored = survey.updated();
+        if (options.file().isPresent() || restored.groups().isEmpty()) {
+            return restored;
         }
+        ResumePoint point =
+                options.has(Flag.LATEST_OFFSETS)
+                        ? ResumePoint.at(restored, ResumePoint.Basis.LATEST)
+                        : ResumePoint.find(
+                                new StoredBackups(store()), restored, node.uploadInterval());
+        report.groups(point);
+        return LoweredOffsets.of(restored, point);
     }
 
     private void refuseDamage(BucketSurvey survey, Options options) {
-        List<String> damage = survey.damage();
-        damage.forEach(line -> outside.out().println("  damaged: " + line));
-        if (!damage.isEmpty() && !options.allowLoss()) {
-            throw StartRefusedException.failed(
-                    "BUCKET_DAMAGED",
-                    store().location()
-                            + " lacks intact objects of "
-                            + damage.size()
-                            + " partition(s)",
-                    "put the objects back, or add --allow-loss to restore the intact ones");
+        report.damage(survey);
+        if (!survey.damage().isEmpty() && !options.has(Flag.ALLOW_LOSS)) {
+            throw CommandErrors.damaged(store(), survey);
         }
-    }
-
-    /** Stops a former cluster that still runs, and returns the backup with what that has left. */
-    private ClusterBackup takeOver(ClusterRestore restore, Options options)
-            throws ObjectStoreException, InterruptedException {
-        new StoredBackups(store())
-                .write(StoredBackups.originOf(restore.clusterId()), restore.backup());
-        new StoreTakeover(store()).handTo(restore.clusterId());
-        ProgressBar progress =
-                new ProgressBar(outside.err(), outside.terminal(), "Fencing the old cluster", "s");
-        long seconds = StoreTakeover.SETTLES_AFTER.toSeconds();
-        for (long passed = 0; passed < seconds; passed++) {
-            progress.show(passed, seconds);
-            outside.pause().take(Duration.ofSeconds(1));
-        }
-        progress.show(seconds, seconds);
-        progress.end();
-        BucketSurvey survey = survey(restore.backup());
-        if (!options.allowLoss()) {
-            refuseDamage(survey, options);
-        }
-        for (RecoveredTier tier : survey.tiers().values()) {
-            tier.writeReplacement(store());
-        }
-        return survey.updated();
     }
 }

@@ -5,6 +5,7 @@ import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.ObjectStoreException.Kind;
 import io.kq.log.remote.StoredObject;
+import io.kq.runtime.Backoff;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,11 +15,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class RetryingStore implements ObjectStore {
 
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
+    private static final Backoff BACKOFF = Backoff.ofMillis(100, 10_000);
 
     /** Of one request. Their pauses add up to about five minutes. */
-    private static final int ATTEMPTS_MAX = 45;
+    private static final int ATTEMPTS_MAX = 40;
 
     private final ObjectStore store;
     private final RestoreCommand.Surroundings outside;
@@ -35,7 +35,7 @@ final class RetryingStore implements ObjectStore {
     }
 
     private <T> T retrying(Call<T> call) throws ObjectStoreException {
-        long pauseMillis = FIRST_PAUSE.toMillis();
+
         for (int attempt = 1; ; attempt++) {
             try {
                 T result = call.run();
@@ -49,8 +49,7 @@ final class RetryingStore implements ObjectStore {
                     outside.err()
                             .println("warning: " + e.getMessage() + "; retrying. [BUCKET_SLOW]");
                 }
-                pause(pauseMillis, e);
-                pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE.toMillis());
+                pause(BACKOFF.delay(attempt - 1, outside.random()), e);
             }
         }
     }
@@ -61,10 +60,9 @@ final class RetryingStore implements ObjectStore {
                 || (hasResponded && (kind == Kind.TIMEOUT || kind == Kind.UNREACHABLE));
     }
 
-    private void pause(long millis, ObjectStoreException failure) throws ObjectStoreException {
+    private void pause(Duration delay, ObjectStoreException failure) throws ObjectStoreException {
         try {
-            outside.pause()
-                    .take(Duration.ofMillis(millis - outside.random().nextInt((int) millis / 2)));
+            outside.pause().take(delay);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw failure;

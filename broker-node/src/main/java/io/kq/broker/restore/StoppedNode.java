@@ -3,7 +3,11 @@ package io.kq.broker.restore;
 import io.kq.broker.birth.IdentityFile;
 import io.kq.broker.config.HostPort;
 import io.kq.broker.config.HostPort.Peer;
+import io.kq.broker.config.TieringKeys;
+import io.kq.metadata.image.StaticRetention;
+import io.kq.protocol.config.Quantity;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 
@@ -16,11 +20,34 @@ import java.util.List;
  * @param shardCount coordination shards of a new cluster
  */
 public record StoppedNode(
-        int id, List<Path> directories, List<Peer> peers, HostPort raftAddress, int shardCount) {
+        int id,
+        List<Path> directories,
+        List<Peer> peers,
+        HostPort raftAddress,
+        int shardCount,
+        StaticRetention retention,
+        Duration uploadInterval) {
 
     public StoppedNode {
         directories = List.copyOf(directories);
         peers = List.copyOf(peers);
+    }
+
+    /** With the default retention and upload interval. */
+    public StoppedNode(
+            int id,
+            List<Path> directories,
+            List<Peer> peers,
+            HostPort raftAddress,
+            int shardCount) {
+        this(
+                id,
+                directories,
+                peers,
+                raftAddress,
+                shardCount,
+                StaticRetention.BUILT_IN,
+                Duration.ofMillis(Quantity.millis(TieringKeys.UPLOAD_INTERVAL.defaultText())));
     }
 
     /** Who begins a cluster, as at its birth: the voter with the lowest id. */

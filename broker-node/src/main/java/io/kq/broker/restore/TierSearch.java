@@ -15,6 +15,7 @@ import io.kq.log.remote.format.ManifestDraft;
 import io.kq.log.remote.format.ObjectFooter;
 import io.kq.log.remote.format.TierEntry;
 import io.kq.log.remote.format.TierKeys;
+import io.kq.log.retention.RetentionPolicy;
 import io.kq.metadata.restore.RestoredCluster;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.tier.TierPointer;
@@ -48,6 +49,8 @@ final class TierSearch {
     /** The highest in any name. */
     private int leaderEpoch = -1;
 
+    private long expiringCount;
+
     /** The object with the highest base offset that is later than the manifest. */
     private Optional<StoredObject> lastUnlisted = Optional.empty();
 
@@ -67,7 +70,8 @@ final class TierSearch {
     /** The end of the last intact object, and the leader epoch of its last record. */
     private record End(long offset, int epoch) {}
 
-    RecoveredTier run() throws ObjectStoreException {
+    RecoveredTier run(BucketSurvey.Purpose purpose, RetentionPolicy retention, long nowMillis)
+            throws ObjectStoreException {
         Named newest = newestManifest();
         long start = Math.max(known.startOffset(), newest.manifest().startOffset());
         Manifest manifest = withUnlistedObjects(newest.manifest(), start);
@@ -79,7 +83,14 @@ final class TierSearch {
             checkNothingFollows(end.offset());
         }
         firstHole(manifest, start, end.offset()).ifPresent(damage::add);
-        if (manifest.equals(newest.manifest())
+        if (purpose == BucketSurvey.Purpose.READ_RECORDS) {
+            readRecords(manifest, start, end.offset());
+        }
+        expiringCount =
+                Math.min(end.offset(), stored.retainedFrom(manifest, start, retention, nowMillis))
+                        - start;
+        if (purpose != BucketSurvey.Purpose.COPY_MANIFESTS
+                && manifest.equals(newest.manifest())
                 && manifest.sequence() == sequence
                 && end.offset() >= manifest.endOffset()) {
             return result(
@@ -241,6 +252,20 @@ final class TierSearch {
         return Optional.empty();
     }
 
+    /** Stops at the first damaged object. */
+    private void readRecords(Manifest manifest, long start, long end) throws ObjectStoreException {
+        long offset = start;
+        while (offset < end && damage.isEmpty()) {
+            TierEntry entry = manifest.objectAt(offset, stored).orElseThrow();
+            try {
+                RecordCheck.run(store, keys.of(entry), stored.footer(entry));
+            } catch (ObjectStoreException | DamagedObjectException e) {
+                damage.add(problem(keys.of(entry), e));
+            }
+            offset = entry.endOffset();
+        }
+    }
+
     /** Its name has an epoch of the restored cluster, by which a reclaim recognizes it. */
     private RecoveredTier replaced(Manifest found, long start, End end)
             throws ObjectStoreException {
@@ -282,7 +307,13 @@ final class TierSearch {
     private RecoveredTier result(
             TierPointer pointer, Optional<RecoveredTier.Replacement> replacement) {
         return new RecoveredTier(
-                keys, pointer, leaderEpoch, joined(damage), joined(repairs), replacement);
+                keys,
+                pointer,
+                leaderEpoch,
+                expiringCount,
+                joined(damage),
+                joined(repairs),
+                replacement);
     }
 
     private static Optional<String> joined(List<String> lines) {

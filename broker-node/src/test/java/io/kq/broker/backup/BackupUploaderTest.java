@@ -152,13 +152,18 @@ class BackupUploaderTest {
     void keepsTheNewestBackupsItsOriginAndUnknownObjects() throws Exception {
         List<String> kept = List.of(StoredBackups.originOf("a"), "backups/a/notes.txt");
         List<String> former =
-                List.of(StoredBackups.originOf("z"), "backups/z/000000000000000099-1.backup");
+                List.of(
+                        StoredBackups.originOf("z"),
+                        "backups/z/000000000000000099-" + clock.epochMillis() + ".backup");
         for (String key : Stream.concat(kept.stream(), former.stream()).toList()) {
             store.put(key, ObjectContent.of(new byte[1]));
         }
         for (int i = 0; i < StoredBackups.KEPT_COUNT + 3; i++) {
             stepAfter(INTERVAL);
         }
+        assertThat(store.keys()).as("while the takeover may be undone").containsAll(former);
+        stepAfter(StoredBackups.FORMER_OWNERS_KEPT);
+
         assertThat(store.keys()).containsAll(kept).hasSize(StoredBackups.KEPT_COUNT + kept.size());
         assertThat(backups.read(backups.keysOf("a").get(0)).takenAtMillis())
                 .isEqualTo(clock.epochMillis());

@@ -90,6 +90,24 @@ public final class StoppedServerCommand {
         private boolean allowLoss;
 
         @Option(
+                names = "--read-only",
+                description = "Rehearse on one spare node, changing nothing in the store.")
+        private boolean readOnly;
+
+        @Option(
+                names = "--force",
+                description = "Take the store over even if its owner is running.")
+        private boolean force;
+
+        @Option(
+                names = "--latest-offsets",
+                description = "Keep the groups' newest offsets, which may skip lost work.")
+        private boolean latestOffsets;
+
+        @Option(names = "--no-expiry", description = "Give all tiered topics unlimited retention.")
+        private boolean noExpiry;
+
+        @Option(
                 names = "--config",
                 required = true,
                 paramLabel = "CONFIG",
@@ -116,6 +134,18 @@ public final class StoppedServerCommand {
             }
             if (allowLoss) {
                 arguments.add("--allow-loss");
+            }
+            if (readOnly) {
+                arguments.add("--read-only");
+            }
+            if (force) {
+                arguments.add("--force");
+            }
+            if (latestOffsets) {
+                arguments.add("--latest-offsets");
+            }
+            if (noExpiry) {
+                arguments.add("--no-expiry");
             }
             if (execute) {
                 arguments.add("--execute");

@@ -1,5 +1,6 @@
 package io.kq.metadata.decision;
 
+import io.kq.metadata.image.StaticRetention;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.tier.TierId;
 import io.kq.protocol.tier.TierPointer;
@@ -22,6 +23,8 @@ public sealed interface TierCommit {
         R onEmptied(Emptied commit);
 
         R onCompacted(Compacted commit);
+
+        R onRecordRetention(RecordRetention commit);
     }
 
     /**
@@ -66,6 +69,14 @@ public sealed interface TierCommit {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.onEmptied(this);
+        }
+    }
+
+    /** Records the broker's own default retention, which a restore must not shorten. */
+    record RecordRetention(StaticRetention retention) implements TierCommit {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onRecordRetention(this);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.kq.metadata.decision;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TiersImage;
+import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.TierChanged;
 import io.kq.metadata.record.TierFact;
@@ -13,6 +14,7 @@ import io.kq.protocol.tier.TierId;
 import io.kq.protocol.tier.TierPointer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -33,11 +35,12 @@ public final class TierDecisions {
         TiersImage tiers = image.tiers();
         for (TierCommit commit : operation.commits()) {
             try {
-                Optional<TierFact> fact =
-                        commit.accept(new Judge(operation.brokerId(), image, tiers, turn));
-                if (fact.isPresent()) {
-                    tiers = tiers.with(fact.get());
-                    records.add(new TierChanged(fact.get()));
+                for (MetadataRecord record :
+                        commit.accept(new Judge(operation.brokerId(), image, tiers, turn))) {
+                    if (record instanceof TierChanged changed) {
+                        tiers = tiers.with(changed.fact());
+                    }
+                    records.add(record);
                 }
                 results.add(Optional.empty());
             } catch (RejectedException e) {
@@ -49,10 +52,10 @@ public final class TierDecisions {
 
     /** Each method returns the commit's effect; empty if it has none left. */
     private record Judge(int brokerId, MetadataImage image, TiersImage tiers, Turn turn)
-            implements TierCommit.Visitor<Optional<TierFact>> {
+            implements TierCommit.Visitor<List<MetadataRecord>> {
 
         @Override
-        public Optional<TierFact> onAdvanceStart(TierCommit.AdvanceStart commit) {
+        public List<MetadataRecord> onAdvanceStart(TierCommit.AdvanceStart commit) {
             TopicIdPartition partition = commit.partition();
             requireLeader(partition, commit.leaderEpoch());
             Optional<TierPointer> current = tiers.pointer(partition);
@@ -60,8 +63,8 @@ public final class TierDecisions {
                     current.orElseGet(() -> TierPointer.initial(generation(partition.topicId()), 0))
                             .startingAt(commit.startOffset());
             return current.equals(Optional.of(next))
-                    ? Optional.empty()
-                    : Optional.of(new TierFact.Pointer(partition, next));
+                    ? List.of()
+                    : recorded(new TierFact.Pointer(partition, next));
         }
 
         private long generation(UUID topicId) {
@@ -69,7 +72,7 @@ public final class TierDecisions {
         }
 
         @Override
-        public Optional<TierFact> onPublish(TierCommit.Publish commit) {
+        public List<MetadataRecord> onPublish(TierCommit.Publish commit) {
             requireLeader(commit.partition(), commit.leaderEpoch());
             TierPointer asked = commit.next();
             TierPointer current =
@@ -78,7 +81,7 @@ public final class TierDecisions {
                             .orElseThrow(() -> stale("tiering was turned off since the upload"));
             if (current.sequence() == asked.sequence()
                     && current.manifest().equals(asked.manifest())) {
-                return Optional.empty();
+                return List.of();
             }
             if (asked.sequence() != current.sequence() + 1) {
                 throw stale(
@@ -88,28 +91,50 @@ public final class TierDecisions {
             if (next.endOffset() < current.endOffset()) {
                 throw stale("the manifest ends before offset " + current.endOffset());
             }
-            return Optional.of(new TierFact.Pointer(commit.partition(), next));
+            return recorded(new TierFact.Pointer(commit.partition(), next));
         }
 
         @Override
-        public Optional<TierFact> onClaimStore(TierCommit.ClaimStore commit) {
+        public List<MetadataRecord> onClaimStore(TierCommit.ClaimStore commit) {
             return tiers.claim().isPresent()
-                    ? Optional.empty()
-                    : Optional.of(new TierFact.StoreClaimed(commit.claimId()));
+                    ? List.of()
+                    : recorded(new TierFact.StoreClaimed(commit.claimId()));
         }
 
         @Override
-        public Optional<TierFact> onEmptied(TierCommit.Emptied commit) {
+        public List<MetadataRecord> onEmptied(TierCommit.Emptied commit) {
             return tiers.tombstones().contains(commit.tier())
-                    ? Optional.of(new TierFact.Tombstone(commit.tier(), false))
-                    : Optional.empty();
+                    ? recorded(new TierFact.Tombstone(commit.tier(), false))
+                    : List.of();
         }
 
         @Override
-        public Optional<TierFact> onCompacted(TierCommit.Compacted commit) {
+        public List<MetadataRecord> onCompacted(TierCommit.Compacted commit) {
             return image.topic(commit.topicId())
                     .filter(topic -> !tiers.formerlyCompacted().contains(topic.id()))
-                    .map(topic -> new TierFact.CompactionEnded(topic.id()));
+                    .map(topic -> recorded(new TierFact.CompactionEnded(topic.id())))
+                    .orElse(List.of());
+        }
+
+        @Override
+        public List<MetadataRecord> onRecordRetention(TierCommit.RecordRetention commit) {
+            FeatureLevel.require(
+                    FeatureLevel.METADATA_0_4,
+                    image.cluster().metadataVersion(),
+                    "Recording a broker's retention");
+            DrainDecisions.require(brokerId, image);
+            Map<String, String> stored = image.brokerConfigs().of(brokerId);
+            return commit.retention().toRecords(brokerId).stream()
+                    .filter(
+                            change ->
+                                    !change.value()
+                                            .equals(Optional.ofNullable(stored.get(change.key()))))
+                    .map(MetadataRecord.class::cast)
+                    .toList();
+        }
+
+        private static List<MetadataRecord> recorded(TierFact fact) {
+            return List.of(new TierChanged(fact));
         }
 
         private void requireLeader(TopicIdPartition id, int leaderEpoch) {

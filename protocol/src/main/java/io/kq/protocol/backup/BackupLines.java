@@ -59,6 +59,7 @@ final class BackupLines {
     private final List<Group> groups = new ArrayList<>();
     private final List<RegistryRecord> schemas = new ArrayList<>();
     private final Map<TopicIdPartition, TierPointer> pointers = new HashMap<>();
+    private final Map<TopicIdPartition, Long> logEnds = new HashMap<>();
     private final Set<TierId> tombstones = new HashSet<>();
     private final Set<UUID> formerlyCompacted = new HashSet<>();
 
@@ -107,7 +108,8 @@ final class BackupLines {
                 read.topics,
                 read.groups,
                 read.schemas,
-                new ClusterBackup.Tiers(read.pointers, read.tombstones, read.formerlyCompacted));
+                new ClusterBackup.Tiers(
+                        read.pointers, read.tombstones, read.formerlyCompacted, read.logEnds));
     }
 
     private void take(String kind, List<String> field) {
@@ -131,6 +133,7 @@ final class BackupLines {
                     pinned.put(
                             UUID.fromString(field.get(0)), numbers(field.subList(1, field.size())));
             case "tier" -> pointers.put(partition(field.get(0)), pointer(field));
+            case "log-end" -> logEnds.put(partition(field.get(0)), Long.valueOf(field.get(1)));
             case "ended-tier" ->
                     tombstones.add(
                             new TierId(

@@ -186,6 +186,7 @@ public final class BackupText {
                                         at.endOffset(),
                                         at.lastEpoch(),
                                         at.sizeBytes()));
+        tiers.logEnds().forEach((partition, end) -> line("log-end", partition, end));
         tiers.tombstones().forEach(tier -> line("ended-tier", tier.topicId(), tier.generation()));
         tiers.formerlyCompacted().forEach(topicId -> line("formerly-compacted", topicId));
     }

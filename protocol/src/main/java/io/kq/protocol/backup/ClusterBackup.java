@@ -149,11 +149,14 @@ public record ClusterBackup(
      *
      * @param tombstones tiers whose objects are still to be deleted
      * @param formerlyCompacted the ids of topics that cannot be tiered for that reason
+     * @param logEnds the high watermarks of the uploading partitions that responded, read after the
+     *     groups; only in the backups of the object store
      */
     public record Tiers(
             Map<TopicIdPartition, TierPointer> pointers,
             Set<TierId> tombstones,
-            Set<UUID> formerlyCompacted) {
+            Set<UUID> formerlyCompacted,
+            Map<TopicIdPartition, Long> logEnds) {
 
         public static final Tiers NONE = new Tiers(Map.of(), Set.of(), Set.of());
 
@@ -161,6 +164,20 @@ public record ClusterBackup(
             pointers = Collections.unmodifiableSortedMap(new TreeMap<>(pointers));
             tombstones = Collections.unmodifiableSortedSet(new TreeSet<>(tombstones));
             formerlyCompacted = Collections.unmodifiableSortedSet(new TreeSet<>(formerlyCompacted));
+            logEnds = Collections.unmodifiableSortedMap(new TreeMap<>(logEnds));
+        }
+
+        /** Without log ends. */
+        public Tiers(
+                Map<TopicIdPartition, TierPointer> pointers,
+                Set<TierId> tombstones,
+                Set<UUID> formerlyCompacted) {
+            this(pointers, tombstones, formerlyCompacted, Map.of());
+        }
+
+        /** The same with these log ends. */
+        public Tiers withLogEnds(Map<TopicIdPartition, Long> ends) {
+            return new Tiers(pointers, tombstones, formerlyCompacted, ends);
         }
     }
 

@@ -8,6 +8,7 @@ import io.kq.v1.ListOffsetsRequest;
 import io.kq.v1.ListOffsetsResponse;
 import io.kq.v1.LogServiceGrpc;
 import io.kq.v1.OffsetAnswer;
+import io.kq.v1.OffsetQuery;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -32,12 +33,23 @@ public final class GrpcLogStarts implements LogStarts {
     @Override
     public CompletableFuture<Map<NamedPartition, Long>> find(
             int leaderId, List<NamedPartition> partitions) {
+        return ask(leaderId, partitions, OffsetQuery.newBuilder().setEarliest(true).build());
+    }
+
+    /** The same for the high watermarks. */
+    public CompletableFuture<Map<NamedPartition, Long>> findEnds(
+            int leaderId, List<NamedPartition> partitions) {
+        return ask(leaderId, partitions, OffsetQuery.newBuilder().setLatest(true).build());
+    }
+
+    private CompletableFuture<Map<NamedPartition, Long>> ask(
+            int leaderId, List<NamedPartition> partitions, OffsetQuery position) {
         ListOffsetsRequest.Builder request = ListOffsetsRequest.newBuilder();
         for (NamedPartition partition : partitions) {
-            request.addQueriesBuilder()
-                    .setTopic(partition.topic())
-                    .setPartition(partition.partition())
-                    .setEarliest(true);
+            request.addQueries(
+                    position.toBuilder()
+                            .setTopic(partition.topic())
+                            .setPartition(partition.partition()));
         }
         return channels.toNode(leaderId)
                 .map(

@@ -1,6 +1,7 @@
 package io.kq.broker.rpc.node;
 
 import io.kq.broker.rpc.UuidBytes;
+import io.kq.internal.v1.BrokerRetention;
 import io.kq.internal.v1.CommitTiersRequest;
 import io.kq.internal.v1.CompactionEndedRecord;
 import io.kq.internal.v1.TierChange;
@@ -10,6 +11,7 @@ import io.kq.internal.v1.TierTombstoneRecord;
 import io.kq.metadata.codec.TierCodec;
 import io.kq.metadata.decision.CommitTiers;
 import io.kq.metadata.decision.TierCommit;
+import io.kq.metadata.image.StaticRetention;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
@@ -68,6 +70,11 @@ final class TierCommitCodec implements TierCommit.Visitor<TierChange.Builder> {
             case COMPACTED ->
                     new TierCommit.Compacted(
                             UuidBytes.parse(change.getCompacted().getTopicId(), "topic_id"));
+            case RETENTION ->
+                    new TierCommit.RecordRetention(
+                            new StaticRetention(
+                                    change.getRetention().getRetentionMs(),
+                                    change.getRetention().getRetentionBytes()));
             case CHANGE_NOT_SET -> throw new IllegalArgumentException("a commit has no change");
         };
     }
@@ -116,5 +123,14 @@ final class TierCommitCodec implements TierCommit.Visitor<TierChange.Builder> {
                         TierTombstoneRecord.newBuilder()
                                 .setTopicId(UuidBytes.of(commit.tier().topicId()))
                                 .setGeneration(commit.tier().generation()));
+    }
+
+    @Override
+    public TierChange.Builder onRecordRetention(TierCommit.RecordRetention commit) {
+        return TierChange.newBuilder()
+                .setRetention(
+                        BrokerRetention.newBuilder()
+                                .setRetentionMs(commit.retention().millis())
+                                .setRetentionBytes(commit.retention().bytes()));
     }
 }

@@ -1,0 +1,56 @@
+package io.kq.broker.backup;
+
+import io.kq.log.remote.ObjectStoreException;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.runtime.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes the {@link OwnerHeartbeat} while this node is the active controller. One thread, apart
+ * from backups, which can wait for long; blocking.
+ */
+public final class HeartbeatWriter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HeartbeatWriter.class);
+    private static final Duration RETRY = Duration.ofSeconds(2);
+
+    private final Supplier<Optional<MetadataImage>> controlled;
+    private final OwnerHeartbeat heartbeat;
+    private final Clock clock;
+    private long dueNanos;
+
+    /** The store of {@code heartbeat} must reject the writes of a cluster that is not its owner. */
+    public HeartbeatWriter(
+            Supplier<Optional<MetadataImage>> controlled, OwnerHeartbeat heartbeat, Clock clock) {
+        this.controlled = controlled;
+        this.heartbeat = heartbeat;
+        this.clock = clock;
+        this.dueNanos = clock.nanoTime();
+    }
+
+    /** Writes one if it is due. */
+    public void step() {
+        Optional<MetadataImage> image =
+                controlled
+                        .get()
+                        .filter(now -> now.cluster().metadataVersion() >= FeatureLevel.METADATA_0_4)
+                        .filter(now -> now.tiers().claim().isPresent());
+        long nowNanos = clock.nanoTime();
+        if (image.isEmpty() || nowNanos - dueNanos < 0) {
+            return;
+        }
+        try {
+            heartbeat.write(image.get().cluster().id(), clock.epochMillis());
+            dueNanos = nowNanos + OwnerHeartbeat.INTERVAL.toNanos();
+        } catch (ObjectStoreException e) {
+            // Health already reports a failing store, and one with another owner.
+            LOG.debug("Failed to write the heartbeat reason={}", e.getMessage());
+            dueNanos = nowNanos + RETRY.toNanos();
+        }
+    }
+}

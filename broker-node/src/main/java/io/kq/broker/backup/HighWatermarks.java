@@ -1,0 +1,70 @@
+package io.kq.broker.backup;
+
+import io.kq.broker.request.group.NamedPartition;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.PartitionImage;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.runtime.Bugs;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+
+/** Asks the leaders for the ends of partitions. Any thread; never blocks. */
+public record HighWatermarks(Leaders leaders) {
+
+    private static final int PARTITIONS_PER_REQUEST = 1_000;
+
+    /** One request to one leader. */
+    @FunctionalInterface
+    public interface Leaders {
+        /** Leaves out the partitions that the broker does not lead. */
+        CompletableFuture<Map<NamedPartition, Long>> ends(
+                int leaderId, List<NamedPartition> partitions);
+    }
+
+    /** Leaves out the partitions whose leaders do not respond. */
+    CompletableFuture<Map<TopicIdPartition, Long>> of(
+            List<TopicIdPartition> partitions, MetadataImage image) {
+        Map<NamedPartition, TopicIdPartition> ids = new HashMap<>();
+        Map<Integer, List<NamedPartition>> byLeader = new HashMap<>();
+        for (TopicIdPartition id : partitions) {
+            int leader =
+                    image.partition(id)
+                            .map(PartitionImage::leader)
+                            .orElse(PartitionImage.NO_LEADER);
+            if (leader != PartitionImage.NO_LEADER) {
+                NamedPartition name =
+                        new NamedPartition(
+                                image.topic(id.topicId()).orElseThrow().name(), id.partition());
+                ids.put(name, id);
+                byLeader.computeIfAbsent(leader, any -> new ArrayList<>()).add(name);
+            }
+        }
+        Map<TopicIdPartition, Long> ends = new ConcurrentHashMap<>();
+        BiConsumer<NamedPartition, Long> collect =
+                (name, end) -> ends.put(Objects.requireNonNull(ids.get(name)), end);
+        List<CompletableFuture<Void>> replies = new ArrayList<>();
+        for (Map.Entry<Integer, List<NamedPartition>> led : byLeader.entrySet()) {
+            List<NamedPartition> names = led.getValue();
+            for (int from = 0; from < names.size(); from += PARTITIONS_PER_REQUEST) {
+                int to = Math.min(names.size(), from + PARTITIONS_PER_REQUEST);
+                replies.add(
+                        leaders.ends(led.getKey(), names.subList(from, to))
+                                .exceptionally(HighWatermarks::none)
+                                .thenAccept(found -> found.forEach(collect)));
+            }
+        }
+        return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> ends);
+    }
+
+    private static Map<NamedPartition, Long> none(Throwable failure) {
+        Bugs.reportIfBug("Failed to read the log ends for a backup", failure);
+        return Map.of();
+    }
+}

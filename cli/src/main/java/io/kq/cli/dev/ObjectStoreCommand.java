@@ -1,0 +1,110 @@
+package io.kq.cli.dev;
+
+import io.kq.cli.shell.Shell;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code kq server verify} and {@code reclaim}, which work on a node's object store. Like {@link
+ * ServerCommand}, these answer {@code --help} only.
+ */
+public final class ObjectStoreCommand {
+
+    private ObjectStoreCommand() {}
+
+    /** {@code kq server verify}. */
+    @Command(
+            customSynopsis = "kq server verify --config CONFIG [--read-all]",
+            description = {
+                "",
+                "Check that a cluster can be restored from remote.storage.url: exit 0 if it",
+                "can, 1 if not. It changes nothing, and the cluster may be running."
+            },
+            footer = {"", "Example:", "  kq server verify --config kq.properties --read-all"})
+    public static final class Verify implements Callable<Integer> {
+
+        private final Shell shell;
+
+        @Option(
+                names = "--config",
+                required = true,
+                paramLabel = "CONFIG",
+                description = "The node's settings (kq.properties).")
+        private Path config;
+
+        @Option(
+                names = "--read-all",
+                description = "Download and check every record. Default: list the objects.")
+        private boolean readAll;
+
+        public Verify(Shell shell) {
+            this.shell = shell;
+        }
+
+        @Override
+        public Integer call() throws Exception {
+            List<String> arguments =
+                    new ArrayList<>(List.of("verify", "--config", config.toString()));
+            if (readAll) {
+                arguments.add("--read-all");
+            }
+            return ServerCommand.run(shell, arguments);
+        }
+    }
+
+    /** {@code kq server reclaim}. */
+    @Command(
+            customSynopsis = "kq server reclaim --config CONFIG [--execute]",
+            description = {
+                "",
+                "Give remote.storage.url back to this node's cluster after a restore took it",
+                "over. Run it on one node, which may be running. See docs/backup.md."
+            },
+            footer = {"", "Example:", "  kq server reclaim --config kq.properties --execute"})
+    public static final class Reclaim implements Callable<Integer> {
+
+        private final Shell shell;
+
+        @Option(
+                names = "--config",
+                required = true,
+                paramLabel = "CONFIG",
+                description = "The node's settings (kq.properties).")
+        private Path config;
+
+        @Option(
+                names = "--allow-loss",
+                description = "Set aside the records that the restored cluster uploaded.")
+        private boolean allowLoss;
+
+        @Option(names = "--force", description = "Go on even if the restored cluster is running.")
+        private boolean force;
+
+        @Option(names = "--execute", description = "Apply the changes. Default: only show them.")
+        private boolean execute;
+
+        public Reclaim(Shell shell) {
+            this.shell = shell;
+        }
+
+        @Override
+        public Integer call() throws Exception {
+            List<String> arguments =
+                    new ArrayList<>(List.of("reclaim", "--config", config.toString()));
+            if (allowLoss) {
+                arguments.add("--allow-loss");
+            }
+            if (force) {
+                arguments.add("--force");
+            }
+            if (execute) {
+                arguments.add("--execute");
+            }
+            return ServerCommand.run(shell, arguments);
+        }
+    }
+}
