@@ -185,6 +185,8 @@ class ContainerSettingsTest {
                     KAFKA_CONTROLLER_QUORUM_VOTERS=1@a:1,2@b:1,3@c:1 | KQ_CONF_TLS_CERT
                     KQ_CONF_NODE_LISTENER=0.0.0.0:9194               | KQ_CONF_TLS_CERT
                     KAFKA_PROCESS_ROLES=controller                   | KAFKA_PROCESS_ROLES
+                    KAFKA_LOG_RETENTION_HOURS=                       | KAFKA_LOG_RETENTION_HOURS: it is empty
+                    KAFKA_CONTROLLER_QUORUM_VOTERS=                  | VOTERS: it is empty
                     KAFKA_LOG_RETENTION_DAYS=365                     | KAFKA_LOG_RETENTION_DAYS
                     KAFKA_LOG_RETENTION_HOURS=long                   | KAFKA_LOG_RETENTION_HOURS
                     KAFKA_SSL_KEY_CREDENTIALS=hunter2                | KAFKA_SSL_KEY_CREDENTIALS

@@ -32,6 +32,12 @@ final class ImageLines {
                             + "|KRAFT_CLUSTER_ID|CLIENT_LISTENER_NAME"
                             + "|(INTER_BROKER|CONTROLLER)_(USER|PASSWORD))");
 
+    /** Compose gives a variable an empty value if the one that it refers to is not set. */
+    private static final Pattern NEEDS_VALUE =
+            Pattern.compile(
+                    "KAFKA_(CFG_)?(LOG_(RETENTION|LOCAL_RETENTION|CLEANUP|FLUSH|DIR)|MIN_INSYNC"
+                            + "|DEFAULT_REPLICATION|CONTROLLER_QUORUM_VOTERS)\\w*");
+
     /** The node's own settings with which an operator resolves a line. */
     private static final Pattern RESOLVING =
             Pattern.compile(
@@ -44,11 +50,14 @@ final class ImageLines {
     /** Variables override the lines of a mounted file. */
     ImageLines(List<Property> mounted, List<Property> variables) {
         mounted.forEach(this::put);
-        List<Property> set = variables.stream().filter(one -> !one.value().isBlank()).toList();
         List<Property> bitnamis = new ArrayList<>();
-        for (Property variable : set) {
+        for (Property variable : variables) {
             String name = variable.key();
-            if (name.startsWith(BITNAMI_PREFIX)) {
+            if (variable.value().isBlank()) {
+                if (NEEDS_VALUE.matcher(name).matches()) {
+                    refuse(variable, "it is empty, and a default in its place could lose records");
+                }
+            } else if (name.startsWith(BITNAMI_PREFIX)) {
                 bitnamis.add(variable);
             } else if (RESOLVING.matcher(name).matches()) {
                 put(variable.withKey(key(name, "KQ_CONF_")));
