@@ -10,6 +10,9 @@
         <include name="docs/**"/>
         <include name="deploy/monitoring/kq-alerts.yml"/>
         <include name="deploy/monitoring/kq-dashboard.json"/>
+        <include name="examples/systems/mirror/to-kq.properties"/>
+        <include name="examples/systems/mirror/back-*.json"/>
+        <include name="examples/systems/connect/worker.properties"/>
         <include name="protocol/src/main/proto/**/*.proto"/>
         <include name="benchmarks/results/**"/>
       </fileset>
