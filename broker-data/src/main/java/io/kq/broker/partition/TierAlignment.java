@@ -7,6 +7,7 @@ import io.kq.log.PartitionLog;
 import io.kq.log.PartitionLog.EpochEnd;
 import io.kq.log.producer.ProducerSnapshot;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.history.HistoryMark;
@@ -130,15 +131,30 @@ final class TierAlignment {
     }
 
     private void restart(ProducerSnapshot producers, int epoch, FollowerFiles files) {
+        boolean repeats = false;
         try {
             PartitionLog begun = files.restart(producers.offset(), Optional.of(producers));
             loop.submit(() -> onRestarted.accept(begun));
             loop.submit(() -> alignedIn = epoch);
+            saveMark(begun, epoch, files);
+        } catch (RejectedException e) {
+            // The old log is deleted, so the replica could not even follow a later leader.
+            repeats = e.code() == ErrorCode.DISK_FULL;
+            retryLater(e, epoch, files);
+        } finally {
+            if (repeats) {
+                loop.schedule(RETRY, () -> files.run(() -> restart(producers, epoch, files)));
+            } else {
+                loop.submit(() -> restarting = false);
+            }
+        }
+    }
+
+    private void saveMark(PartitionLog begun, int epoch, FollowerFiles files) {
+        try {
             begun.history().save(HistoryMark.reaching(epoch));
         } catch (RejectedException e) {
             retryLater(e, epoch, files);
-        } finally {
-            loop.submit(() -> restarting = false);
         }
     }
 

@@ -23,6 +23,7 @@ import io.kq.broker.partition.core.follower.FollowerState.Phase;
 import io.kq.broker.partition.core.follower.LogEnds;
 import io.kq.log.PartitionLog;
 import io.kq.log.PartitionLog.EpochEnd;
+import io.kq.log.producer.ProducerSnapshot;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
@@ -35,8 +36,10 @@ import io.kq.runtime.EventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +53,7 @@ public final class PartitionFollower implements Follower {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionFollower.class);
 
     private static final Duration RETRY_PAUSE_MAX = Duration.ofMillis(100);
+    private static final Duration RESTART_RETRY = Duration.ofSeconds(5);
 
     private static final FollowerCore CORE = new FollowerCore(RETRY_PAUSE_MAX.toNanos());
     private static final GuardedFollowerCore GUARDED = new GuardedFollowerCore(CORE);
@@ -68,6 +72,10 @@ public final class PartitionFollower implements Follower {
     private volatile PartitionLog log;
 
     private volatile DurabilityWatch durability;
+
+    /** Set from the deletion of the log until its replacement is open. */
+    private volatile @Nullable Runnable unfinishedRestart;
+
     private volatile FollowerConsumers consumers = FollowerConsumers.NONE;
 
     /**
@@ -202,22 +210,10 @@ public final class PartitionFollower implements Follower {
         List<FollowerEffect> effects = new ArrayList<>();
         lock.lock();
         try {
-            long base =
-                    batches.isEmpty()
-                            ? Pushed.NO_DATA
-                            : PushedBatches.beginning(batches.get(0).header(), log.logEndOffset());
-            boolean spansLogStart =
-                    !batches.isEmpty()
-                            && PushedBatches.spans(batches.get(0).header(), logStartOffset)
-                            && PushedBatches.countOfEpoch(batches, leaderEpoch) > 0;
+            long base = PushedBatches.beginning(batches, log.logEndOffset());
+            boolean spans = PushedBatches.spans(batches, logStartOffset, leaderEpoch);
             stepLocked(
-                    new Pushed(
-                            generation,
-                            leaderEpoch,
-                            base,
-                            highWatermark,
-                            logStartOffset,
-                            spansLogStart),
+                    new Pushed(generation, leaderEpoch, base, highWatermark, logStartOffset, spans),
                     effects);
             if (effects.removeIf(effect -> effect instanceof Take)) {
                 takeLocked(batches, leaderEpoch, logStartOffset, effects);
@@ -388,6 +384,12 @@ public final class PartitionFollower implements Follower {
                                 e.code(),
                                 e.getMessage());
                         step(new FollowerInput.StorageHealth(true));
+                        Runnable restart = unfinishedRestart;
+                        if (restart != null && e.code() == ErrorCode.DISK_FULL) {
+                            // The deleted log would never become writable again.
+                            timers.schedule(RESTART_RETRY, () -> change(what, restart));
+                            return;
+                        }
                     }
                     step(new FollowerInput.LogChanged(endsOf(log)));
                 });
@@ -403,8 +405,7 @@ public final class PartitionFollower implements Follower {
                                         retryLater(RejectionCodec.fromThrowable(failure));
                                         return;
                                     }
-                                    Runnable restart =
-                                            () -> restarted(files.restart(startOffset, producers));
+                                    Runnable restart = () -> restartAt(startOffset, producers);
                                     change(what, () -> work.accept(restart));
                                 });
     }
@@ -441,7 +442,10 @@ public final class PartitionFollower implements Follower {
                 });
     }
 
-    private void restarted(PartitionLog begun) {
+    private void restartAt(long startOffset, Optional<ProducerSnapshot> producers) {
+        unfinishedRestart = () -> restartAt(startOffset, producers);
+        PartitionLog begun = files.restart(startOffset, producers);
+        unfinishedRestart = null;
         lock.lock();
         try {
             log = begun;

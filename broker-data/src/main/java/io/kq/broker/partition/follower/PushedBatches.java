@@ -13,17 +13,26 @@ final class PushedBatches {
     private PushedBatches() {}
 
     /** DeleteRecords can move the log start into a batch. A placeholder is appended in part. */
-    static boolean spans(RecordBatchHeader header, long offset) {
+    static boolean spans(List<BatchBytes> batches, long offset, int leaderEpoch) {
+        if (batches.isEmpty()) {
+            return false;
+        }
+        RecordBatchHeader header = batches.get(0).header();
         return header.baseOffset() < offset
                 && offset < header.nextOffset()
-                && !header.isPlaceholder();
+                && !header.isPlaceholder()
+                && header.leaderEpoch() <= leaderEpoch;
     }
 
     /**
      * Where a batch goes on from a log that ends at {@code end}. Where the leader has compacted,
      * one batch stands for offsets of which this log may have the first ones.
      */
-    static long beginning(RecordBatchHeader header, long end) {
+    static long beginning(List<BatchBytes> batches, long end) {
+        if (batches.isEmpty()) {
+            return FollowerInput.Pushed.NO_DATA;
+        }
+        RecordBatchHeader header = batches.get(0).header();
         boolean reachesOver = header.baseOffset() < end && header.nextOffset() > end;
         return reachesOver && header.isPlaceholder() ? end : header.baseOffset();
     }
