@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -46,6 +48,7 @@ final class CrashDisk implements LogFiles {
     private final RandomSource random;
     private final Canary canary;
     private final CrashNames names;
+    private final List<LogFile> handles = new ArrayList<>();
 
     /** Changes until the power goes. */
     int changesLeft = Integer.MAX_VALUE;
@@ -57,6 +60,9 @@ final class CrashDisk implements LogFiles {
 
     /** Fsyncs, of directories too, until one fails. */
     int forcesUntilFault = Integer.MAX_VALUE;
+
+    /** After so many deletions of a log, one of the next writes fails. */
+    int deletionsWithFault;
 
     private boolean off;
     private boolean faulted;
@@ -178,7 +184,7 @@ final class CrashDisk implements LogFiles {
     @Override
     public LogFile create(Path file) throws IOException {
         requirePower();
-        LogFile real = disk.create(file);
+        LogFile real = tracked(disk.create(file));
         if (isProbe(file)) {
             return real;
         }
@@ -189,7 +195,7 @@ final class CrashDisk implements LogFiles {
 
     @Override
     public LogFile open(Path file) throws IOException {
-        LogFile real = disk.open(file);
+        LogFile real = tracked(disk.open(file));
         CrashFile known = names.find(nameOf(file));
         if (known == null) {
             throw new IOException("no such file in the simulation: " + file);
@@ -199,7 +205,29 @@ final class CrashDisk implements LogFiles {
 
     @Override
     public LogFile openReadOnly(Path file) throws IOException {
-        return disk.openReadOnly(file);
+        return tracked(disk.openReadOnly(file));
+    }
+
+    private LogFile tracked(LogFile file) {
+        handles.add(file);
+        return file;
+    }
+
+    /** Closes what the process left open, as the kernel does. */
+    void closeFiles() throws IOException {
+        for (LogFile file : handles) {
+            file.close();
+        }
+    }
+
+    /** A store renames a directory only to delete it, and syncs the parent at once. */
+    @Override
+    public void renameDirectory(Path from, Path to) throws IOException {
+        change("remove " + nameOf(from), () -> names.removeTree(nameOf(from)));
+        disk.renameDirectory(from, to);
+        if (deletionsWithFault-- > 0) {
+            writesUntilFault = 1 + random.nextInt(2);
+        }
     }
 
     @Override

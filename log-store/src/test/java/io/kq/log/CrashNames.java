@@ -52,6 +52,15 @@ final class CrashNames {
         change(name, names -> names.remove(name));
     }
 
+    /** Removes a directory with its files, durably. */
+    void removeTree(String directory) {
+        remove(directory);
+        sync(parentOf(directory));
+        unsynced.remove(directory);
+        cached.keySet().removeIf(name -> name.startsWith(directory + "/"));
+        durable.keySet().removeIf(name -> name.startsWith(directory + "/"));
+    }
+
     void rename(String from, String to) {
         change(
                 to,

@@ -10,13 +10,13 @@ import java.util.Map;
 /**
  * What must be true of each image that the quorum commits, and of each step to it (M1 to M4, M6).
  */
-final class MetadataTruth {
+public final class MetadataTruth {
 
     private record Leadership(String topic, int partition, int epoch) {}
 
     private final Map<Leadership, Integer> leaders = new HashMap<>();
 
-    void committed(MetadataImage before, MetadataImage after) {
+    public void committed(MetadataImage before, MetadataImage after) {
         if (before.topics() == after.topics() && before.brokers() == after.brokers()) {
             return;
         }

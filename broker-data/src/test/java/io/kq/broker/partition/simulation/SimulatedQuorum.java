@@ -2,6 +2,7 @@ package io.kq.broker.partition.simulation;
 
 import io.kq.metadata.controller.BrokerSessions.BrokerProbe;
 import io.kq.metadata.controller.ControllerConfig;
+import io.kq.metadata.controller.ControllerLoop;
 import io.kq.metadata.controller.FormerLeader;
 import io.kq.metadata.controller.ReplicaProbe;
 import io.kq.metadata.image.ImageTransition;
@@ -22,12 +23,12 @@ import org.jspecify.annotations.Nullable;
  * controller. What a controller submitted when it lost its place may be committed or not, at once
  * or late; it does not learn which.
  */
-final class SimulatedQuorum {
+public final class SimulatedQuorum {
 
-    static final String CLUSTER = "simulated";
+    public static final String CLUSTER = "simulated";
 
     /** Told of each batch that had an effect. */
-    interface Listener {
+    public interface Listener {
         void committed(MetadataBatch batch, MetadataImage before, MetadataImage after);
 
         /** A comparison of logs has decided this record, which may or may not be committed. */
@@ -70,7 +71,7 @@ final class SimulatedQuorum {
     /** How long a commit takes, at most. */
     int commitMillisMax = 15;
 
-    SimulatedQuorum(
+    public SimulatedQuorum(
             VirtualTime time,
             RandomSource random,
             ControllerConfig config,
@@ -100,6 +101,10 @@ final class SimulatedQuorum {
         begin(0);
     }
 
+    public ControllerLoop controller() {
+        return voters[active].controller;
+    }
+
     int active() {
         return active;
     }
@@ -109,20 +114,20 @@ final class SimulatedQuorum {
     }
 
     /** Index of the newest committed batch. */
-    int lastIndex() {
+    public int lastIndex() {
         return images.size() - 1;
     }
 
-    MetadataImage imageAt(int index) {
+    public MetadataImage imageAt(int index) {
         return images.get(index);
     }
 
-    MetadataImage newest() {
+    public MetadataImage newest() {
         return images.isEmpty() ? MetadataImage.EMPTY : images.get(images.size() - 1);
     }
 
     /** Lets the controllers do what is due. */
-    void run() {
+    public void run() {
         for (SimulatedController voter : voters) {
             voter.loop.runDue();
         }
@@ -165,7 +170,7 @@ final class SimulatedQuorum {
     }
 
     /** Another voter becomes the controller, or the same one again in another term. */
-    void change(int voter, boolean kept, int noticeMillis) {
+    public void change(int voter, boolean kept, int noticeMillis) {
         Submission open = submitted;
         submitted = null;
         if (open != null) {

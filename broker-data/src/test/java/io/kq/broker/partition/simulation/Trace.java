@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Locale;
 
 /** The last things that happened, for a reader; off unless a seed is run to be read. */
-final class Trace {
+public final class Trace {
 
     private static final int LINES_MAX = Integer.getInteger("kq.replication.lines", 250);
 
@@ -12,7 +12,7 @@ final class Trace {
     private final boolean on;
     private final VirtualTime time;
 
-    Trace(boolean on, VirtualTime time) {
+    public Trace(boolean on, VirtualTime time) {
         this.on = on;
         this.time = time;
     }
@@ -22,7 +22,7 @@ final class Trace {
         return on;
     }
 
-    void add(String what) {
+    public void add(String what) {
         if (on) {
             if (lines.size() == LINES_MAX) {
                 lines.remove();

@@ -12,7 +12,7 @@ public final class Violation extends AssertionError {
         super(invariant + ": " + what);
     }
 
-    static void check(boolean holds, String invariant, Supplier<String> what) {
+    public static void check(boolean holds, String invariant, Supplier<String> what) {
         if (!holds) {
             throw new Violation(invariant, what.get());
         }

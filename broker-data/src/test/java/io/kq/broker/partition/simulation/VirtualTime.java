@@ -8,7 +8,7 @@ import java.util.PriorityQueue;
 /**
  * The events to come, in the order of their times; events of one time in the order of their birth.
  */
-final class VirtualTime {
+public final class VirtualTime {
 
     private record Event(long millis, long sequence, Runnable action) {}
 
@@ -19,12 +19,12 @@ final class VirtualTime {
     private long millis;
     private long sequence;
 
-    ManualClock clock() {
+    public ManualClock clock() {
         return clock;
     }
 
     /** Since the beginning of the run. */
-    long millis() {
+    public long millis() {
         return millis;
     }
 
@@ -32,11 +32,11 @@ final class VirtualTime {
         return clock.nanoTime();
     }
 
-    void after(long delayMillis, Runnable action) {
+    public void after(long delayMillis, Runnable action) {
         queue.add(new Event(millis + delayMillis, sequence++, action));
     }
 
-    void every(long intervalMillis, Runnable action) {
+    public void every(long intervalMillis, Runnable action) {
         after(
                 intervalMillis,
                 () -> {
@@ -46,7 +46,7 @@ final class VirtualTime {
     }
 
     /** Runs the next event, at its time. */
-    void runNext() {
+    public void runNext() {
         Event event = queue.remove();
         if (event.millis() > millis) {
             clock.advance(Duration.ofMillis(event.millis() - millis));
