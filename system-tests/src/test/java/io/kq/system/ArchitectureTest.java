@@ -227,6 +227,16 @@ class ArchitectureTest {
     }
 
     @Test
+    void onlyTheMemoryPlanReadsTheHeapSize() {
+        noClasses()
+                .that()
+                .doNotHaveSimpleName("MemoryPlan")
+                .should()
+                .callMethod(Runtime.class, "maxMemory")
+                .check(KQ);
+    }
+
+    @Test
     void decidedFactsAndImagesArePure() {
         noClasses()
                 .that()
