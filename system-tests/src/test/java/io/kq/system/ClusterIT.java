@@ -1,10 +1,15 @@
-package io.kq.broker;
+package io.kq.system;
 
 import static io.kq.runtime.Eventually.eventually;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kq.runtime.FreePorts;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
+import io.kq.system.harness.Cluster;
+import io.kq.system.harness.EmbeddedCli;
+import io.kq.system.harness.FileTrees;
+import io.kq.system.harness.NodeProcess;
 import io.kq.v1.AddVoterRequest;
 import io.kq.v1.Broker;
 import io.kq.v1.BrokerState;
@@ -26,63 +31,72 @@ import io.kq.v1.VoterChange;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three voters in processes of their own, and a fourth node that is no voter. */
+/**
+ * Three voters in processes of their own, and a fourth node that is no voter. All tests share them.
+ */
 @Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterIT {
 
     private static final int VOTERS = 3;
 
-    @TempDir Path directory;
+    private static Cluster cluster;
+    private static List<NodeProcess> nodes;
+    private static List<ManagedChannel> channels;
 
-    private final List<ProcessNode> nodes = new ArrayList<>();
-
-    private void prepare(int count) throws IOException {
-        List<Integer> ports = Stream.generate(FreePorts::next).limit(3L * count).toList();
-        List<String> peers = new ArrayList<>();
-        for (int id = 0; id < VOTERS; id++) {
-            peers.add(id + "@127.0.0.1:" + ports.get(3 * id));
-        }
-        for (int id = 0; id < count; id++) {
-            nodes.add(
-                    new ProcessNode(
-                            id,
-                            directory.resolve("node-" + id),
-                            ports.get(3 * id + 1),
-                            List.of(
-                                    "metadata.peers=" + String.join(",", peers),
-                                    "node.listener=127.0.0.1:" + ports.get(3 * id),
-                                    "metadata.listener=127.0.0.1:" + ports.get(3 * id + 2))));
-        }
+    @BeforeAll
+    static void prepare(@TempDir Path directory) {
+        cluster = Cluster.prepare(directory, VOTERS + 1);
+        nodes = cluster.nodes();
+        channels =
+                nodes.stream()
+                        .map(
+                                node ->
+                                        NettyChannelBuilder.forTarget(node.address())
+                                                .usePlaintext()
+                                                .build())
+                        .toList();
     }
 
-    private void startAll() {
-        nodes.forEach(ProcessNode::start);
-        nodes.forEach(ProcessNode::awaitReady);
+    @BeforeEach
+    void awaitHealthy() {
+        cluster.startDeadNodes();
+        EmbeddedCli kq = EmbeddedCli.against(cluster);
+        eventually("HEALTHY", () -> kq.run(List.of("cluster", "health"), "").exitCode() == 0);
     }
 
-    @AfterEach
-    void killAll() {
-        nodes.forEach(ProcessNode::close);
+    @AfterAll
+    static void stop() {
+        channels.forEach(ManagedChannel::shutdownNow);
+        cluster.close();
     }
 
-    private static ClusterImage clusterOf(ProcessNode node) {
-        return ClusterServiceGrpc.newBlockingStub(node.channel())
+    private static ManagedChannel channel(NodeProcess node) {
+        ManagedChannel channel = channels.get(node.id());
+        channel.resetConnectBackoff();
+        return channel;
+    }
+
+    private static ClusterImage clusterOf(NodeProcess node) {
+        return ClusterServiceGrpc.newBlockingStub(channel(node))
                 .withDeadlineAfter(10, SECONDS)
                 .getMetadata(GetMetadataRequest.getDefaultInstance())
                 .getCluster();
     }
 
-    private static BrokerState stateOf(int brokerId, ProcessNode seenBy) {
+    private static BrokerState stateOf(int brokerId, NodeProcess seenBy) {
         return clusterOf(seenBy).getBrokersList().stream()
                 .filter(broker -> broker.getId() == brokerId)
                 .map(Broker::getState)
@@ -90,8 +104,8 @@ class ClusterIT {
                 .orElse(BrokerState.BROKER_STATE_UNSPECIFIED);
     }
 
-    private static CreateTopicResponse create(ProcessNode through, String name, UUID requestId) {
-        return TopicServiceGrpc.newBlockingStub(through.channel())
+    private static CreateTopicResponse create(NodeProcess through, String name, UUID requestId) {
+        return TopicServiceGrpc.newBlockingStub(channel(through))
                 .withDeadlineAfter(60, SECONDS)
                 .createTopic(
                         CreateTopicRequest.newBuilder()
@@ -101,42 +115,40 @@ class ClusterIT {
                                 .build());
     }
 
-    private static List<CreateTopicResult> createAll(ProcessNode through, String... names) {
+    private static List<CreateTopicResult> createAll(NodeProcess through, String... names) {
         CreateTopicsRequest.Builder request = CreateTopicsRequest.newBuilder();
         for (String name : names) {
             request.addTopics(CreateTopicRequest.newBuilder().setName(name).setPartitionCount(1));
         }
-        return TopicServiceGrpc.newBlockingStub(through.channel())
+        return TopicServiceGrpc.newBlockingStub(channel(through))
                 .withDeadlineAfter(60, SECONDS)
                 .createTopics(request.build())
                 .getResultsList();
     }
 
-    private static Topic topic(ProcessNode through, String name) {
-        return TopicServiceGrpc.newBlockingStub(through.channel())
+    private static Topic topic(NodeProcess through, String name) {
+        return TopicServiceGrpc.newBlockingStub(channel(through))
                 .withDeadlineAfter(10, SECONDS)
                 .getTopic(GetTopicRequest.newBuilder().setName(name).build())
                 .getTopic();
     }
 
-    private ProcessNode controller() {
+    private NodeProcess controller() {
         return nodes.get(clusterOf(nodes.get(0)).getQuorum().getLeaderId());
     }
 
-    private ProcessNode other(ProcessNode than) {
+    private NodeProcess other(NodeProcess than) {
         return nodes.get((than.id() + 1) % VOTERS);
     }
 
     @Test
-    void mutationsGoOnWhenTheControllerIsKilled() throws IOException {
-        prepare(VOTERS);
-        startAll();
+    void mutationsGoOnWhenTheControllerIsKilled() {
         assertThat(nodes)
                 .extracting(node -> clusterOf(node).getClusterId())
                 .as("one cluster")
                 .allMatch(id -> id.equals(clusterOf(nodes.get(0)).getClusterId()));
-        ProcessNode controller = controller();
-        ProcessNode survivor = other(controller);
+        NodeProcess controller = controller();
+        NodeProcess survivor = other(controller);
         UUID requestId = UUID.randomUUID();
         CreateTopicResponse before = create(survivor, "before", requestId);
         assertThat(topic(survivor, "before")).isEqualTo(before.getTopic());
@@ -166,42 +178,40 @@ class ClusterIT {
     }
 
     @Test
-    void brokerThatIsNoVoterFollowsTheVoters() throws IOException {
-        prepare(VOTERS + 1);
-        startAll();
-        ProcessNode broker = nodes.get(VOTERS);
+    void brokerThatIsNoVoterFollowsTheVoters() {
+        NodeProcess broker = nodes.get(VOTERS);
         CreateTopicResponse made = create(broker, "through-the-broker", UUID.randomUUID());
         assertThat(topic(broker, "through-the-broker")).isEqualTo(made.getTopic());
-        assertThat(createAll(broker, "one", "two", "one"))
+        assertThat(createAll(broker, "first", "second", "first"))
                 .extracting(CreateTopicResult::getCreated)
                 .containsExactly(true, true, false);
-        assertThat(topic(broker, "two").getPartitionsCount()).isEqualTo(1);
+        assertThat(topic(broker, "second").getPartitionsCount()).isEqualTo(1);
 
-        ProcessNode controller = controller();
+        NodeProcess controller = controller();
         controller.kill();
-        CreateTopicResponse after = create(broker, "after", UUID.randomUUID());
-        assertThat(topic(broker, "after").getTopicId()).isEqualTo(after.getTopic().getTopicId());
+        CreateTopicResponse after = create(broker, "later", UUID.randomUUID());
+        assertThat(topic(broker, "later").getTopicId()).isEqualTo(after.getTopic().getTopicId());
         eventually(
                 "the broker is a member for the new controller too",
                 () -> stateOf(broker.id(), other(controller)) == BrokerState.BROKER_STATE_UP);
     }
 
-    private static VoterChange add(ProcessNode through, int id) {
-        return ClusterServiceGrpc.newBlockingStub(through.channel())
+    private static VoterChange add(NodeProcess through, int id) {
+        return ClusterServiceGrpc.newBlockingStub(channel(through))
                 .withDeadlineAfter(30, SECONDS)
                 .addVoter(AddVoterRequest.newBuilder().setNodeId(id).build())
                 .getChange();
     }
 
-    private static VoterChange remove(ProcessNode through, int id) {
-        return ClusterServiceGrpc.newBlockingStub(through.channel())
+    private static VoterChange remove(NodeProcess through, int id) {
+        return ClusterServiceGrpc.newBlockingStub(channel(through))
                 .withDeadlineAfter(30, SECONDS)
                 .removeVoter(RemoveVoterRequest.newBuilder().setNodeId(id).build())
                 .getChange();
     }
 
-    private static VoterChange replace(ProcessNode through, int id) {
-        return ClusterServiceGrpc.newBlockingStub(through.channel())
+    private static VoterChange replace(NodeProcess through, int id) {
+        return ClusterServiceGrpc.newBlockingStub(channel(through))
                 .withDeadlineAfter(30, SECONDS)
                 .replaceVoter(ReplaceVoterRequest.newBuilder().setNodeId(id).build())
                 .getChange();
@@ -213,16 +223,10 @@ class ClusterIT {
 
     @Test
     void voterThatLostItsDiskRunsWithoutAVoteUntilItIsReplaced() throws IOException {
-        prepare(VOTERS);
-        startAll();
-        create(nodes.get(0), "before", UUID.randomUUID());
-        ProcessNode unlucky = other(controller());
+        create(nodes.get(0), "before-the-loss", UUID.randomUUID());
+        NodeProcess unlucky = other(controller());
         unlucky.kill();
-        try (Stream<Path> files = Files.walk(unlucky.data())) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        FileTrees.delete(unlucky.dataDirectory());
         unlucky.start();
         unlucky.awaitReady();
         assertThat(unlucky.errors())
@@ -231,7 +235,7 @@ class ClusterIT {
 
         assertThat(replace(unlucky, unlucky.id()).getChanged()).isTrue();
         assertThat(replace(unlucky, unlucky.id()).getChanged()).isFalse();
-        ProcessNode controller = controller();
+        NodeProcess controller = controller();
         controller.kill();
         assertThat(create(unlucky, "by-the-new-vote", UUID.randomUUID()).getCreated()).isTrue();
         unlucky.kill();
@@ -242,11 +246,11 @@ class ClusterIT {
         assertThat(topic(unlucky, "by-the-new-vote").getName()).isEqualTo("by-the-new-vote");
     }
 
+    /** Last, because it leaves four voters. */
     @Test
-    void brokerBecomesAVoterAndABrokerAgainAndRestartsAsWhatItIs() throws IOException {
-        prepare(VOTERS + 1);
-        startAll();
-        ProcessNode broker = nodes.get(VOTERS);
+    @Order(Integer.MAX_VALUE)
+    void brokerBecomesAVoterAndABrokerAgainAndRestartsAsWhatItIs() {
+        NodeProcess broker = nodes.get(VOTERS);
         assertThat(votersOf(add(nodes.get(0), broker.id()).getQuorum()))
                 .containsExactly(0, 1, 2, 3);
         assertThat(add(broker, broker.id()).getChanged()).isFalse();
@@ -255,12 +259,13 @@ class ClusterIT {
         broker.awaitReady();
         eventually("it votes", () -> clusterOf(broker).getQuorum().getVotersCount() == 4);
 
-        ProcessNode controller = controller();
+        NodeProcess controller = controller();
         VoterChange removed = remove(broker, controller.id());
         assertThat(removed.getChanged()).isTrue();
         assertThat(votersOf(removed.getQuorum())).hasSize(3).doesNotContain(controller.id());
         eventually(
-                "it has no log any more", () -> Files.notExists(controller.data().resolve("raft")));
+                "it has no log any more",
+                () -> Files.notExists(controller.dataDirectory().resolve("raft")));
         assertThat(create(controller, "through-the-removed", UUID.randomUUID()).getCreated())
                 .isTrue();
         controller.kill();
@@ -272,16 +277,15 @@ class ClusterIT {
     }
 
     @Test
-    void voterThatIsDownWhileItIsRemovedLearnsItWhenItIsBack() throws IOException {
-        prepare(VOTERS);
-        startAll();
-        ProcessNode absent = other(controller());
+    void voterThatIsDownWhileItIsRemovedLearnsItWhenItIsBack() {
+        NodeProcess absent = other(controller());
         absent.kill();
-        ProcessNode present = other(absent);
+        NodeProcess present = other(absent);
         eventually("the leader misses it", () -> !remove(present, absent.id()).getChanged());
         absent.start();
         absent.awaitReady();
-        assertThat(absent.data().resolve("raft")).doesNotExist();
+        assertThat(absent.dataDirectory().resolve("raft")).doesNotExist();
         create(absent, "through-it", UUID.randomUUID());
+        assertThat(votersOf(add(present, absent.id()).getQuorum())).containsExactly(0, 1, 2);
     }
 }
