@@ -32,14 +32,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A volume that went back in time never costs what the other replicas still have. */
 @Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class VolumeRollbackIT {
 
     private static final Map<String, Map<String, String>> TOPICS =
@@ -48,23 +54,42 @@ class VolumeRollbackIT {
                     "defaults", Map.of(),
                     "fsync", Map.of("flush", "fsync"));
 
+    private static final List<String> created = new ArrayList<>();
+    private static Cluster cluster;
+
     @TempDir private Path directory;
-    private Cluster cluster;
     private KqAdmin admin;
 
+    @BeforeAll
+    static void prepare(@TempDir Path home) {
+        cluster = Cluster.prepare(home, 3);
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
     @BeforeEach
-    void start() {
-        cluster = Cluster.start(directory.resolve("cluster"), 3);
+    void createTopics() {
+        cluster.startDeadNodes();
         admin = KqAdmin.open(ClientConfig.of(cluster.bootstrap()));
+        eventually("HEALTHY", () -> admin.health().join().healthy());
+        created.forEach(topic -> admin.deleteTopic(topic).join());
+        created.clear();
+        for (NodeProcess node : cluster.nodes()) {
+            eventually(
+                    "the previous test's replicas are gone",
+                    () -> segmentSizes(node.id()).isEmpty());
+        }
         TOPICS.forEach((name, configs) -> create(name, List.of(0, 1, 2), configs));
         awaitAll(partition -> partition.isr().size() == 3);
         produce(1, 100);
     }
 
     @AfterEach
-    void stop() {
+    void closeClient() {
         admin.close();
-        cluster.close();
     }
 
     @Test
@@ -76,9 +101,12 @@ class VolumeRollbackIT {
         assertWhole(1000);
     }
 
+    /** Before another test has node 0 log a rollback. */
     @Test
+    @Order(2)
     void olderCopyDoesNotFormAQuorumWithAVoterThatIsBehind() throws IOException {
         rollBackNodeZeroAfterAllStopped();
+        assertThat(log(0)).doesNotContain("VOLUME_ROLLED_BACK");
 
         cluster.node(0).start();
         cluster.node(1).start();
@@ -93,6 +121,7 @@ class VolumeRollbackIT {
     void replicaThatLostUnsyncedPagesOnTheSameBootWaitsForTheOthers() throws IOException {
         cluster.node(0).stop();
         Map<Path, Long> synced = segmentSizes(1);
+        assertThat(synced).hasSize(TOPICS.size());
         produce(101, 1100);
         cluster.node(1).kill();
         cluster.node(2).kill();
@@ -113,7 +142,9 @@ class VolumeRollbackIT {
         assertWhole(1100);
     }
 
+    /** First, so that no checkpoint of another test names node 0. */
     @Test
+    @Order(1)
     void replicaThatWasDownBeforeTheCrashIsNotWaitedFor() {
         cluster.node(0).stop();
         produce(101, 200);
@@ -197,6 +228,7 @@ class VolumeRollbackIT {
     private void create(String name, List<Integer> replicas, Map<String, String> configs) {
         admin.createTopic(new NewTopic(name, 0, 0, List.of(replicas), configs, false, false))
                 .join();
+        created.add(name);
     }
 
     private void produce(int from, int to) {
@@ -280,7 +312,6 @@ class VolumeRollbackIT {
             Map<Path, Long> sizes = new HashMap<>();
             files.filter(file -> file.toString().endsWith(".log"))
                     .forEach(file -> sizes.put(file, file.toFile().length()));
-            assertThat(sizes).hasSize(TOPICS.size());
             return sizes;
         }
     }
