@@ -21,7 +21,7 @@ public final class KafkaDetection {
     private record Service(KafkaAcceptor acceptor, BooleanSupplier ready) {}
 
     /**
-     * Closes Kafka connections until {@link #serve} is called.
+     * Serves no Kafka connection until {@link #serve} is called.
      *
      * @param enabled false: every connection is gRPC's
      */
@@ -30,8 +30,8 @@ public final class KafkaDetection {
     }
 
     /**
-     * Hands Kafka connections to {@code acceptor} whenever the node is ready. Otherwise they are
-     * closed, so that the client tries another broker and does not believe incomplete metadata.
+     * Hands Kafka connections to {@code acceptor} whenever the node is ready. Until then they are
+     * {@linkplain HeldConnection held}, so that no client gets incomplete metadata.
      */
     public void serve(KafkaAcceptor acceptor, BooleanSupplier ready) {
         service = new Service(acceptor, ready);
@@ -57,12 +57,18 @@ public final class KafkaDetection {
 
         @Override
         public void adopt(Channel connection) {
-            Service current = service;
-            if (current != null && current.ready().getAsBoolean()) {
-                current.acceptor().accept(connection, name);
-            } else {
-                var unused = connection.close();
+            if (!handOver(connection)) {
+                connection.pipeline().addLast(new HeldConnection(() -> handOver(connection)));
             }
+        }
+
+        private boolean handOver(Channel connection) {
+            Service current = service;
+            if (current == null || !current.ready().getAsBoolean()) {
+                return false;
+            }
+            current.acceptor().accept(connection, name);
+            return true;
         }
     }
 }
