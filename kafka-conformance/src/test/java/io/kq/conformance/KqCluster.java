@@ -3,13 +3,9 @@ package io.kq.conformance;
 import static io.kq.conformance.Brokers.internals;
 import static io.kq.runtime.Eventually.eventually;
 import static org.apache.kafka.clients.CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG;
-import static org.apache.kafka.clients.CommonClientConfigs.METADATA_RECOVERY_STRATEGY_CONFIG;
-import static org.apache.kafka.clients.CommonClientConfigs.RECONNECT_BACKOFF_MAX_MS_CONFIG;
-import static org.apache.kafka.clients.CommonClientConfigs.RECONNECT_BACKOFF_MS_CONFIG;
 
 import java.net.Socket;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,12 +17,10 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.GroupProtocol;
-import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.network.ListenerName;
-import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.test.ClusterInstance;
 import org.apache.kafka.common.test.api.ClusterConfig;
 import org.apache.kafka.common.test.api.Type;
@@ -88,30 +82,9 @@ final class KqCluster implements ClusterInstance {
         return Brokers.of(nodes);
     }
 
-    /**
-     * Tests that crash all brokers count records exactly. A classic consumer that rebootstraps
-     * meanwhile may rejoin before it has validated its positions, and then commits none of them.
-     */
     @Override
     public <K, V> Consumer<K, V> consumer(Map<String, Object> configs) {
-        Map<String, Object> own = new HashMap<>(configs);
-        if (!nodes.spec().controlledShutdown()) {
-            own.putIfAbsent(METADATA_RECOVERY_STRATEGY_CONFIG, "none");
-        }
-        return CoordinatorLookup.addTo(ClusterInstance.super.consumer(own), this);
-    }
-
-    /**
-     * Without a reconnect backoff. Tests of a restart expect their client to connect at once, but a
-     * kq node refuses connections until it is ready, and a request during the backoff fails.
-     */
-    @Override
-    public <K, V> ShareConsumer<K, V> shareConsumer(
-            Map<String, Object> configs, Deserializer<K> keys, Deserializer<V> values) {
-        Map<String, Object> eager = new HashMap<>(configs);
-        eager.putIfAbsent(RECONNECT_BACKOFF_MS_CONFIG, 0);
-        eager.putIfAbsent(RECONNECT_BACKOFF_MAX_MS_CONFIG, 0);
-        return ClusterInstance.super.shareConsumer(eager, keys, values);
+        return CoordinatorLookup.addTo(ClusterInstance.super.consumer(configs), this);
     }
 
     /**
