@@ -30,22 +30,50 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The registry on node processes that are killed, paused, and restored from a backup. */
 @Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SchemaClusterIT {
 
     private static final int NODES = 3;
     private static final int REGISTRATIONS_PER_PHASE = 30;
     private static final String REST_LISTENER = "schema.registry.listener";
 
+    private static Cluster shared;
+
     @TempDir private Path directory;
 
     private final Map<Integer, SchemaDefinition> acknowledged = new ConcurrentHashMap<>();
     private final AtomicBoolean stopping = new AtomicBoolean();
+
+    @BeforeAll
+    static void prepare(@TempDir Path home) {
+        shared = Cluster.prepare(home, NODES);
+        shared.nodes().forEach(node -> node.set(REST_LISTENER, "127.0.0.1:" + FreePorts.next()));
+    }
+
+    @BeforeEach
+    void awaitHealthy() {
+        shared.startDeadNodes();
+        try (KqAdmin admin = open(shared.bootstrap())) {
+            eventually("HEALTHY", () -> admin.health().join().healthy());
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        shared.close();
+    }
 
     private static KqAdmin open(String bootstrap) {
         return KqAdmin.open(ClientConfig.of(bootstrap));
@@ -103,10 +131,9 @@ class SchemaClusterIT {
 
     @Test
     void idsStayUniqueWhileLeadersAreKilledAndPaused() {
-        try (Cluster cluster = Cluster.start(directory, NODES);
-                KqAdmin admin = open(cluster.bootstrap())) {
+        try (KqAdmin admin = open(shared.bootstrap())) {
             List<CompletableFuture<Void>> clients =
-                    cluster.nodes().stream()
+                    shared.nodes().stream()
                             .map(
                                     node ->
                                             CompletableFuture.runAsync(
@@ -119,12 +146,12 @@ class SchemaClusterIT {
             try {
                 awaitProgress(clients);
                 for (int kill = 0; kill < 2; kill++) {
-                    NodeProcess leader = healthyLeader(cluster, admin);
+                    NodeProcess leader = healthyLeader(shared, admin);
                     leader.kill();
                     awaitProgress(clients);
-                    cluster.startDeadNodes();
+                    shared.startDeadNodes();
                 }
-                NodeProcess leader = healthyLeader(cluster, admin);
+                NodeProcess leader = healthyLeader(shared, admin);
                 leader.pause();
                 awaitProgress(clients);
                 leader.resume();
@@ -134,7 +161,7 @@ class SchemaClusterIT {
             }
             clients.forEach(CompletableFuture::join);
             assertThat(acknowledged.values()).doesNotHaveDuplicates();
-            for (NodeProcess node : cluster.nodes()) {
+            for (NodeProcess node : shared.nodes()) {
                 try (KqAdmin one = open(node.address())) {
                     acknowledged.forEach(
                             (id, schema) ->
@@ -146,49 +173,43 @@ class SchemaClusterIT {
 
     @Test
     void anAcknowledgedSchemaIsAtOnceUsableOnEveryNode() {
-        try (Cluster cluster = Cluster.start(directory, NODES)) {
-            List<Kq> nodes = cluster.nodes().stream().map(node -> new Kq(node.address())).toList();
-            nodes.get(0)
-                    .ok(
-                            "topics --create --topic t --partitions 3 --config"
-                                    + " value.schema.validation=id");
-            for (int i = 0; i < 2 * NODES; i++) {
-                String schema = "{'title':'" + i + "'}";
-                nodes.get(i % NODES)
-                        .ok("schemas register --subject t-value --type json --file -", schema);
-                for (int other = 0; other < NODES; other++) {
-                    assertThat(nodes.get(other).ok("schemas get --subject t-value"))
-                            .isEqualTo(schema + "\n");
-                    nodes.get(other)
-                            .ok(
-                                    "produce --topic t --value-subject t-value --partition "
-                                            + other,
-                                    "{}\n");
-                }
+        List<Kq> nodes = shared.nodes().stream().map(node -> new Kq(node.address())).toList();
+        nodes.get(0)
+                .ok(
+                        "topics --create --topic t --partitions 3 --config"
+                                + " value.schema.validation=id");
+        for (int i = 0; i < 2 * NODES; i++) {
+            String schema = "{'title':'" + i + "'}";
+            nodes.get(i % NODES)
+                    .ok("schemas register --subject t-value --type json --file -", schema);
+            for (int other = 0; other < NODES; other++) {
+                assertThat(nodes.get(other).ok("schemas get --subject t-value"))
+                        .isEqualTo(schema + "\n");
+                nodes.get(other)
+                        .ok(
+                                "produce --topic t --value-subject t-value --partition " + other,
+                                "{}\n");
             }
-            for (Kq node : nodes) {
-                assertThat(
-                                node.run(
-                                                "schemas register --subject t-value --type json"
-                                                        + " --file -",
-                                                "{'type':'null'}")
-                                        .err())
-                        .contains("INCOMPATIBLE_SCHEMA");
-            }
+        }
+        for (Kq node : nodes) {
+            assertThat(
+                            node.run(
+                                            "schemas register --subject t-value --type json"
+                                                    + " --file -",
+                                            "{'type':'null'}")
+                                    .err())
+                    .contains("INCOMPATIBLE_SCHEMA");
         }
     }
 
+    /** First, because the registry's topic must not exist yet. */
     @Test
+    @Order(1)
     void aFrozenNodeDoesNotAnswerFromItsOldState() throws IOException {
-        try (Cluster cluster = Cluster.prepare(directory, NODES)) {
-            cluster.nodes()
-                    .forEach(node -> node.set(REST_LISTENER, "127.0.0.1:" + FreePorts.next()));
-            cluster.startDeadNodes();
-            // One node misses the creation of the topic, and one the election of its successor.
-            assertReadsWhatItMissed(cluster, cluster.node(NODES - 1), "int");
-            try (KqAdmin admin = open(cluster.node(0).address())) {
-                assertReadsWhatItMissed(cluster, healthyLeader(cluster, admin), "long");
-            }
+        // One node misses the creation of the topic, and one the election of its successor.
+        assertReadsWhatItMissed(shared, shared.node(NODES - 1), "int");
+        try (KqAdmin admin = open(shared.node(0).address())) {
+            assertReadsWhatItMissed(shared, healthyLeader(shared, admin), "long");
         }
     }
 
