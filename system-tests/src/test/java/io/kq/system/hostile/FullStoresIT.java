@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -42,18 +42,18 @@ class FullStoresIT {
 
     private static final int COPIES = 3;
 
-    /** Each request gets its usual answer, or an error that clients retry. */
-    private static final Map<String, Set<String>> ANSWERS =
+    /** The usual answer to each request, and then the errors that clients retry. */
+    private static final Map<String, List<String>> ANSWERS =
             Map.of(
-                    "Kafka Produce", Set.of("[NONE]"),
-                    "Kafka Metadata", Set.of("[UNKNOWN_TOPIC_OR_PARTITION]"),
-                    "Kafka DescribeGroups", Set.of("[NONE]"),
-                    "Kafka OffsetFetch", Set.of("[NONE]", "[NONE, COORDINATOR_NOT_AVAILABLE]"),
-                    "gRPC unknown topics", Set.of("TOPIC_NOT_FOUND", "OVERLOADED"),
-                    "gRPC colliding names", Set.of(OK, "OVERLOADED"),
-                    "gRPC compressed batch", Set.of(OK, "OVERLOADED"),
-                    "gRPC validated payload", Set.of(OK, "OVERLOADED", "INVALID_RECORD"),
-                    "registry", Set.of("404", "429", LargestRequests.HTTP_BUSY));
+                    "Kafka Produce", List.of("[NONE]"),
+                    "Kafka Metadata", List.of("[UNKNOWN_TOPIC_OR_PARTITION]"),
+                    "Kafka DescribeGroups", List.of("[NONE]"),
+                    "Kafka OffsetFetch", List.of("[NONE]", "[NONE, COORDINATOR_NOT_AVAILABLE]"),
+                    "gRPC unknown topics", List.of("TOPIC_NOT_FOUND", "OVERLOADED"),
+                    "gRPC colliding names", List.of(OK, "OVERLOADED"),
+                    "gRPC compressed batch", List.of(OK, "OVERLOADED"),
+                    "gRPC validated payload", List.of(OK, "OVERLOADED"),
+                    "registry", List.of("404", "429", LargestRequests.HTTP_BUSY));
 
     private static final Executor NEW_THREAD =
             task -> Threads.named("test-client").newThread(task).start();
@@ -112,9 +112,31 @@ class FullStoresIT {
             fillConnections();
             sendAtOnce(requests);
             bystander.awaitGoesOn("the connections are taken too");
+
+            sockets.forEach(KafkaSocket::close);
+            assertUsualAnswers(requests);
         }
         assertThat(cluster.node(0).log()).doesNotContain("OutOfMemory", "INTERNAL");
-        sockets.forEach(KafkaSocket::close);
+        awaitRequestsReleased();
+    }
+
+    /** The stores are still full, but a client that retries must get through. */
+    private void assertUsualAnswers(Map<String, Supplier<String>> requests) {
+        eventually(
+                "the connections are closed",
+                () -> gauge("kq_store_used", "connections") < CONNECTIONS_KEPT_FREE);
+        Map<String, String> usual = new TreeMap<>();
+        ANSWERS.forEach((name, answers) -> usual.put(name, answers.get(0)));
+        Map<String, String> received = new TreeMap<>();
+        requests.forEach(
+                (name, request) -> {
+                    awaitRequestsReleased();
+                    received.put(name, request.get());
+                });
+        assertThat(received).isEqualTo(usual);
+    }
+
+    private void awaitRequestsReleased() {
         eventually(
                 "requests have released their memory",
                 () -> gauge("kq_store_used", "requests") < 1 << 20);
@@ -179,7 +201,7 @@ class FullStoresIT {
                         answer ->
                                 assertThat(answer.getValue())
                                         .as(answer.getKey())
-                                        .isIn(ANSWERS.getOrDefault(answer.getKey(), Set.of())));
+                                        .isIn(ANSWERS.getOrDefault(answer.getKey(), List.of())));
     }
 
     private void assertFullStoresAreReported() {
