@@ -2,7 +2,8 @@
 """Runs the tests that `mvn verify` leaves out: two at a time from one queue, longest first.
 
 A job is a test class with the tag `slow` or `rotation`, or a script of SCRIPTS. The `slow` jobs run every time. The
-`rotation` jobs are divided into shares of about equal duration, and the commit selects one share.
+`rotation` jobs are divided into shares of about equal duration, and the commit selects one share. Scripts with the tag
+`all` run only with --all.
 
     .ci/jobs.py [--all | --share N] [--list] [--results FILE]
 
@@ -44,6 +45,8 @@ SCRIPTS = {
     "upgrade-from-0.2.0-grpc": ("rotation", "system-tests/release/rolling-upgrade.sh 0.2.0 grpc"),
     "upgrade-from-0.2.0-classic": ("rotation", "system-tests/release/rolling-upgrade.sh 0.2.0 kafka-cooperative"),
     "upgrade-from-0.2.0-848": ("rotation", "system-tests/release/rolling-upgrade.sh 0.2.0 kafka-consumer"),
+    "upgrade-from-0.3.0": ("all", "system-tests/release/rolling-upgrade.sh 0.3.0"),
+    "offsets-topic": ("all", "system-tests/clients/offsets-topic.sh"),
 }
 
 
@@ -160,7 +163,7 @@ def write_durations(jobs: list[Job], results: list[Result]) -> None:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     choice = parser.add_mutually_exclusive_group()
-    choice.add_argument("--all", action="store_true", help="run every share of the rotation")
+    choice.add_argument("--all", action="store_true", help="run every job")
     choice.add_argument("--share", type=int, metavar="N", help="run this share instead of the commit's")
     parser.add_argument("--list", action="store_true", help="print the selected jobs and run nothing")
     parser.add_argument("--results", type=Path, metavar="FILE", help="write the failures and the counts here")
