@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # Upgrades three nodes on loopback from a release to this checkout, under load, and checks the history
 # (RollingUpgradeScenario). From 0.1.0 it also lets the release's client read transactions (ReleasedClientScenario).
-# Needs no root; for the environment see common.sh.
+# From 0.3.0 a queue on a tiered topic takes part. Needs no root; for the environment see common.sh.
 #
 #   system-tests/release/rolling-upgrade.sh VERSION [CLIENT...]
 #
-# The clients are grpc, kafka-eager, kafka-cooperative and kafka-consumer (KIP-848). Each gets a cluster of its own. The default
+# The clients are grpc, kafka-eager, kafka-cooperative and kafka-consumer (KIP-848). They run at the same time. The default
 # is grpc, and from 0.2.0, which has the Kafka protocol, also kafka-cooperative and kafka-consumer.
 set -euo pipefail
 # shellcheck source=system-tests/release/common.sh
@@ -21,4 +21,5 @@ else
   scenarios=(RollingUpgradeScenario)
 fi
 home=$(release_home)
-exec "$root/.ci/junit" "-Dkq.release.home=$home" "-Dkq.clients=$(IFS=, && echo "${clients[*]}")" "${scenarios[@]}"
+exec "$root/.ci/junit" "-Dkq.release.version=$1" "-Dkq.release.home=$home" \
+  "-Dkq.clients=$(IFS=, && echo "${clients[*]}")" "${scenarios[@]}"
