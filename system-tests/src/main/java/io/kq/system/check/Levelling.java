@@ -16,7 +16,7 @@ public final class Levelling {
     public enum Resource {
         /** After a full collection. */
         HEAP_KIB(2048),
-        /** Netty allocates it in chunks of this size. */
+        /** A few of the chunks in which Netty allocates it. */
         DIRECT_MEMORY_KIB(4096),
         THREADS(5),
         OPEN_FILES(10);

@@ -85,13 +85,24 @@ final class Group implements AutoCloseable {
             String name = "member-" + seat + "-" + life;
             try (GroupMember member =
                     new GroupMember(name, plan, clients, history, progress, commits)) {
-                member.read(() -> stopped || clock.nanoTime() - end >= 0);
+                member.read(() -> stopped || mayLeave(end));
             } catch (RejectedException e) {
                 // The next one tries again.
                 Progress.await(ASK_EVERY, () -> stopped);
             }
             endNanos = clock.nanoTime() + changeNanos * SEATS;
         }
+    }
+
+    /**
+     * A member that closes during an outage cannot leave, and rightly keeps its partitions until
+     * its session expires. A session of default length would look like a stuck cluster, so such a
+     * member waits until the group commits.
+     */
+    private boolean mayLeave(long endNanos) {
+        return plan.profile().shortTimeouts()
+                ? Clock.system().nanoTime() - endNanos >= 0
+                : progress.allCommittedSince(endNanos);
     }
 
     /** Asks the next node. */

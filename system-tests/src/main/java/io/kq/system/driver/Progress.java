@@ -1,8 +1,10 @@
 package io.kq.system.driver;
 
+import io.kq.runtime.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -19,6 +21,7 @@ public final class Progress {
     private final AtomicLong ok = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
     private final AtomicLong unknown = new AtomicLong();
+    private final Map<Integer, Long> lastCommitNanos = new ConcurrentHashMap<>();
 
     Progress(int partitions) {
         acked = new AtomicIntegerArray(partitions);
@@ -38,6 +41,12 @@ public final class Progress {
     /** A member's commit was acknowledged. */
     void committed(int partition) {
         committed.incrementAndGet(partition);
+        lastCommitNanos.put(partition, Clock.system().nanoTime());
+    }
+
+    boolean allCommittedSince(long nanos) {
+        return lastCommitNanos.values().stream().filter(last -> last - nanos >= 0).count()
+                == committed.length();
     }
 
     /** Waits until a write with acks=all was acknowledged in each partition from now on. */
