@@ -316,6 +316,21 @@ tests:
           - labels: ALERTS{alertname="KqLogsOpening", alertstate="firing", job="kq", instance="a", severity="warning"}
             value: 1
 
+  - name: a node meets a bug
+    interval: 1m
+    input_series:
+      - series: kq_health_findings{job="kq", instance="a", finding="internal_error", level="warning"}
+        values: '0 1 1'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 30s
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 2m
+        exp_samples:
+          - labels: ALERTS{alertname="KqInternalError", alertstate="firing", job="kq", instance="a", severity="warning"}
+            value: 1
+
   - name: balancing moves stall, which only the active controller reports
     interval: 1m
     input_series:

@@ -123,13 +123,22 @@ groups:
           runbook: "The log names the cause. Native libraries must be able to load: check java.io.tmpdir for noexec, then restart the node."
           command: "kq doctor"
 
+      - alert: KqInternalError
+        expr: max by (job, instance) (kq_health_findings{finding=~"internal_error|replica_stopped"}) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has met a bug in kq"
+          runbook: "Search the node's log for KQ_BUG and report it. Restart the node if a replica is out of service."
+          command: "kq cluster health"
+
       - alert: KqReplicaDamaged
-        expr: max by (job, instance) (kq_health_findings{finding="replica_damaged"}) > 0
+        expr: max by (job, instance) (kq_health_findings{finding=~"replica_damaged|replica_unrepaired"}) > 0
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value }} replicas on {{ $labels.instance }} are damaged and not served"
+          summary: "{{ $value }} replicas on {{ $labels.instance }} are damaged"
           runbook: "Run kq inspect --verify on the data directory, and check the disk."
           command: "kq doctor"
 

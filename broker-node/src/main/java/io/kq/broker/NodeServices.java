@@ -152,6 +152,7 @@ record NodeServices(
                         .plus(adminFeature(requests, balancer, storage, partitions, lifecycle))
                         .plus(NodeQueues.feature(this, groups, shares, logOperations, stop))
                         .plus(tiering.feature(metadata, storage, partitions))
+                        .plus(NodeIntegrity.start(this, storage.store(), partitions, stop))
                         .plus(NodeBackups.start(this, tiering, requests, stop));
         LocalHealth health = localHealth(storage, partitions, lifecycle, balancer, features);
         GrpcServices surveys =

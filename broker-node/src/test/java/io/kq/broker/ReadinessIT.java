@@ -2,11 +2,13 @@ package io.kq.broker;
 
 import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import io.kq.broker.rpc.server.HealthNames;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.FreePorts;
 import io.kq.v1.ClusterServiceGrpc;
 import io.kq.v1.GetHealthRequest;
@@ -53,6 +55,21 @@ class ReadinessIT {
                 .stream()
                 .map(HealthFinding::getCode)
                 .toList();
+    }
+
+    @Test
+    void aBugIsAFindingAndAMetricAndLeavesTheNodeReady() throws Exception {
+        InJvmNode node = start();
+        try {
+            eventually("it is healthy", () -> findings(node).isEmpty());
+            Bugs.report("Failed on purpose", new IllegalStateException("planted"));
+
+            assertThat(findings(node)).contains("internal_error");
+            assertThat(get("/metrics").body()).contains("kq_internal_errors_total 1.0");
+            assertThat(get("/readyz").statusCode()).isEqualTo(200);
+        } finally {
+            assertThatThrownBy(node::close).hasRootCauseMessage("planted");
+        }
     }
 
     @Test

@@ -104,7 +104,7 @@ class ArchitectureTest {
         DescribedPredicate<JavaClass> dataPlane =
                 brokerPackages(
                         "capacity compaction fetch partition replication share statelog stream"
-                                + " tiering");
+                                + " scrub tiering");
         DescribedPredicate<JavaClass> listeners =
                 brokerPackages("admin console history kafka rest rpc");
         DescribedPredicate<JavaClass> wiring =

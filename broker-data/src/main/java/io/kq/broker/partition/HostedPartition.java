@@ -26,6 +26,7 @@ import io.kq.protocol.TopicPartition;
 import io.kq.protocol.history.History;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -40,6 +41,7 @@ import org.slf4j.LoggerFactory;
 final class HostedPartition {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(HostedPartition.class);
+    private static final Duration REFETCH_INTERVAL = Duration.ofHours(1);
 
     private final TopicPartition name;
     private final Surroundings around;
@@ -69,7 +71,7 @@ final class HostedPartition {
 
     private volatile boolean failed;
     private volatile boolean stopped;
-    private boolean beganAnew;
+    private long nextRefetchNanos;
     private final FailureReport report;
 
     private volatile @Nullable PartitionLeader leader;
@@ -101,6 +103,7 @@ final class HostedPartition {
         this.name = name;
         this.around = around;
         this.files = files;
+        this.nextRefetchNanos = around.clock().nanoTime();
         this.preparation = new LeaderPreparation(name, around.timers(), around.proposals());
         this.tier = tier;
         this.report = new FailureReport(name, around.leaders(), around.timers());
@@ -239,15 +242,15 @@ final class HostedPartition {
     }
 
     /**
-     * Gives up its log to fetch it anew; once in a process, since what fails again is not the log.
+     * Gives up its log to fetch it anew; seldom, since what soon fails again is not the log.
      *
      * @return whether it does
      */
     boolean mayBeginAnew() {
-        if (beganAnew || stopped) {
+        if (stopped || around.clock().nanoTime() - nextRefetchNanos < 0) {
             return false;
         }
-        beganAnew = true;
+        nextRefetchNanos = around.clock().nanoTime() + REFETCH_INTERVAL.toNanos();
         carried = carried.withoutLog();
         failed = false;
         report.end();

@@ -12,6 +12,7 @@ import io.kq.broker.partition.core.share.ShareTotals;
 import io.kq.broker.request.LogTraffic;
 import io.kq.broker.rpc.access.SampleRefusals;
 import io.kq.broker.rpc.server.SampleCalls;
+import io.kq.broker.scrub.ScrubReport;
 import io.kq.broker.share.ShareBacklog;
 import io.kq.broker.share.ShareReport;
 import io.kq.log.disk.DirectoryReport;
@@ -133,6 +134,8 @@ final class SampleNode implements HostedPartitions, Coordination {
                 List.of(
                         ShareMetrics.of(SampleNode::shares),
                         new WorkMetrics(new WorkMonitor(clock)),
+                        new IntegrityMetrics(
+                                () -> 0, () -> new ScrubReport(Duration.ZERO, false, 0, 0, 0)),
                         RemoteMetrics.of(SampleTiers.one(clock)),
                         RemoteMetrics.ofBackups(() -> Duration.ZERO)));
     }

@@ -10,6 +10,7 @@ import io.kq.protocol.memory.HeapBudget;
 import io.kq.protocol.memory.HeapBudget.Reservation;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.record.RecordBatchHeader;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.heap.HeapLimit;
 import io.kq.runtime.heap.MemoryPlan;
 import io.kq.runtime.heap.RequestHeap;
@@ -23,8 +24,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Holds the batch that would open a transaction in a partition until the coordinator has confirmed
@@ -32,7 +31,6 @@ import org.slf4j.LoggerFactory;
  * connection; nothing else does. Any thread; never blocks.
  */
 final class TransactionGate {
-    private static final Logger LOG = LoggerFactory.getLogger(TransactionGate.class);
 
     /** A producer has five batches in flight, and may repeat them on new connections. */
     static final int LANE_BATCHES_MAX = 64;
@@ -189,9 +187,8 @@ final class TransactionGate {
             }
             run.forEach(batch -> batch.listener().onTurnEnd());
         } catch (RuntimeException bug) {
-            LOG.error(
-                    "Could not append transactional batches partition={}",
-                    lane.leader().partition(),
+            Bugs.report(
+                    "Failed to append transactional batches partition=" + lane.leader().partition(),
                     bug);
             run.forEach(batch -> batch.listener().onRejected(internalError().indefinite()));
             run.forEach(batch -> batch.listener().onTurnEnd());
@@ -220,7 +217,7 @@ final class TransactionGate {
     private static RejectedException unconfirmed(@Nullable Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (!(cause instanceof RejectedException rejection)) {
-            LOG.error("Could not ask the transaction coordinator", cause);
+            Bugs.report("Failed to ask the transaction coordinator", cause);
             return internalError();
         }
         if (rejection.code().isRetriable() || rejection.code() == ErrorCode.DEADLINE_EXCEEDED) {
