@@ -9,6 +9,7 @@ import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.share.ShareHost;
 import io.kq.broker.request.share.ShareRequests;
 import io.kq.broker.rpc.sharestate.GrpcShareNode;
+import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
 import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.runtime.Clock;
 import io.kq.runtime.RandomSource;
@@ -38,6 +39,7 @@ final class NodeShares {
                                 partitions,
                                 logs,
                                 topic -> create(topic, admin, node.environment().clock()),
+                                change -> configure(change, admin, node.environment().clock()),
                                 groups.share().starts(),
                                 nodeId -> new GrpcShareNode(node.channels(), nodeId),
                                 node.settings()::now,
@@ -53,9 +55,17 @@ final class NodeShares {
 
     private static CompletableFuture<?> create(
             CreateTopic topic, AdminOperations admin, Clock clock) {
-        RequestContext self =
-                RequestContext.internal("share groups", clock).withTimeout(CREATION_TIMEOUT);
+        RequestContext self = asNode(clock);
         return admin.creator()
                 .create(self, new TopicCreator.Request(admin.changes().newRequestId(), topic));
+    }
+
+    private static CompletableFuture<?> configure(
+            AlterTopicConfigs change, AdminOperations admin, Clock clock) {
+        return admin.changes().submit(asNode(clock), admin.changes().newRequestId(), change);
+    }
+
+    private static RequestContext asNode(Clock clock) {
+        return RequestContext.internal("share groups", clock).withTimeout(CREATION_TIMEOUT);
     }
 }

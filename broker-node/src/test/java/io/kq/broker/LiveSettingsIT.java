@@ -137,12 +137,14 @@ class LiveSettingsIT {
      * ControllersAndGroupConfigsIT} change those at runtime, and {@link BalancerIT} the balancer's.
      * {@link StoreSettingsIT} has those of new clusters, and {@code TopicDefaultsIT} the defaults
      * of topics. Fencing needs a blocked port, which {@code ReachabilityKeeperTest} simulates.
+     * {@link ScrubIT} changes the scrubber's.
      */
     static Stream<ConfigKey<?>> live() {
         return KeyCatalog.LIVE.stream()
                 .filter(key -> !key.equals(TopicKeys.UNCLEAN_LEADER_ELECTION))
                 .filter(key -> !key.equals(NodeKeys.UNREACHABLE_FENCING))
                 .filter(key -> !key.name().startsWith("balancer."))
+                .filter(key -> !key.name().startsWith("log.scrub."))
                 .filter(key -> !BrokerSynonyms.NAMES.containsValue(key.name()))
                 .filter(key -> !KeyCatalog.DEFAULTS_SINCE_0_3.containsKey(key))
                 .filter(key -> !key.equals(GroupKeys.CONSUMER_ENABLED))

@@ -7,6 +7,8 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kq.metadata.image.MetadataImage;
+import io.kq.protocol.ShareStateTopic;
 import io.kq.runtime.FreePorts;
 import io.kq.runtime.Threads;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,10 +26,14 @@ import java.util.concurrent.Executor;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -79,9 +86,56 @@ class NodesDownIT {
         start(6, 3, true);
         writeToAllReplicas(3, 4, 5);
 
-        stopWithoutDraining(List.of(3, 4, activeController()));
+        try (Admin admin = Admin.create(clientConfig(5));
+                var worker = worker(admin, 5)) {
+            accept(worker, "before");
+            assertThat(shareStateConfigs(5)).doesNotContainKey("flush");
+            set(admin, new ConfigResource(ConfigResource.Type.TOPIC, MIN_ISR_1), "flush", "fsync");
 
-        assertAvailable(5);
+            stopWithoutDraining(List.of(3, 4, activeController()));
+
+            assertAvailable(5);
+            accept(worker, "after");
+            assertThat(shareStateConfigs(5)).containsEntry("flush", "fsync");
+        }
+    }
+
+    private KafkaShareConsumer<String, String> worker(Admin admin, int node) throws Exception {
+        set(
+                admin,
+                new ConfigResource(ConfigResource.Type.GROUP, "workers"),
+                "share.auto.offset.reset",
+                "earliest");
+        Map<String, Object> config = clientConfig(node);
+        config.put("group.id", "workers");
+        var worker =
+                new KafkaShareConsumer<>(
+                        config, new StringDeserializer(), new StringDeserializer());
+        worker.subscribe(List.of(MIN_ISR_1));
+        return worker;
+    }
+
+    private static void accept(KafkaShareConsumer<String, String> worker, String value) {
+        eventually(
+                "the queue has confirmed '" + value + "'",
+                () -> {
+                    List<String> received = new ArrayList<>();
+                    worker.poll(Duration.ofMillis(100)).forEach(one -> received.add(one.value()));
+                    return received.contains(value)
+                            && worker.commitSync().values().stream().allMatch(Optional::isEmpty);
+                });
+    }
+
+    private static void set(Admin admin, ConfigResource resource, String key, String value)
+            throws Exception {
+        AlterConfigOp change =
+                new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
+        admin.incrementalAlterConfigs(Map.of(resource, List.of(change))).all().get();
+    }
+
+    private Map<String, String> shareStateConfigs(int node) {
+        MetadataImage image = requireNonNull(nodes.get(node)).node().requests().log().image();
+        return image.topic(ShareStateTopic.NAME).orElseThrow().configs();
     }
 
     private void start(int nodeCount, int voters, boolean dedicated) {
@@ -109,6 +163,7 @@ class NodesDownIT {
                         "admin.listener=127.0.0.1:0",
                         "metadata.peers=" + peers,
                         "coordination.shards=1",
+                        "min.insync.replicas=1",
                         "group.initial.rebalance.delay.ms=0",
                         // A slow machine must not drop the survivor from an ISR too early.
                         "broker.session.timeout=6s"));

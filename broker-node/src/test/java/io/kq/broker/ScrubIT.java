@@ -14,11 +14,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,13 +37,15 @@ class ScrubIT {
 
     @Test
     void everyReplicaIsRepairedInTurnWhetherItLeadsOrFollows() throws Exception {
-        try (KafkaCluster cluster = KafkaCluster.start(directory, 3, "log.scrub.interval=1s");
+        try (KafkaCluster cluster =
+                        KafkaCluster.start(directory, 3, "log.scrub.bytes.per.second=0");
                 Admin admin = cluster.admin();
                 KafkaProducer<byte[], byte[]> producer = cluster.producer(Map.of())) {
             NewTopic topic = new NewTopic("t", Map.of(0, NODES)).configs(Map.of("flush", "fsync"));
             Uuid id = admin.createTopics(List.of(topic)).topicId("t").get();
             producer.send(new ProducerRecord<>("t", new byte[300_000])).get();
             byte[] intact = Files.readAllBytes(segment(0, id));
+            startScrubbers(admin);
 
             for (int node : List.of(2, 0, 1)) {
                 Path file = segment(node, id);
@@ -53,6 +59,19 @@ class ScrubIT {
             assertThat(producer.send(new ProducerRecord<>("t", new byte[1])).get().offset())
                     .isOne();
         }
+    }
+
+    private static void startScrubbers(Admin admin) throws Exception {
+        List<AlterConfigOp> changes =
+                Stream.of(
+                                new ConfigEntry("log.scrub.interval", "1s"),
+                                new ConfigEntry("log.scrub.bytes.per.second", "8MiB"))
+                        .map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.SET))
+                        .toList();
+        admin.incrementalAlterConfigs(
+                        Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""), changes))
+                .all()
+                .get();
     }
 
     private static void awaitIntact(Admin admin, Path file, byte[] intact) {

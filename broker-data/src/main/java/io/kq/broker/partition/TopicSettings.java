@@ -57,19 +57,23 @@ public record TopicSettings(Map<TopicConfig, String> defaults) {
         return Long.parseLong(text(config, topic));
     }
 
+    /** Whether the topic's writes are acknowledged only once they are on the disks. */
+    public boolean syncsEachWrite(TopicImage topic) {
+        return flushInterval(topic).isEveryAppend() || includes(TopicConfig.FLUSH, topic, "fsync");
+    }
+
+    private FlushInterval flushInterval(TopicImage topic) {
+        return new FlushInterval(
+                number(TopicConfig.FLUSH_MESSAGES, topic), number(TopicConfig.FLUSH_MS, topic));
+    }
+
     LogConfig logConfig(TopicImage topic) {
-        FlushInterval flushInterval =
-                new FlushInterval(
-                        number(TopicConfig.FLUSH_MESSAGES, topic),
-                        number(TopicConfig.FLUSH_MS, topic));
-        boolean fsync =
-                flushInterval.isEveryAppend() || includes(TopicConfig.FLUSH, topic, "fsync");
         long messageBytesMax = number(TopicConfig.MAX_MESSAGE_BYTES, topic);
         return new LogConfig(
                 (int) number(TopicConfig.SEGMENT_BYTES, topic),
                 Duration.ofMillis(segmentAgeMillis(topic)),
                 (int) Math.min(messageBytesMax, MessageLimits.BATCH_BYTES_MAX),
-                fsync ? Flush.FSYNC : Flush.OS,
+                syncsEachWrite(topic) ? Flush.FSYNC : Flush.OS,
                 includes(TopicConfig.MESSAGE_TIMESTAMP_TYPE, topic, "LogAppendTime")
                         ? TimestampType.LOG_APPEND_TIME
                         : TimestampType.CREATE_TIME,
@@ -78,7 +82,7 @@ public record TopicSettings(Map<TopicConfig, String> defaults) {
                 new TimestampBounds(
                         number(TopicConfig.MESSAGE_TIMESTAMP_BEFORE_MAX_MS, topic),
                         number(TopicConfig.MESSAGE_TIMESTAMP_AFTER_MAX_MS, topic)),
-                flushInterval);
+                flushInterval(topic));
     }
 
     /** Empty for {@code producer}, which names no codec. */

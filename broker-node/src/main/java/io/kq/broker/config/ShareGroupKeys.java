@@ -130,14 +130,16 @@ public final class ShareGroupKeys {
                     "share.coordinator.state.topic.replication.factor",
                     ConfigType.integer(1, Short.MAX_VALUE),
                     "3",
-                    "Its replication factor, limited to the number of brokers.");
+                    "Its replication factor, limited to the number of brokers. If it is not set,"
+                            + " the cluster's defaults can raise it.");
 
     public static final ConfigKey<Integer> STATE_TOPIC_MIN_ISR =
             ConfigKey.of(
                     "share.coordinator.state.topic.min.isr",
                     ConfigType.integer(1, Short.MAX_VALUE),
                     "2",
-                    "Its `min.insync.replicas`, limited to its replication factor.");
+                    "Its `min.insync.replicas`, limited to its replication factor."
+                            + " If it is not set, the cluster's applies.");
 
     public static final ConfigKey<Integer> STATE_TOPIC_SEGMENT_BYTES =
             ConfigKey.of(

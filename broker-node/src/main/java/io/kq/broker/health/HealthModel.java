@@ -28,6 +28,7 @@ public final class HealthModel {
         facts.reports().values().forEach(report -> findings.addAll(report.findings()));
         findings.addAll(partitions.findings());
         findings.addAll(MoveFindings.of(facts));
+        findings.addAll(InternalTopicFindings.of(facts.image()));
         findings.addAll(RemoteFindings.of(facts));
         RetentionFindings.of(facts.image()).ifPresent(findings::add);
         findings.addAll(QueueProblem.findings(facts.reports().values()));

@@ -107,7 +107,7 @@ class OffsetsTopicIT {
                                                         List.of(change)))
                                         .all()
                                 ::get)
-                .hasMessageContaining("its configs cannot be changed");
+                .hasMessageContaining("only its min.insync.replicas can be changed");
         assertThatThrownBy(admin.deleteTopics(List.of(NAME)).all()::get)
                 .hasMessageContaining("it cannot be deleted");
         assertThatThrownBy(

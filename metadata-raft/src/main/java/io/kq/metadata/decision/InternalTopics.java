@@ -1,5 +1,6 @@
 package io.kq.metadata.decision;
 
+import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
 import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
@@ -13,18 +14,23 @@ import io.kq.protocol.MessageLimits;
 import io.kq.protocol.OffsetsTopic;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.ShareStateTopic;
+import io.kq.protocol.config.MinIsr;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.schema.RegistryRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
 /** Creates, grows and protects the topics that only nodes write to. Pure. */
 final class InternalTopics {
 
-    private static final int REPLICAS_MAX = 3;
+    private static final int USUAL_REPLICAS = 3;
+
+    /** What version 0.3.0 set on the share state topic if the operator had chosen nothing. */
+    private static final int FORMER_SHARE_MIN_ISR = 2;
 
     /** Compaction bounds the topic, whatever the cluster's defaults are. */
     private static final Map<String, String> COMPACTED_CONFIGS =
@@ -41,7 +47,10 @@ final class InternalTopics {
 
     /** The creator's choice, among the configs of the share state topic. */
     private static final Set<String> SHARE_STATE_CHOICES =
-            Set.of(TopicConfig.MIN_INSYNC_REPLICAS.key(), TopicConfig.SEGMENT_BYTES.key());
+            Set.of(
+                    TopicConfig.MIN_INSYNC_REPLICAS.key(),
+                    TopicConfig.SEGMENT_BYTES.key(),
+                    TopicConfig.FLUSH.key());
 
     private InternalTopics() {}
 
@@ -50,7 +59,34 @@ final class InternalTopics {
     }
 
     /** The operation with the topic's own partition count and configs. */
-    static CreateTopic completed(CreateTopic asked, MetadataImage image) {
+    static CreateTopic completed(CreateTopic asked, TopicDefaults defaults, MetadataImage image) {
+        if (!asked.assignments().isEmpty() || asked.replicationFactor() != 0) {
+            return configured(asked, image);
+        }
+        int wanted = Math.max(defaults.replicationFactor(), wantedReplicas(image));
+        int replicas = Math.max(1, Math.min(wanted, image.replicaHosts().size()));
+        return configured(
+                new CreateTopic(
+                        asked.name(),
+                        asked.partitionCount(),
+                        replicas,
+                        List.of(),
+                        asked.configs(),
+                        asked.validateOnly(),
+                        asked.ifNotExists()),
+                image);
+    }
+
+    /**
+     * So many that the cluster's minimum ISR is a majority of them. Three replicas with a minimum
+     * of three would stop with any broker.
+     */
+    private static int wantedReplicas(MetadataImage image) {
+        int minIsr = Math.min(image.brokerConfigs().defaultMinIsr(), Short.MAX_VALUE);
+        return Math.max(USUAL_REPLICAS, 2 * minIsr - 1);
+    }
+
+    private static CreateTopic configured(CreateTopic asked, MetadataImage image) {
         if (asked.name().equals(RegistryRecord.TOPIC)) {
             return SchemaTopic.completed(asked, image);
         }
@@ -59,7 +95,7 @@ final class InternalTopics {
                 image.cluster().metadataVersion(),
                 "The topic " + asked.name());
         if (asked.name().equals(ShareStateTopic.NAME)) {
-            return shareState(asked, image);
+            return shareState(asked);
         }
         int shardCount = image.cluster().coordinationShardCount();
         int named = Math.max(asked.partitionCount(), asked.assignments().size());
@@ -70,34 +106,26 @@ final class InternalTopics {
                             + shardCount
                             + " coordination shards");
         }
-        return shaped(asked, shardCount, COMPACTED_CONFIGS, image);
+        return shaped(asked, shardCount, COMPACTED_CONFIGS);
     }
 
-    private static CreateTopic shareState(CreateTopic asked, MetadataImage image) {
+    private static CreateTopic shareState(CreateTopic asked) {
         if (!SHARE_STATE_CHOICES.containsAll(asked.configs().keySet())) {
             throw reserved(
-                    asked.name(), "only its min.insync.replicas and segment.bytes can be chosen");
+                    asked.name(),
+                    "only its min.insync.replicas, flush and segment.bytes can be chosen");
         }
         Map<String, String> configs = new TreeMap<>(COMPACTED_CONFIGS);
         configs.putAll(asked.configs());
-        return shaped(asked, asked.partitionCount(), configs, image);
+        return shaped(asked, asked.partitionCount(), configs);
     }
 
     /** Only the replicas are the caller's choice. */
-    static CreateTopic shaped(
-            CreateTopic asked,
-            int partitionCount,
-            Map<String, String> configs,
-            MetadataImage image) {
-        boolean placed = asked.assignments().isEmpty();
-        int replicas =
-                placed && asked.replicationFactor() == 0
-                        ? Math.max(1, Math.min(REPLICAS_MAX, image.replicaHosts().size()))
-                        : asked.replicationFactor();
+    static CreateTopic shaped(CreateTopic asked, int partitionCount, Map<String, String> configs) {
         return new CreateTopic(
                 asked.name(),
-                placed ? partitionCount : 0,
-                replicas,
+                asked.assignments().isEmpty() ? partitionCount : 0,
+                asked.replicationFactor(),
                 asked.assignments(),
                 configs,
                 asked.validateOnly(),
@@ -113,16 +141,17 @@ final class InternalTopics {
         for (String name : NAMES) {
             image.topic(name)
                     .filter(TopicImage::internal)
-                    .ifPresent(topic -> grow(topic, newBrokerId, records));
+                    .ifPresent(topic -> grow(topic, newBrokerId, wantedReplicas(image), records));
         }
         return records;
     }
 
-    private static void grow(TopicImage topic, int newBrokerId, List<MetadataRecord> records) {
+    private static void grow(
+            TopicImage topic, int newBrokerId, int wanted, List<MetadataRecord> records) {
         for (int index = 0; index < topic.partitions().size(); index++) {
             PartitionImage partition = topic.partitions().get(index);
             List<Integer> target = new ArrayList<>(partition.targetReplicas());
-            if (target.size() < REPLICAS_MAX && !partition.replicas().contains(newBrokerId)) {
+            if (target.size() < wanted && !partition.replicas().contains(newBrokerId)) {
                 target.add(newBrokerId);
                 PartitionImage next =
                         new PartitionChange(partition)
@@ -140,13 +169,37 @@ final class InternalTopics {
         }
     }
 
-    /** Rejects a change of an internal topic's configs, except the minimum ISR of some. */
+    /**
+     * Rejects a change of an internal topic's configs, except of its availability and durability.
+     */
     static void protectConfigs(TopicImage topic, Set<String> changed) {
-        if (topic.name().equals(OffsetsTopic.NAME)) {
-            protect(topic, "its configs cannot be changed");
-        } else if (!Set.of(TopicConfig.MIN_INSYNC_REPLICAS.key()).containsAll(changed)) {
-            protect(topic, "only its min.insync.replicas can be changed");
+        List<String> changeable =
+                topic.name().equals(ShareStateTopic.NAME)
+                        ? List.of(MinIsr.KEY, TopicConfig.FLUSH.key())
+                        : List.of(MinIsr.KEY);
+        if (!changeable.containsAll(changed)) {
+            protect(topic, "only its " + String.join(" and ", changeable) + " can be changed");
         }
+    }
+
+    /**
+     * The records that make a share state topic of version 0.3.0 follow the cluster's minimum ISR.
+     * There are none if that would raise its minimum: it may have too few replicas for that.
+     */
+    static List<MetadataRecord> withoutFormerMinIsr(MetadataImage image) {
+        boolean hasFormer =
+                image.topic(ShareStateTopic.NAME)
+                        .filter(TopicImage::internal)
+                        .map(topic -> topic.configs().get(MinIsr.KEY))
+                        .filter(Integer.toString(FORMER_SHARE_MIN_ISR)::equals)
+                        .isPresent();
+        if (!hasFormer || image.brokerConfigs().defaultMinIsr() > FORMER_SHARE_MIN_ISR) {
+            return List.of();
+        }
+        AlterTopicConfigs removal =
+                new AlterTopicConfigs(
+                        ShareStateTopic.NAME, Map.of(MinIsr.KEY, Optional.empty()), false);
+        return ConfigDecisions.alter(removal, image).records();
     }
 
     /** Rejects more partitions for an internal topic. */

@@ -40,6 +40,6 @@ final class SchemaTopic {
             throw InternalTopics.reserved(
                     RegistryRecord.TOPIC, "it has one partition and its own configs");
         }
-        return InternalTopics.shaped(asked, 1, CONFIGS, image);
+        return InternalTopics.shaped(asked, 1, CONFIGS);
     }
 }

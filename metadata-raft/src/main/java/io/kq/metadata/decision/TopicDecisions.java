@@ -46,7 +46,7 @@ public final class TopicDecisions {
     public Decision<TopicCreation> create(
             CreateTopic asked, ValidatedTopics validated, MetadataImage image, Turn turn) {
         boolean internal = InternalTopics.isNamed(asked.name());
-        CreateTopic operation = internal ? InternalTopics.completed(asked, image) : asked;
+        CreateTopic operation = internal ? InternalTopics.completed(asked, defaults, image) : asked;
         String name = operation.name();
         checkName(name);
         Optional<TopicImage> existing = image.topic(name);

@@ -14,6 +14,7 @@ import io.kq.broker.request.group.ShareStarts;
 import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.share.GroupRules;
 import io.kq.metadata.MetadataSource;
+import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
 import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * What share partitions need from their node.
  *
  * @param topicCreator creates a topic with the node's identity, unless it exists
+ * @param topicConfigurer changes a topic's configs with the node's identity
  * @param nodes another node, by its id
  * @param random for any thread
  */
@@ -41,6 +43,7 @@ public record ShareHost(
         PartitionRegistry partitions,
         LogOperations logs,
         Function<CreateTopic, CompletableFuture<?>> topicCreator,
+        Function<AlterTopicConfigs, CompletableFuture<?>> topicConfigurer,
         ShareStarts starts,
         IntFunction<ShareNode> nodes,
         Supplier<Settings> settings,

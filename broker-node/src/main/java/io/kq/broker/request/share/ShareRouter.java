@@ -3,8 +3,6 @@ package io.kq.broker.request.share;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import io.kq.broker.config.Settings;
-import io.kq.broker.config.ShareGroupKeys;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.request.route.LeaderRole;
 import io.kq.broker.request.route.Router;
@@ -53,6 +51,7 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
     private final ShareHost host;
     private final ShareNode local;
     private final Router router;
+    private final StateTopic stateTopic;
     private final PendingWork stateCalls;
     private final Map<Integer, StateLane> lanes = new ConcurrentHashMap<>();
 
@@ -62,6 +61,7 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
     ShareRouter(ShareHost host, ShareNode local) {
         this.host = host;
         this.local = local;
+        this.stateTopic = new StateTopic(host);
         this.router = new Router(host.timers(), host.clock());
         this.stateCalls = new PendingWork(host.clock());
     }
@@ -76,7 +76,7 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
         TopicImage topic = host.metadata().image().topics().get(ShareStateTopic.NAME);
         if (topic == null) {
             return command.kind() == StateCommand.Kind.CLAIM
-                    ? create(stateTopic()).thenCompose(created -> apply(command))
+                    ? create(stateTopic.creation(command)).thenCompose(created -> apply(command))
                     : withoutTopic(command);
         }
         if (!topic.internal()) {
@@ -87,9 +87,10 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
                                     + ShareStateTopic.NAME
                                     + ", which an ordinary topic has. Delete that topic."));
         }
-        return lanes.computeIfAbsent(
-                        command.key().statePartition(topic.partitions().size()), this::lane)
-                .apply(command);
+        StateLane lane =
+                lanes.computeIfAbsent(
+                        command.key().statePartition(topic.partitions().size()), this::lane);
+        return stateTopic.prepare(topic, command).thenCompose(ready -> lane.apply(command));
     }
 
     private static CompletableFuture<StoredState> withoutTopic(StateCommand command) {
@@ -106,24 +107,6 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
                                         ShareStateTopic.NAME,
                                         partition,
                                         node -> node.apply(partition, commands))));
-    }
-
-    private CreateTopic stateTopic() {
-        Settings settings = host.settings().get();
-        int brokers = Math.max(1, host.metadata().image().replicaHosts().size());
-        int replicas = Math.min(settings.get(ShareGroupKeys.STATE_TOPIC_REPLICAS), brokers);
-        Map<String, String> configs = new HashMap<>();
-        configs.put(
-                TopicConfig.SEGMENT_BYTES.key(),
-                settings.get(ShareGroupKeys.STATE_TOPIC_SEGMENT_BYTES).toString());
-        int minIsr = Math.min(settings.get(ShareGroupKeys.STATE_TOPIC_MIN_ISR), replicas);
-        // Without the config, the minimum rises when the topic gets replicas on new brokers.
-        if (replicas == settings.get(ShareGroupKeys.STATE_TOPIC_REPLICAS) || minIsr > 2) {
-            configs.put(TopicConfig.MIN_INSYNC_REPLICAS.key(), Integer.toString(minIsr));
-        }
-        int partitions = settings.get(ShareGroupKeys.STATE_TOPIC_PARTITIONS);
-        return new CreateTopic(
-                ShareStateTopic.NAME, partitions, replicas, List.of(), configs, false, true);
     }
 
     @Override

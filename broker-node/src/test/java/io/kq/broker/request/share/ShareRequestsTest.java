@@ -133,6 +133,7 @@ class ShareRequestsTest {
                                 registry,
                                 logs,
                                 topic -> completedFuture(metadata.internalTopic(topic.name(), 1)),
+                                change -> completedFuture(null),
                                 (groupId, ids) -> completedFuture(Map.copyOf(starts)),
                                 nodeId -> shares.node(),
                                 () -> settings,

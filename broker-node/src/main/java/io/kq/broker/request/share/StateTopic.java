@@ -1,0 +1,116 @@
+package io.kq.broker.request.share;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.kq.broker.config.ConfigKey;
+import io.kq.broker.config.Settings;
+import io.kq.broker.config.ShareGroupKeys;
+import io.kq.broker.share.Failures;
+import io.kq.broker.share.state.StateCommand;
+import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
+import io.kq.metadata.decision.MetadataOperation.CreateTopic;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.ShareStateTopic;
+import io.kq.protocol.config.TopicConfig;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Keeps the share state topic as available and durable as the topics whose queues it serves. */
+final class StateTopic {
+
+    private static final String FLUSH = TopicConfig.FLUSH.key();
+    private static final String FSYNC = "fsync";
+
+    private final ShareHost host;
+
+    /** The last request for {@code flush=fsync}. Guarded by this. */
+    private CompletableFuture<?> change = completedFuture(null);
+
+    StateTopic(ShareHost host) {
+        this.host = host;
+    }
+
+    /** What the operator has not set is left to the cluster's defaults. */
+    CreateTopic creation(StateCommand first) {
+        Settings settings = host.settings().get();
+        int brokers = Math.max(1, host.metadata().image().replicaHosts().size());
+        int wantedReplicas = settings.get(ShareGroupKeys.STATE_TOPIC_REPLICAS);
+        int replicas = Math.min(wantedReplicas, brokers);
+        Map<String, String> configs = new HashMap<>();
+        configs.put(
+                TopicConfig.SEGMENT_BYTES.key(),
+                settings.get(ShareGroupKeys.STATE_TOPIC_SEGMENT_BYTES).toString());
+        int minIsr = Math.min(settings.get(ShareGroupKeys.STATE_TOPIC_MIN_ISR), replicas);
+        // Without the config, the minimum rises when the topic gets replicas on new brokers.
+        if (isSet(ShareGroupKeys.STATE_TOPIC_MIN_ISR, settings)
+                && (replicas == wantedReplicas || minIsr > 2)) {
+            configs.put(TopicConfig.MIN_INSYNC_REPLICAS.key(), Integer.toString(minIsr));
+        }
+        if (needsSync(first)) {
+            configs.put(FLUSH, FSYNC);
+        }
+        return new CreateTopic(
+                ShareStateTopic.NAME,
+                settings.get(ShareGroupKeys.STATE_TOPIC_PARTITIONS),
+                isSet(ShareGroupKeys.STATE_TOPIC_REPLICAS, settings) ? replicas : 0,
+                List.of(),
+                configs,
+                false,
+                true);
+    }
+
+    private static boolean isSet(ConfigKey<?> key, Settings settings) {
+        Settings.Setting setting = settings.all().get(key);
+        return setting != null && setting.origin() != Settings.Origin.DEFAULT;
+    }
+
+    /**
+     * Completes when the state topic is durable enough for the command. Its followers sync by its
+     * config alone, so the first queue on a synced topic changes that for all queues.
+     */
+    CompletableFuture<?> prepare(TopicImage stateTopic, StateCommand command) {
+        return FSYNC.equals(stateTopic.configs().get(FLUSH)) || !needsSync(command)
+                ? completedFuture(null)
+                : requestSync();
+    }
+
+    /** A controller of version 0.3.0 rejects the config. */
+    private boolean needsSync(StateCommand command) {
+        MetadataImage image = host.metadata().image();
+        return (command.kind() == StateCommand.Kind.CLAIM
+                        || command.kind() == StateCommand.Kind.WRITE)
+                && image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_4
+                && image.topic(command.key().partition().topicId())
+                        .filter(host.partitions().topicSettings()::syncsEachWrite)
+                        .isPresent();
+    }
+
+    private synchronized CompletableFuture<?> requestSync() {
+        if (change.isDone()) {
+            change =
+                    host.topicConfigurer()
+                            .apply(
+                                    new AlterTopicConfigs(
+                                            ShareStateTopic.NAME,
+                                            Map.of(FLUSH, Optional.of(FSYNC)),
+                                            false))
+                            .exceptionally(
+                                    failure -> {
+                                        throw new RejectedException(
+                                                ErrorCode.NOT_READY,
+                                                "Failed to set flush=fsync on "
+                                                        + ShareStateTopic.NAME
+                                                        + ": "
+                                                        + Failures.rejection(failure).getMessage());
+                                    });
+        }
+        return change;
+    }
+}
