@@ -1,5 +1,7 @@
 package io.kq.broker;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
@@ -26,20 +28,14 @@ import io.kq.v1.TopicServiceGrpc;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Supplier;
 
-/**
- * A node that wants tokens, obeys ACLs, and has a super user: in this JVM, or by {@code
- * -Dkq.distribution=DIRECTORY} one of a built distribution, with TLS.
- */
+/** A node that requires tokens, enforces ACLs and has a super user. */
 final class GuardedNode implements AutoCloseable {
 
     static final String ROOT = "root";
 
     private final TokenIssuer issuer = TokenIssuer.make();
-    private final Supplier<ManagedChannel> connections;
-    private final Runnable end;
-    private final ManagedChannel channel;
+    private final InJvmNode node;
 
     GuardedNode(Path directory) {
         List<String> settings =
@@ -51,36 +47,17 @@ final class GuardedNode implements AutoCloseable {
                         "auth.jwks.file=" + issuer.publish(directory.resolve("jwks.json")),
                         "auth.jwt.issuer=" + TokenIssuer.ISSUER,
                         "auth.jwt.audience=" + TokenIssuer.AUDIENCE);
-        String distribution = System.getProperty("kq.distribution");
-        if (distribution == null) {
-            InJvmNode node =
-                    InJvmNode.start(directory.resolve("node"), settings.toArray(String[]::new));
-            connections = node::connect;
-            end = () -> endWithoutFaults(node);
-        } else {
-            PackagedNode node =
-                    new PackagedNode(Path.of(distribution), directory.resolve("node"), settings);
-            connections = node::connect;
-            end = node::close;
-        }
-        channel = connect();
-    }
-
-    private static void endWithoutFaults(InJvmNode node) {
-        node.close();
-        if (!node.faults().isEmpty()) {
-            throw new AssertionError(node.faults());
-        }
+        node = InJvmNode.start(directory.resolve("node"), settings);
     }
 
     /** Of somebody without a name. */
     Channel channel() {
-        return channel;
+        return node.channel();
     }
 
     /** Another connection of such a one. The caller closes it. */
     ManagedChannel connect() {
-        return connections.get();
+        return node.connect();
     }
 
     /** Everything that comes over it shows this token. */
@@ -103,7 +80,7 @@ final class GuardedNode implements AutoCloseable {
     /** Of a user whose token ends after that; the node gives it half a minute more. */
     Channel as(String user, Duration left) {
         long end = System.currentTimeMillis() + left.toMillis();
-        return showing(issuer.token(user, end), channel);
+        return showing(issuer.token(user, end), channel());
     }
 
     void createTopic(String name) {
@@ -146,7 +123,7 @@ final class GuardedNode implements AutoCloseable {
 
     @Override
     public void close() {
-        channel.shutdownNow();
-        end.run();
+        node.close();
+        assertThat(node.faults()).isEmpty();
     }
 }

@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
 /** A whole node inside the test, on free ports, with a channel to its client port. */
-final class InJvmNode implements AutoCloseable {
+public final class InJvmNode implements AutoCloseable {
 
     private final StopSequence stop = new StopSequence();
     private final ConcurrentLinkedQueue<String> faults = new ConcurrentLinkedQueue<>();
@@ -55,6 +55,10 @@ final class InJvmNode implements AutoCloseable {
         return new InJvmNode(config(directory, more));
     }
 
+    public static InJvmNode start(Path directory, List<String> more) {
+        return start(directory, more.toArray(String[]::new));
+    }
+
     static NodeConfig config(Path directory, String... more) {
         List<String> settings =
                 new ArrayList<>(
@@ -71,7 +75,12 @@ final class InJvmNode implements AutoCloseable {
                 new Host("localhost", "localhost", false));
     }
 
-    ManagedChannel channel() {
+    /** The advertised address of the default client listener. */
+    public HostPort address() {
+        return node.addresses().client();
+    }
+
+    public ManagedChannel channel() {
         return channel;
     }
 
@@ -79,11 +88,13 @@ final class InJvmNode implements AutoCloseable {
         return node;
     }
 
-    List<String> faults() {
+    /** What would have halted a real process. */
+    public List<String> faults() {
         return List.copyOf(faults);
     }
 
-    void closePorts() {
+    /** Drops all connections, so that clients see the stop that follows as a crash. */
+    public void closePorts() {
         stop.runEarly(StopSequence.Stage.SERVICES);
     }
 

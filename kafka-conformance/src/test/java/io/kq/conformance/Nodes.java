@@ -3,7 +3,7 @@ package io.kq.conformance;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kq.broker.EmbeddedNode;
+import io.kq.broker.InJvmNode;
 import io.kq.conformance.ClusterSpec.Controller;
 import io.kq.runtime.FreePorts;
 import io.kq.runtime.Threads;
@@ -42,7 +42,7 @@ final class Nodes implements AutoCloseable {
     /** Of each node, the first of three: client, metadata and node. */
     private final int[] ports;
 
-    private final Map<Integer, CompletableFuture<EmbeddedNode>> running = new ConcurrentHashMap<>();
+    private final Map<Integer, CompletableFuture<InJvmNode>> running = new ConcurrentHashMap<>();
 
     /** Each completes with the node's faults. */
     private final Map<Integer, CompletableFuture<List<String>>> stopping =
@@ -88,9 +88,9 @@ final class Nodes implements AutoCloseable {
         }
     }
 
-    private EmbeddedNode startNode(int id) {
+    private InJvmNode startNode(int id) {
         awaitStop(id);
-        return new EmbeddedNode(directory(id), settings(id));
+        return InJvmNode.start(directory(id), settings(id));
     }
 
     private void awaitStarts() {
@@ -181,7 +181,7 @@ final class Nodes implements AutoCloseable {
         disturbed = true;
         awaitStarts();
         for (int id : ids) {
-            CompletableFuture<EmbeddedNode> node = running.remove(id);
+            CompletableFuture<InJvmNode> node = running.remove(id);
             if (node != null) {
                 stopping.put(id, beginStop(node.join()));
             }
@@ -199,7 +199,7 @@ final class Nodes implements AutoCloseable {
         }
     }
 
-    private CompletableFuture<List<String>> beginStop(EmbeddedNode node) {
+    private CompletableFuture<List<String>> beginStop(InJvmNode node) {
         if (!spec.controlledShutdown()) {
             node.closePorts();
         }

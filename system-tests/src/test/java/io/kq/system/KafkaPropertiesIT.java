@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.kq.broker.LoneNode;
+import io.kq.broker.NodeInTest;
 import io.kq.cli.KqCommand;
 import io.kq.cli.shell.Clients;
 import io.kq.cli.shell.Interrupts;
@@ -52,7 +52,7 @@ class KafkaPropertiesIT {
     private record Result(int exitCode, String out, String err) {}
 
     private Path directory;
-    private LoneNode node;
+    private NodeInTest node;
 
     /** With a client certificate in a key store. */
     private Path mutualTls;
@@ -68,14 +68,13 @@ class KafkaPropertiesIT {
                                 .exitCode())
                 .isZero();
         node =
-                new LoneNode(
+                new NodeInTest(
                         directory.resolve("node"),
-                        List.of(
-                                "tls.ca=" + pem("ca.pem"),
-                                "tls.cert=" + pem("node-0.pem"),
-                                "tls.key=" + pem("node-0.key"),
-                                "tls.client.auth=requested",
-                                "auth.password.enabled=true"));
+                        "tls.ca=" + pem("ca.pem"),
+                        "tls.cert=" + pem("node-0.pem"),
+                        "tls.key=" + pem("node-0.key"),
+                        "tls.client.auth=requested",
+                        "auth.password.enabled=true");
         KeyStore trusted = empty("JKS");
         trusted.setCertificateEntry("ca", PemFile.read(pem("ca.pem")).certificates().get(0));
         save(trusted, "trust.jks");

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
-import io.kq.broker.EmbeddedNode;
+import io.kq.broker.InJvmNode;
 import io.kq.broker.access.TokenIssuer;
 import io.kq.broker.rest.RestClient;
 import io.kq.protocol.rpc.CallHeaders;
@@ -73,7 +73,7 @@ class ListenerSecurityIT {
     private final TokenIssuer issuer = TokenIssuer.make();
     private final ListenerClients clients = new ListenerClients();
 
-    private EmbeddedNode node;
+    private InJvmNode node;
     private Path clientStore;
     private Optional<TlsCredentials> withoutCertificate;
     private Optional<TlsCredentials> withCertificate;
@@ -83,7 +83,7 @@ class ListenerSecurityIT {
         clientStore = TestStores.keyStore(directory.resolve("client.jks"), CERTIFICATE);
         withoutCertificate = Optional.of(TestStores.client(Optional.empty()));
         withCertificate = Optional.of(TestStores.client(Optional.of(CERTIFICATE)));
-        node = new EmbeddedNode(directory.resolve("data"), settings(directory));
+        node = InJvmNode.start(directory.resolve("data"), settings(directory));
         // The first users must be there when the node is ready: this client does not retry a login.
         try (Admin admin = Admin.create(kafka(saslSsl, "SASL_SSL", "SCRAM-SHA-512", "admin"))) {
             for (String name : List.of("ANONYMOUS", "alice", "TEST")) {

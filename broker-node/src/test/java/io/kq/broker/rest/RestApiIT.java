@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.protobuf.ByteString;
-import io.kq.broker.EmbeddedNode;
+import io.kq.broker.InJvmNode;
 import io.kq.broker.rpc.http.RawHttpClient;
 import io.kq.protocol.schema.RegistryRecord;
 import io.kq.protocol.schema.SchemaLimits;
@@ -44,10 +44,10 @@ class RestApiIT {
     private final RestClient rest = new RestClient(FreePorts.next());
     private final RestClient dedicated = new RestClient(FreePorts.next());
     private Path directory;
-    private EmbeddedNode node;
+    private InJvmNode node;
 
-    private EmbeddedNode start() {
-        return new EmbeddedNode(
+    private InJvmNode start() {
+        return InJvmNode.start(
                 directory,
                 List.of(
                         "coordination.shards=1",

@@ -13,7 +13,7 @@ import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
-import io.kq.broker.EmbeddedNode;
+import io.kq.broker.InJvmNode;
 import io.kq.broker.access.AuditLog;
 import io.kq.broker.access.TokenIssuer;
 import io.kq.protocol.acl.AclBinding;
@@ -68,13 +68,13 @@ class RestSecurityIT {
                     audit.add(event.getFormattedMessage().replace('"', '\''));
                 }
             };
-    private EmbeddedNode node;
+    private InJvmNode node;
     private int secretId;
 
     @BeforeAll
     void start(@TempDir Path directory) {
         node =
-                new EmbeddedNode(
+                InJvmNode.start(
                         directory.resolve("node"),
                         List.of(
                                 "coordination.shards=1",

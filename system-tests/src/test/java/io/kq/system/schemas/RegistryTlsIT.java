@@ -2,7 +2,7 @@ package io.kq.system.schemas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kq.broker.LoneNode;
+import io.kq.broker.NodeInTest;
 import io.kq.runtime.FreePorts;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -62,16 +62,15 @@ class RegistryTlsIT {
                                                         + directory.resolve(name)));
         Path own = directory.resolve("own");
         int port = FreePorts.row(2);
-        try (LoneNode node =
-                new LoneNode(
+        try (NodeInTest node =
+                new NodeInTest(
                         directory.resolve("node"),
-                        List.of(
-                                "tls.ca=" + own.resolve("ca.pem"),
-                                "tls.cert=" + own.resolve("node-0.pem"),
-                                "tls.key=" + own.resolve("node-0.key"),
-                                "tls.client.auth=required",
-                                "schema.registry.listener=127.0.0.1:" + port,
-                                "admin.listener=127.0.0.1:" + (port + 1)))) {
+                        "tls.ca=" + own.resolve("ca.pem"),
+                        "tls.cert=" + own.resolve("node-0.pem"),
+                        "tls.key=" + own.resolve("node-0.key"),
+                        "tls.client.auth=required",
+                        "schema.registry.listener=127.0.0.1:" + port,
+                        "admin.listener=127.0.0.1:" + (port + 1))) {
             String url = "https://127.0.0.1:" + port;
             assertThat(status(url, Optional.of("own")))
                     .as("the node at " + node.address())

@@ -7,7 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kq.broker.LoneNode;
+import io.kq.broker.NodeInTest;
 import io.kq.broker.schema.PendingRestore;
 import io.kq.client.ClientConfig;
 import io.kq.client.KqAdmin;
@@ -55,13 +55,13 @@ class SchemaCommandsIT {
     private static final String NOTE = ",{'name':'note','type':'string','default':'none'}";
 
     private final int httpPort = FreePorts.next();
-    private LoneNode node;
+    private NodeInTest node;
     private Kq kq;
     private KqAdmin admin;
 
     @BeforeAll
     void start(@TempDir Path directory) {
-        node = new LoneNode(directory, List.of("admin.listener=127.0.0.1:" + httpPort));
+        node = new NodeInTest(directory, "admin.listener=127.0.0.1:" + httpPort);
         kq = new Kq(node.address());
         admin = KqAdmin.open(ClientConfig.of(node.address()));
     }
@@ -264,7 +264,7 @@ class SchemaCommandsIT {
                         .toList();
         Path backup = directory.resolve("backup");
         String command = "schemas import --from http://127.0.0.1:" + httpPort;
-        try (LoneNode copy = new LoneNode(directory.resolve("copy"), List.of())) {
+        try (NodeInTest copy = new NodeInTest(directory.resolve("copy"))) {
             Kq target = new Kq(copy.address());
             assertThat(target.ok(command)).startsWith("Imported ");
             assertThat(target.run(command, "").err()).contains("--force");
@@ -274,7 +274,7 @@ class SchemaCommandsIT {
         assertThat(BackupFile.read(backup).schemas()).containsAll(source);
         Path empty = Files.createDirectory(directory.resolve("restored"));
         new PendingRestore(empty).write(BackupFile.read(backup));
-        try (LoneNode restored = new LoneNode(empty, List.of())) {
+        try (NodeInTest restored = new NodeInTest(empty)) {
             Kq target = new Kq(restored.address());
             target.ok("topics --create --topic " + RegistryRecord.TOPIC);
             assertThat(target.ok("schemas list --deleted"))

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.Gson;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.kq.broker.LoneNode;
+import io.kq.broker.NodeInTest;
 import io.kq.client.ClientConfig;
 import io.kq.client.KqAdmin;
 import io.kq.protocol.schema.NewSchema;
@@ -38,7 +38,7 @@ class SchemaImportIT {
 
     private final Map<String, Object> responses = new ConcurrentHashMap<>();
     private HttpServer source;
-    private LoneNode node;
+    private NodeInTest node;
     private Kq kq;
     private String command;
 
@@ -47,7 +47,7 @@ class SchemaImportIT {
         source = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         source.createContext("/", this::respond);
         source.start();
-        node = new LoneNode(directory, List.of());
+        node = new NodeInTest(directory);
         kq = new Kq(node.address());
         command = "schemas import --from http://localhost:" + source.getAddress().getPort();
     }

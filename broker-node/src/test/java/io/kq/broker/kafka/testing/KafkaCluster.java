@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.ManagedChannel;
-import io.kq.broker.EmbeddedNode;
+import io.kq.broker.InJvmNode;
 import io.kq.kafka.shaded.common.protocol.ApiKeys;
 import io.kq.runtime.FreePorts;
 import io.kq.runtime.Threads;
@@ -44,7 +44,7 @@ public final class KafkaCluster implements AutoCloseable {
     /** Of each node, the first of three: client, metadata and node. */
     private final int[] ports;
 
-    private final Map<Integer, EmbeddedNode> nodes = new ConcurrentHashMap<>();
+    private final Map<Integer, InJvmNode> nodes = new ConcurrentHashMap<>();
 
     /** A test of one version of an API. */
     public interface VersionTest {
@@ -104,18 +104,18 @@ public final class KafkaCluster implements AutoCloseable {
                                 "drain.timeout=2s"));
         settings.forEach(setting -> all.add(setting.replace("{id}", Integer.toString(nodeId))));
         all.addAll(more);
-        nodes.put(nodeId, new EmbeddedNode(directory.resolve("node-" + nodeId), all));
+        nodes.put(nodeId, InJvmNode.start(directory.resolve("node-" + nodeId), all));
     }
 
     /** Stops a node in an orderly way, and fails if it has had a fault. */
     public void stopNode(int nodeId) {
-        EmbeddedNode node = node(nodeId);
+        InJvmNode node = node(nodeId);
         nodes.remove(nodeId);
         node.close();
         assertThat(node.faults()).as("faults of node " + nodeId).isEmpty();
     }
 
-    private EmbeddedNode node(int nodeId) {
+    private InJvmNode node(int nodeId) {
         return Objects.requireNonNull(nodes.get(nodeId), "the node is not running");
     }
 

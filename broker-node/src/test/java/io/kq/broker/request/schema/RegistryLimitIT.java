@@ -2,7 +2,7 @@ package io.kq.broker.request.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kq.broker.EmbeddedNode;
+import io.kq.broker.InJvmNode;
 import io.kq.broker.rest.RestClient;
 import io.kq.runtime.FreePorts;
 import java.nio.file.Path;
@@ -33,8 +33,8 @@ class RegistryLimitIT {
         int nodePort = FreePorts.next();
         String peers = "metadata.peers=0@127.0.0.1:" + nodePort;
         String large = "{'title':'" + "x".repeat(100_000) + "'}";
-        try (EmbeddedNode leader =
-                new EmbeddedNode(
+        try (InJvmNode leader =
+                InJvmNode.start(
                         directory.resolve("0"),
                         List.of(
                                 peers,
@@ -45,8 +45,8 @@ class RegistryLimitIT {
             int id = first.register("large", "JSON", large);
             assertThat(limitOf(first)).isEqualTo((double) (Runtime.getRuntime().maxMemory() >> 4));
 
-            try (EmbeddedNode small =
-                    new EmbeddedNode(
+            try (InJvmNode small =
+                    InJvmNode.start(
                             directory.resolve("1"),
                             List.of(
                                     peers,
