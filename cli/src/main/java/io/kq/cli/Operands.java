@@ -29,7 +29,9 @@ record Operands(List<String> verbs, @Nullable String nameOption) {
                     entry("topics", of("create list describe alter delete", "--topic")),
                     entry(
                             "groups",
-                            of("list describe delete reset-offsets delete-offsets", "--group")),
+                            of(
+                                    "list describe delete reset-offsets delete-offsets retry-now",
+                                    "--group")),
                     entry("dead-letters", of("list redrive", "--group")),
                     entry("acls", of("list add remove", null)),
                     entry("configs", of("describe alter", null)),

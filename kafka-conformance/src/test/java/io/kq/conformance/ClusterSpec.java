@@ -42,9 +42,18 @@ record ClusterSpec(
                     "message.max.bytes", "max.message.bytes",
                     "log.retention.ms", "log.retention");
 
-    /** Kafka's default replication factor, and no wait of 3 s for each new classic group. */
+    /**
+     * Kafka's default replication factor and share deliveries, and no wait of 3 s for each new
+     * classic group.
+     */
     private static final Map<String, String> DEFAULTS =
-            Map.of("default.replication.factor", "1", "group.initial.rebalance.delay.ms", "0");
+            Map.of(
+                    "default.replication.factor",
+                    "1",
+                    "group.initial.rebalance.delay.ms",
+                    "0",
+                    "group.share.fair.delivery.enable",
+                    System.getProperty("kq.fair.delivery", "false"));
 
     /** Kafka's tests give their separate controllers ids from this one on. */
     static final int FIRST_CONTROLLER_ID = 3000;

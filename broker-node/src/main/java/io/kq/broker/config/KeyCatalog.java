@@ -203,7 +203,7 @@ public final class KeyCatalog {
 
     /** The same for 0.4.0. */
     public static final Map<ConfigKey<?>, String> DEFAULTS_SINCE_0_4 =
-            Map.of(ShareGroupKeys.DEAD_LETTER_COPY, "true");
+            Map.of(ShareGroupKeys.FAIR_DELIVERY, "true", ShareGroupKeys.DEAD_LETTER_COPY, "true");
 
     private KeyCatalog() {}
 

@@ -78,6 +78,7 @@ public enum Operation {
     LEAVE_SHARE_GROUP(Audit.NONE, named(READ, GROUP)),
     /** Unlike commits, these are an operator's changes. */
     RESET_SHARE_OFFSETS(Audit.EACH, named(READ, GROUP), named(READ, TOPIC)),
+    END_BACKOFFS(Audit.EACH, named(READ, GROUP)),
     /** Its reads are authorized separately, as the caller's own. */
     LIST_DEAD_LETTERS(Audit.NONE, named(DESCRIBE, GROUP)),
     /** So are its reads, writes and commits. */

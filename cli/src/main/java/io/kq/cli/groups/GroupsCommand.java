@@ -28,6 +28,7 @@ import picocli.CommandLine.Option;
             "   or: kq groups --reset-offsets --group G --topic T TARGET [--execute]",
             "   or: kq groups --delete --group G [OPTIONS]",
             "   or: kq groups --delete-offsets --group G --topic T [OPTIONS]",
+            "   or: kq groups --retry-now --group G [OPTIONS]",
             "   or: kq groups --remove-member INSTANCE --group G [OPTIONS]"
         },
         description = {
@@ -90,6 +91,9 @@ public final class GroupsCommand implements Callable<Integer> {
         @Option(names = "--reset-offsets", description = "Reset the group's committed offsets.")
         boolean resetOffsets;
 
+        @Option(names = "--retry-now", description = "End the backoffs of a share group's records.")
+        boolean retryNow;
+
         @Option(
                 names = "--allow-active",
                 description =
@@ -105,7 +109,7 @@ public final class GroupsCommand implements Callable<Integer> {
         int count() {
             int count = removedMembers.isEmpty() ? 0 : 1;
             for (boolean chosen :
-                    new boolean[] {list, describe, delete, deleteOffsets, resetOffsets}) {
+                    new boolean[] {list, describe, delete, deleteOffsets, resetOffsets, retryNow}) {
                 count += chosen ? 1 : 0;
             }
             return count;
@@ -170,6 +174,8 @@ public final class GroupsCommand implements Callable<Integer> {
             new GroupDeletion(session).groups(selection);
         } else if (action.deleteOffsets) {
             new GroupDeletion(session).offsets(selection, scope, action.allowActive);
+        } else if (action.retryNow) {
+            RetryNow.run(session, selection.one("--retry-now"));
         } else if (!action.removedMembers.isEmpty()) {
             MemberRemoval.run(session, selection.one("--remove-member"), action.removedMembers);
         } else {
@@ -181,7 +187,7 @@ public final class GroupsCommand implements Callable<Integer> {
         if (action.count() != 1) {
             throw CommandFailure.usage(
                             "exactly one of --list, --describe, --reset-offsets, --delete,"
-                                    + " --delete-offsets, --remove-member is required")
+                                    + " --delete-offsets, --retry-now, --remove-member is required")
                     .next("kq groups --help");
         }
         if (action.list && (!selection.isEmpty() || view.members || view.offsets)) {

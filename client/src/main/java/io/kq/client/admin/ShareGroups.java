@@ -30,6 +30,15 @@ public interface ShareGroups {
     CompletableFuture<Void> deleteOffsets(String group, Set<String> topics);
 
     /**
+     * Makes the records that wait in backoff available now, and returns about how many they are.
+     */
+    default CompletableFuture<Long> endBackoffs(String group) {
+        return CompletableFuture.failedFuture(
+                new RejectedException(
+                        ErrorCode.UNSUPPORTED, "This implementation cannot end backoffs."));
+    }
+
+    /**
      * One page of the group's dead letters. Fails with FAILED_PRECONDITION if it has no dead-letter
      * topic.
      *

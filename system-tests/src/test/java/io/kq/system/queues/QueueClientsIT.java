@@ -286,6 +286,34 @@ class QueueClientsIT {
     }
 
     @Test
+    void backoffsBeyondTheLimitBlockNothingAndAnOperatorEndsThem() {
+        Queue queue = queue("waiting", 3);
+        queue.configure(
+                Map.of(
+                        "share.partition.max.record.locks",
+                        "100",
+                        "share.release.backoff.mode",
+                        "fixed",
+                        "share.release.backoff.ms",
+                        "3600000"));
+        queue.produce(450);
+        try (KqShareConsumer consumer = queue.consumer()) {
+            for (int i = 0; i < 9; i++) {
+                take(consumer, 50).forEach(Delivery::release);
+            }
+            consumer.commit();
+            assertThat(kq("groups retry-now waiting"))
+                    .isEqualTo("Ended the backoff of 450 records.\n");
+            for (int i = 0; i < 9; i++) {
+                List<Delivery> again = take(consumer, 50);
+                assertThat(again).allMatch(job -> job.deliveryCount() == 2);
+                again.forEach(Delivery::accept);
+            }
+        }
+        assertThat(queue.total(Partition::backlog)).isZero();
+    }
+
+    @Test
     void consumerGroupsIdIsRejected() {
         Queue queue = queue("taken", 1);
         kq("groups reset-offsets taken --topic taken --to-earliest --execute");

@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,6 +106,22 @@ public final class ShareGroupOffsets {
         return untouched
                 ? ShareOffset.none(offset.partition(), offset.topicId(), Optional.empty())
                 : offset;
+    }
+
+    /**
+     * Makes the group's waiting records due, and completes with about how many they were.
+     *
+     * @param atLeaders does that for the group's partitions
+     */
+    public CompletableFuture<Long> endBackoffs(
+            RequestContext context,
+            String groupId,
+            Function<Map<TopicIdPartition, ShareStart>, CompletableFuture<Long>> atLeaders) {
+        Resource resource = Resource.group(GroupLimits.groupId(groupId));
+        context.require(Operation.END_BACKOFFS, resource);
+        return context.audited(
+                Change.of(Operation.END_BACKOFFS, List.of(resource)),
+                () -> read(context, groupId).thenCompose(group -> atLeaders.apply(group.starts())));
     }
 
     private CompletableFuture<ShareGroup> read(RequestContext context, String groupId) {

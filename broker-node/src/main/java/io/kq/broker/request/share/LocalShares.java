@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
+import java.util.function.BiFunction;
 
 /** This node's part in share groups: the share partitions and the states that it leads. */
 final class LocalShares implements ShareNode, AutoCloseable {
@@ -109,13 +110,35 @@ final class LocalShares implements ShareNode, AutoCloseable {
     @Override
     public CompletableFuture<Map<TopicIdPartition, ShareDescription>> describe(
             String groupId, Map<TopicIdPartition, ShareStart> starts) {
+        return forEach(groupId, starts, this::describe);
+    }
+
+    @Override
+    public CompletableFuture<Map<TopicIdPartition, ShareDescription>> endBackoffs(
+            String groupId, Map<TopicIdPartition, ShareStart> starts) {
+        return forEach(
+                groupId,
+                starts,
+                (key, start) -> {
+                    TopicIdPartition id = key.partition();
+                    return partitions.endBackoffs(
+                            key,
+                            host.leader(host.topicName(id), id.partition(), id.topicId()),
+                            start);
+                });
+    }
+
+    private static CompletableFuture<Map<TopicIdPartition, ShareDescription>> forEach(
+            String groupId,
+            Map<TopicIdPartition, ShareStart> starts,
+            BiFunction<ShareKey, ShareStart, CompletableFuture<ShareBacklog>> call) {
         Map<TopicIdPartition, ShareDescription> found = new ConcurrentHashMap<>();
         List<CompletableFuture<?>> lookups = new ArrayList<>();
         starts.forEach(
                 (id, start) ->
                         lookups.add(
                                 completedFuture(new ShareKey(groupId, id))
-                                        .thenCompose(key -> describe(key, start))
+                                        .thenCompose(key -> call.apply(key, start))
                                         .thenApply(ShareDescription::of)
                                         .exceptionally(ShareDescription::failed)
                                         .thenAccept(one -> found.put(id, one))));

@@ -25,4 +25,8 @@ public interface ShareNode {
 
     /** At the leader of the partition. Completes when the batch is committed. */
     CompletableFuture<Void> appendDeadLetters(TopicPartition partition, ByteBuffer batch);
+
+    /** As {@link #describe}, and then makes the waiting records due. */
+    CompletableFuture<Map<TopicIdPartition, ShareDescription>> endBackoffs(
+            String groupId, Map<TopicIdPartition, ShareStart> starts);
 }

@@ -1,5 +1,6 @@
 package io.kq.broker.request.share;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.kq.broker.partition.PartitionLeader;
@@ -235,6 +236,27 @@ public final class ShareRequests implements AutoCloseable {
                                                                                     id)))));
                             return all;
                         });
+    }
+
+    /**
+     * Makes the waiting records due at their leaders, and counts them. The caller authorizes the
+     * request.
+     */
+    public CompletableFuture<Long> endBackoffs(
+            String groupId, Map<TopicIdPartition, ShareStart> starts) {
+        FeatureLevel.require(
+                FeatureLevel.METADATA_0_4, image().cluster().metadataVersion(), "Ending backoffs");
+        return local.router()
+                .endBackoffs(groupId, starts)
+                .thenApply(all -> all.values().stream().mapToLong(ShareRequests::waiting).sum());
+    }
+
+    private static long waiting(ShareDescription partition) {
+        ShareBacklog known = partition.backlog();
+        if (known == null) {
+            throw requireNonNull(partition.failure());
+        }
+        return known.waiting();
     }
 
     /** Start offsets and lags, for the group's coordinator. */

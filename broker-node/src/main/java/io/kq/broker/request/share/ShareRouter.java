@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -212,6 +213,22 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
     /** Asks each partition's leader. Never fails as a whole. */
     CompletableFuture<Map<TopicIdPartition, ShareDescription>> describe(
             String groupId, Map<TopicIdPartition, ShareStart> starts) {
+        return atLeaders(starts, (node, led) -> node.describe(groupId, led));
+    }
+
+    /** The same for {@link ShareNode#endBackoffs}. */
+    CompletableFuture<Map<TopicIdPartition, ShareDescription>> endBackoffs(
+            String groupId, Map<TopicIdPartition, ShareStart> starts) {
+        return atLeaders(starts, (node, led) -> node.endBackoffs(groupId, led));
+    }
+
+    private CompletableFuture<Map<TopicIdPartition, ShareDescription>> atLeaders(
+            Map<TopicIdPartition, ShareStart> starts,
+            BiFunction<
+                            ShareNode,
+                            Map<TopicIdPartition, ShareStart>,
+                            CompletableFuture<Map<TopicIdPartition, ShareDescription>>>
+                    call) {
         Map<TopicIdPartition, ShareDescription> found = new ConcurrentHashMap<>();
         Map<Integer, Map<TopicIdPartition, ShareStart>> byLeader = new HashMap<>();
         starts.forEach(
@@ -222,8 +239,11 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
         byLeader.forEach(
                 (nodeId, led) ->
                         calls.add(
-                                (nodeId == host.nodeId() ? local : host.nodes().apply(nodeId))
-                                        .describe(groupId, led)
+                                call.apply(
+                                                nodeId == host.nodeId()
+                                                        ? local
+                                                        : host.nodes().apply(nodeId),
+                                                led)
                                         .thenAccept(found::putAll)
                                         .exceptionally(
                                                 failure -> {

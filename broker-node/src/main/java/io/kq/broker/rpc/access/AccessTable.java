@@ -258,6 +258,10 @@ final class AccessTable {
                 Check.CALL,
                 request -> groupAnd(request.getGroup(), request.getTopicsList()));
         group(
+                ShareGroupServiceGrpc.getEndBackoffsMethod(),
+                Operation.END_BACKOFFS,
+                request -> request.getGroup());
+        group(
                 ShareGroupServiceGrpc.getListDeadLettersMethod(),
                 Operation.LIST_DEAD_LETTERS,
                 request -> request.getGroup());

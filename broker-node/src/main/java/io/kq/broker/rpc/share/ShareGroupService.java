@@ -18,6 +18,8 @@ import io.kq.v1.AlterShareOffsetsRequest;
 import io.kq.v1.AlterShareOffsetsResponse;
 import io.kq.v1.DeleteShareOffsetsRequest;
 import io.kq.v1.DeleteShareOffsetsResponse;
+import io.kq.v1.EndBackoffsRequest;
+import io.kq.v1.EndBackoffsResponse;
 import io.kq.v1.GetShareGroupRequest;
 import io.kq.v1.GetShareGroupResponse;
 import io.kq.v1.JoinRequest;
@@ -195,6 +197,23 @@ public final class ShareGroupService extends ShareGroupServiceImplBase implement
                 observer,
                 () -> node.groups().share().offsets().delete(context(), request.getGroup(), topics),
                 done -> DeleteShareOffsetsResponse.getDefaultInstance());
+    }
+
+    @Override
+    public void endBackoffs(
+            EndBackoffsRequest request, StreamObserver<EndBackoffsResponse> observer) {
+        String groupId = request.getGroup();
+        Answers.unary(
+                observer,
+                () ->
+                        node.groups()
+                                .share()
+                                .offsets()
+                                .endBackoffs(
+                                        context(),
+                                        groupId,
+                                        starts -> node.shares().endBackoffs(groupId, starts)),
+                count -> EndBackoffsResponse.newBuilder().setRecordCount(count).build());
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.kq.broker.share.state.StateCommand;
 import io.kq.internal.v1.AppendDeadLettersRequest;
 import io.kq.internal.v1.ApplyShareStateRequest;
 import io.kq.internal.v1.DescribeSharePartitionsRequest;
+import io.kq.internal.v1.DescribeSharePartitionsResponse;
 import io.kq.internal.v1.ShareStateServiceGrpc;
 import io.kq.metadata.group.ShareStart;
 import io.kq.protocol.MessageLimits;
@@ -49,6 +50,20 @@ public record GrpcShareNode(NodeChannels channels, int nodeId) implements ShareN
     @Override
     public CompletableFuture<Map<TopicIdPartition, ShareDescription>> describe(
             String groupId, Map<TopicIdPartition, ShareStart> starts) {
+        return askEach(ShareStateServiceGrpc.getDescribeSharePartitionsMethod(), groupId, starts);
+    }
+
+    @Override
+    public CompletableFuture<Map<TopicIdPartition, ShareDescription>> endBackoffs(
+            String groupId, Map<TopicIdPartition, ShareStart> starts) {
+        return askEach(ShareStateServiceGrpc.getEndShareBackoffsMethod(), groupId, starts);
+    }
+
+    private CompletableFuture<Map<TopicIdPartition, ShareDescription>> askEach(
+            MethodDescriptor<DescribeSharePartitionsRequest, DescribeSharePartitionsResponse>
+                    method,
+            String groupId,
+            Map<TopicIdPartition, ShareStart> starts) {
         DescribeSharePartitionsRequest.Builder request =
                 DescribeSharePartitionsRequest.newBuilder().setGroupId(groupId);
         List<TopicIdPartition> order = new ArrayList<>();
@@ -62,7 +77,7 @@ public record GrpcShareNode(NodeChannels channels, int nodeId) implements ShareN
                             .setInitialOffset(start.offset())
                             .setLeaderEpoch(start.leaderEpoch());
                 });
-        return ask(ShareStateServiceGrpc.getDescribeSharePartitionsMethod(), request.build())
+        return ask(method, request.build())
                 .thenApply(
                         response -> {
                             Map<TopicIdPartition, ShareDescription> found = new HashMap<>();

@@ -6,6 +6,7 @@ import io.grpc.stub.StreamObserver;
 import io.kq.broker.request.share.ShareNode;
 import io.kq.broker.rpc.Answers;
 import io.kq.broker.rpc.UuidBytes;
+import io.kq.broker.share.ShareDescription;
 import io.kq.broker.share.state.StateCommand;
 import io.kq.internal.v1.AppendDeadLettersRequest;
 import io.kq.internal.v1.AppendDeadLettersResponse;
@@ -21,6 +22,8 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Serves this node's {@link ShareNode}, on the node port only. */
 public final class ShareStateService extends ShareStateServiceImplBase {
@@ -51,6 +54,23 @@ public final class ShareStateService extends ShareStateServiceImplBase {
     public void describeSharePartitions(
             DescribeSharePartitionsRequest request,
             StreamObserver<DescribeSharePartitionsResponse> observer) {
+        answerEach(request, observer, starts -> node.describe(request.getGroupId(), starts));
+    }
+
+    @Override
+    public void endShareBackoffs(
+            DescribeSharePartitionsRequest request,
+            StreamObserver<DescribeSharePartitionsResponse> observer) {
+        answerEach(request, observer, starts -> node.endBackoffs(request.getGroupId(), starts));
+    }
+
+    private static void answerEach(
+            DescribeSharePartitionsRequest request,
+            StreamObserver<DescribeSharePartitionsResponse> observer,
+            Function<
+                            Map<TopicIdPartition, ShareStart>,
+                            CompletableFuture<Map<TopicIdPartition, ShareDescription>>>
+                    call) {
         Map<TopicIdPartition, ShareStart> starts = new LinkedHashMap<>();
         for (DescribeSharePartitionsRequest.Partition one : request.getPartitionsList()) {
             starts.put(
@@ -61,7 +81,7 @@ public final class ShareStateService extends ShareStateServiceImplBase {
         }
         Answers.unary(
                 observer,
-                () -> node.describe(request.getGroupId(), starts),
+                () -> call.apply(starts),
                 found -> {
                     DescribeSharePartitionsResponse.Builder response =
                             DescribeSharePartitionsResponse.newBuilder();

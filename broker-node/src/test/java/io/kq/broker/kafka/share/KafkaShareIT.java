@@ -327,7 +327,7 @@ class KafkaShareIT {
 
     @Test
     void aJobThatCrashesItsWorkerTakesNoOtherWithIt() throws Exception {
-        queue("poison", "share.delivery.count.limit", "2", "share.fair.delivery.enable", "true");
+        queue("poison", "share.delivery.count.limit", "2");
         produce("poison", 40);
         Set<Long> accepted = new HashSet<>();
         eventually("all jobs are finished", () -> workUntilCrash(accepted));

@@ -11,6 +11,8 @@ import io.kq.protocol.rpc.RecordMessages;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.v1.AlterShareOffsetsRequest;
 import io.kq.v1.DeleteShareOffsetsRequest;
+import io.kq.v1.EndBackoffsRequest;
+import io.kq.v1.EndBackoffsResponse;
 import io.kq.v1.GetShareGroupRequest;
 import io.kq.v1.GetShareGroupResponse;
 import io.kq.v1.ListDeadLettersRequest;
@@ -80,6 +82,14 @@ public final class ShareGroupCalls implements ShareGroups {
                                 .setStartOffset(offset));
         return calls.callNewer(ShareGroupServiceGrpc.getAlterShareOffsetsMethod(), request.build())
                 .thenApply(done -> null);
+    }
+
+    @Override
+    public CompletableFuture<Long> endBackoffs(String group) {
+        return calls.callNewer(
+                        ShareGroupServiceGrpc.getEndBackoffsMethod(),
+                        EndBackoffsRequest.newBuilder().setGroup(group).build())
+                .thenApply(EndBackoffsResponse::getRecordCount);
     }
 
     @Override
