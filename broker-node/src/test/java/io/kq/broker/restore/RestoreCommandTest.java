@@ -12,15 +12,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kq.broker.backup.StoredBackups;
 import io.kq.broker.restore.RestoreCommand.Options;
 import io.kq.broker.tiering.StoreTakeover;
+import io.kq.broker.tiering.StoredTier;
 import io.kq.log.remote.MemoryObjectStore.Fault;
 import io.kq.log.remote.ObjectContent;
 import io.kq.log.remote.ObjectStoreException;
+import io.kq.log.remote.OverlayStore;
 import io.kq.log.remote.format.Manifest;
 import io.kq.log.remote.format.ManifestCodec;
+import io.kq.log.remote.format.TierEntry;
 import io.kq.log.remote.format.TierKeys;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.backup.ClusterBackup;
 import io.kq.protocol.tier.TierPointer;
+import io.kq.runtime.Clock;
 import io.kq.runtime.RandomSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -219,6 +223,34 @@ class RestoreCommandTest {
         lost.run(0, EXECUTE);
 
         assertThat(lost.pointer().endOffset()).isEqualTo(30);
+    }
+
+    /** The fixture stores no pages, and a list has at most a thousand objects. */
+    @Test
+    void lostPagesAreRebuiltAndARehearsalKeepsItsOwnCopies() throws IOException {
+        Manifest latest = lost.manifests.get(3);
+        while (latest.endOffset() < 11_000) {
+            lost.store.remove(KEYS.manifest(nameOf(latest.sequence(), 4)));
+            latest = lost.upload(latest, 4);
+        }
+
+        lost.run(0, EXECUTE);
+        Path disk = lost.node(0).firstDirectory();
+        Files.move(disk, lost.directory.resolve("restored"));
+        lost.run(0, new Options(Optional.empty(), Set.of(Flag.EXECUTE, Flag.READ_ONLY)));
+        lost.store.keys().stream()
+                .filter(key -> !key.endsWith(".batches"))
+                .forEach(lost.store::remove);
+
+        OverlayStore overlay =
+                new OverlayStore(lost.store, ReadOnlyRestore.overlayIn(disk), Clock.system());
+        StoredTier tier = new StoredTier(overlay, KEYS);
+        Manifest copy = ManifestCodec.decode(overlay.get(KEYS.manifest(lost.pointer().manifest())));
+        assertThat(copy.entries()).anyMatch(TierEntry::isPage);
+        for (long base = 0; base < 11_000; base += 10) {
+            assertThat(tier.footer(copy.objectAt(base, tier).orElseThrow()).baseOffset())
+                    .isEqualTo(base);
+        }
     }
 
     @Test
