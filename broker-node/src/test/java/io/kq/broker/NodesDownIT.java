@@ -97,6 +97,8 @@ class NodesDownIT {
             assertAvailable(5);
             accept(worker, "after");
             assertThat(shareStateConfigs(5)).containsEntry("flush", "fsync");
+            // After the failover, leaving the group can take the whole default timeout.
+            worker.close(Duration.ofSeconds(1));
         }
     }
 
