@@ -1,5 +1,6 @@
 package io.kq.broker.scrub;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.broker.doubles.Batches;
@@ -166,4 +167,13 @@ class ScrubberTest {
         assertThat(afterMinutes(1).overdue()).isTrue();
         assertThat(afterMinutes(10).overdue()).isFalse();
     }
+
+@Test
+void keepsOneOfTwoCopiesAlthoughWritesCouldDoWithoutIt() {
+UUID pair = metadata.topic("pair", Map.of("min.insync.replicas", "1"), 1);
+metadata.lead("pair", 0, 1, List.of(1, 2), List.of(1, 2));
+ScrubbedReplicas replicas = new ScrubbedReplicas(1, Set::of, id -> Optional.empty(), metadata::image);
+
+assertThat(replicas.isExpendable(new TopicIdPartition(pair, 0))).isFalse();
+}
 }

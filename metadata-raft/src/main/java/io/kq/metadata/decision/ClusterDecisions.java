@@ -86,16 +86,9 @@ public final class ClusterDecisions {
     /** Raises the metadata's version to what all brokers can read. */
     public static Decision<Integer> upgrade(Map<Integer, Reader> readers, MetadataImage image) {
         int next = upgraded(readers, image);
-        int current = image.cluster().metadataVersion();
-        if (next == current) {
-            return Decision.nothing(next);
-        }
-        List<MetadataRecord> records = new ArrayList<>();
-        records.add(new FeatureLevelChanged(FeatureLevel.METADATA, next));
-        if (current < FeatureLevel.METADATA_0_4 && next >= FeatureLevel.METADATA_0_4) {
-            records.addAll(InternalTopics.withoutFormerMinIsr(image));
-        }
-        return Decision.of(records, next);
+        return next == image.cluster().metadataVersion()
+                ? Decision.nothing(next)
+                : Decision.of(List.of(new FeatureLevelChanged(FeatureLevel.METADATA, next)), next);
     }
 
     /**

@@ -29,8 +29,7 @@ final class InternalTopics {
 
     private static final int USUAL_REPLICAS = 3;
 
-    /** What version 0.3.0 set on the share state topic if the operator had chosen nothing. */
-    private static final int FORMER_SHARE_MIN_ISR = 2;
+    
 
     /** Compaction bounds the topic, whatever the cluster's defaults are. */
     private static final Map<String, String> COMPACTED_CONFIGS =
@@ -182,25 +181,7 @@ final class InternalTopics {
         }
     }
 
-    /**
-     * The records that make a share state topic of version 0.3.0 follow the cluster's minimum ISR.
-     * There are none if that would raise its minimum: it may have too few replicas for that.
-     */
-    static List<MetadataRecord> withoutFormerMinIsr(MetadataImage image) {
-        boolean hasFormer =
-                image.topic(ShareStateTopic.NAME)
-                        .filter(TopicImage::internal)
-                        .map(topic -> topic.configs().get(MinIsr.KEY))
-                        .filter(Integer.toString(FORMER_SHARE_MIN_ISR)::equals)
-                        .isPresent();
-        if (!hasFormer || image.brokerConfigs().defaultMinIsr() > FORMER_SHARE_MIN_ISR) {
-            return List.of();
-        }
-        AlterTopicConfigs removal =
-                new AlterTopicConfigs(
-                        ShareStateTopic.NAME, Map.of(MinIsr.KEY, Optional.empty()), false);
-        return ConfigDecisions.alter(removal, image).records();
-    }
+    
 
     /** Rejects more partitions for an internal topic. */
     static void protectPartitionCount(TopicImage topic) {

@@ -63,9 +63,9 @@ class InternalTopicsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 1, 1", "2, 0, 2", "2, 3, 2", "3, 1, 3"})
-    void theUpgradeDropsTheFormerDefaultMinIsrUnlessThatRaisesIt(
-            int own, int ofCluster, int expected) {
+    @CsvSource({"2, 1", "2, 0", "2, 3", "3, 1"})
+    void theUpgradeKeepsAMinIsrThatTheOperatorMayHaveChosen(
+            int own, int ofCluster) {
         apply(ConfigDecisions.storeStaticMinIsr(ofCluster, image));
         createDegraded(STATE, own);
         Map<Integer, Reader> readers = new HashMap<>();
@@ -81,8 +81,7 @@ class InternalTopicsTest {
         apply(ClusterDecisions.upgrade(readers, image));
 
         TopicImage topic = image.topic(STATE).orElseThrow();
-        assertThat(topic.minIsr()).isEqualTo(expected);
-        assertThat(topic.partitions().get(0).elr().isEmpty()).isEqualTo(expected == 1);
+        assertThat(topic.minIsr()).isEqualTo(own);
     }
 
     @ParameterizedTest

@@ -49,7 +49,7 @@ final class StateTopic {
                 settings.get(ShareGroupKeys.STATE_TOPIC_SEGMENT_BYTES).toString());
         int minIsr = Math.min(settings.get(ShareGroupKeys.STATE_TOPIC_MIN_ISR), replicas);
         // Without the config, the minimum rises when the topic gets replicas on new brokers.
-        if (isSet(ShareGroupKeys.STATE_TOPIC_MIN_ISR, settings)
+        if (applies(ShareGroupKeys.STATE_TOPIC_MIN_ISR, settings)
                 && (replicas == wantedReplicas || minIsr > 2)) {
             configs.put(TopicConfig.MIN_INSYNC_REPLICAS.key(), Integer.toString(minIsr));
         }
@@ -59,16 +59,17 @@ final class StateTopic {
         return new CreateTopic(
                 ShareStateTopic.NAME,
                 settings.get(ShareGroupKeys.STATE_TOPIC_PARTITIONS),
-                isSet(ShareGroupKeys.STATE_TOPIC_REPLICAS, settings) ? replicas : 0,
+                applies(ShareGroupKeys.STATE_TOPIC_REPLICAS, settings) ? replicas : 0,
                 List.of(),
                 configs,
                 false,
                 true);
     }
 
-    private static boolean isSet(ConfigKey<?> key, Settings settings) {
+    /** A cluster from before 0.4.0 keeps the defaults of these settings. */
+private boolean applies(ConfigKey<?> key, Settings settings) {
         Settings.Setting setting = settings.all().get(key);
-        return setting != null && setting.origin() != Settings.Origin.DEFAULT;
+        return (setting != null && setting.origin() != Settings.Origin.DEFAULT) || !host.metadata().image().cluster().hasDefaultsOf(FeatureLevel.METADATA_0_4);
     }
 
     /**
