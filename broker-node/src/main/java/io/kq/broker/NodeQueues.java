@@ -34,7 +34,7 @@ final class NodeQueues {
         DeadLetterRequests deadLetters =
                 new DeadLetterRequests(
                         shares::deadLetterTopic,
-                        groups.share().membership(),
+                        groups.share(),
                         caller ->
                                 new DelegatedLog(
                                         node.born().server().inner(),

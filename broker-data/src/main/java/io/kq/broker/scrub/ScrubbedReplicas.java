@@ -35,6 +35,6 @@ public record ScrubbedReplicas(
         PartitionImage partition = topic.partitions().get(id.partition());
         long others = partition.isr().stream().filter(member -> member != nodeId).count();
         // A single other copy may have undetected damage where this one is intact.
-return partition.hasLeader() && others >= Math.max(2, topic.minIsr(partition));
+        return partition.hasLeader() && others >= Math.max(2, topic.minIsr(partition));
     }
 }

@@ -1,6 +1,5 @@
 package io.kq.broker.scrub;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.broker.doubles.Batches;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -168,12 +168,13 @@ class ScrubberTest {
         assertThat(afterMinutes(10).overdue()).isFalse();
     }
 
-@Test
-void keepsOneOfTwoCopiesAlthoughWritesCouldDoWithoutIt() {
-UUID pair = metadata.topic("pair", Map.of("min.insync.replicas", "1"), 1);
-metadata.lead("pair", 0, 1, List.of(1, 2), List.of(1, 2));
-ScrubbedReplicas replicas = new ScrubbedReplicas(1, Set::of, id -> Optional.empty(), metadata::image);
+    @Test
+    void keepsOneOfTwoCopiesAlthoughWritesCouldDoWithoutIt() {
+        UUID pair = metadata.topic("pair", Map.of("min.insync.replicas", "1"), 1);
+        metadata.lead("pair", 0, 1, List.of(1, 2), List.of(1, 2));
+        ScrubbedReplicas replicas =
+                new ScrubbedReplicas(1, Set::of, id -> Optional.empty(), metadata::image);
 
-assertThat(replicas.isExpendable(new TopicIdPartition(pair, 0))).isFalse();
-}
+        assertThat(replicas.isExpendable(new TopicIdPartition(pair, 0))).isFalse();
+    }
 }

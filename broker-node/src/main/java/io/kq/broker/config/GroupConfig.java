@@ -74,7 +74,7 @@ public enum GroupConfig {
 
     private static final int LOCK_MAX_MILLIS_0_3 = 60_000;
 
-private final String key;
+    private final String key;
 
     @SuppressWarnings("ImmutableEnumChecker") // a key is a constant
     private final ConfigKey<?> setting;
@@ -215,12 +215,16 @@ private final String key;
     }
 
     /** Rejects a lock that a node of 0.3.0, whose default maximum is lower, would shorten. */
-public void requireApplied(String value, Settings node, int metadataVersion) {
-Settings.Setting max = node.all().get(ShareGroupKeys.LOCK_DURATION.max());
-if (this == SHARE_LOCK_DURATION && Integer.parseInt(value) > LOCK_MAX_MILLIS_0_3 && (max == null || max.origin() == Settings.Origin.DEFAULT)) {
-FeatureLevel.require(FeatureLevel.METADATA_0_4, metadataVersion, key + "=" + value); } }
+    public void requireApplied(String value, Settings node, int metadataVersion) {
+        Settings.Setting max = node.all().get(ShareGroupKeys.LOCK_DURATION.max());
+        if (this == SHARE_LOCK_DURATION
+                && Integer.parseInt(value) > LOCK_MAX_MILLIS_0_3
+                && (max == null || max.origin() == Settings.Origin.DEFAULT)) {
+            FeatureLevel.require(FeatureLevel.METADATA_0_4, metadataVersion, key + "=" + value);
+        }
+    }
 
-private void requireAtMost(String value, ConfigKey<Integer> max, Settings node) {
+    private void requireAtMost(String value, ConfigKey<Integer> max, Settings node) {
         if (Integer.parseInt(value) > node.get(max)) {
             throw beyond(value, "more", max, node);
         }

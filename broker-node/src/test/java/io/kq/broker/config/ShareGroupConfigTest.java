@@ -96,13 +96,14 @@ class ShareGroupConfigTest {
                                 + " group.share.session.timeout.ms=6000");
     }
 
-@Test
-void aLongLockWaitsForTheUpgradeUnlessTheOperatorAllowedIt() {
-GroupConfig lock = GroupConfig.SHARE_LOCK_DURATION;
-lock.requireApplied("60000", node(), 7);
-lock.requireApplied("60001", node(), 8);
-lock.requireApplied("60001", node("group.share.max.record.lock.duration.ms=90000"), 7);
+    @Test
+    void aLongLockWaitsForTheUpgradeUnlessTheOperatorAllowedIt() {
+        GroupConfig lock = GroupConfig.SHARE_LOCK_DURATION;
+        lock.requireApplied("60000", node(), 7);
+        lock.requireApplied("60001", node(), 8);
+        lock.requireApplied("60001", node("group.share.max.record.lock.duration.ms=90000"), 7);
 
-assertThatThrownBy(() -> lock.requireApplied("60001", node(), 7)).hasMessageContaining("needs metadata.version 8");
-}
+        assertThatThrownBy(() -> lock.requireApplied("60001", node(), 7))
+                .hasMessageContaining("needs metadata.version 8");
+    }
 }

@@ -1,6 +1,5 @@
 package io.kq.metadata.decision;
 
-import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
 import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
@@ -20,7 +19,6 @@ import io.kq.protocol.schema.RegistryRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -28,8 +26,6 @@ import java.util.TreeMap;
 final class InternalTopics {
 
     private static final int USUAL_REPLICAS = 3;
-
-    
 
     /** Compaction bounds the topic, whatever the cluster's defaults are. */
     private static final Map<String, String> COMPACTED_CONFIGS =
@@ -180,8 +176,6 @@ final class InternalTopics {
             protect(topic, "only its " + String.join(" and ", changeable) + " can be changed");
         }
     }
-
-    
 
     /** Rejects more partitions for an internal topic. */
     static void protectPartitionCount(TopicImage topic) {

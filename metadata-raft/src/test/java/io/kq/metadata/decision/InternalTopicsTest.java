@@ -64,8 +64,7 @@ class InternalTopicsTest {
 
     @ParameterizedTest
     @CsvSource({"2, 1", "2, 0", "2, 3", "3, 1"})
-    void theUpgradeKeepsAMinIsrThatTheOperatorMayHaveChosen(
-            int own, int ofCluster) {
+    void theUpgradeKeepsAMinIsrThatTheOperatorMayHaveChosen(int own, int ofCluster) {
         apply(ConfigDecisions.storeStaticMinIsr(ofCluster, image));
         createDegraded(STATE, own);
         Map<Integer, Reader> readers = new HashMap<>();

@@ -379,7 +379,8 @@ public final class ConfigAdmin {
                             FeatureLevel.require(
                                     config.appliedFrom(), image.cluster().metadataVersion(), name);
                             config.requireAllowed(value, settings.now());
-config.requireApplied(value, settings.now(), image.cluster().metadataVersion());
+                            config.requireApplied(
+                                    value, settings.now(), image.cluster().metadataVersion());
                         });
         Map<String, String> after =
                 new TreeMap<>(image.groupConfigs().of(GroupLimits.groupId(groupId)));

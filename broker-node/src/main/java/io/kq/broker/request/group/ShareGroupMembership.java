@@ -91,13 +91,6 @@ public final class ShareGroupMembership {
                 .thenApply(group -> described(context, group));
     }
 
-    /** The topics that the group consumes or has offsets of, also those hidden from the caller. */
-    public CompletableFuture<Set<String>> topics(RequestContext context, String groupId) {
-        context.require(Operation.DESCRIBE_GROUPS, Resource.group(groupId));
-        return router.call(context, groupId, coordinator -> coordinator.read(groupId))
-                .thenApply(group -> group.topics().keySet());
-    }
-
     private DescribedShareGroup described(RequestContext context, ShareGroup group) {
         Set<String> subscribed = group.subscribedNames();
         Set<String> visible =

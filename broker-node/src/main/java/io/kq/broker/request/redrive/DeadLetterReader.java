@@ -33,7 +33,6 @@ final class DeadLetterReader {
     private final ClientLog log;
     private final String groupId;
     private final String topic;
-    private final Set<String> sources;
     private final BooleanSupplier timeIsUp;
 
     /** A call that has read nothing goes on whatever the time is, so that calls always advance. */
@@ -45,13 +44,8 @@ final class DeadLetterReader {
     private record SourceBatch(
             TopicPartition partition, Optional<UUID> topicId, List<BatchRecord> records) {}
 
-    DeadLetterReader(
-            ClientLog log,
-            String groupId,
-            String topic,
-            Set<String> sources,
-            BooleanSupplier timeIsUp) {
-        this.sources = sources;
+    DeadLetterReader(ClientLog log, String groupId, String topic, BooleanSupplier timeIsUp) {
+
         this.log = log;
         this.groupId = groupId;
         this.topic = topic;
@@ -139,20 +133,10 @@ final class DeadLetterReader {
     /**
      * The dead letter's copy, or else the record in the source.
      *
-     * @throws RejectedException NOT_FOUND if that is gone; INVALID_RECORD if the source is not a
-     *     topic of the group
+     * @throws RejectedException NOT_FOUND if that is gone
      */
     BatchRecord original(StoredLetter letter) {
-        // Any producer to the dead-letter topic can write the headers that name a source.
-        if (!sources.contains(letter.source().topic())) {
-            throw new RejectedException(
-                    ErrorCode.INVALID_RECORD,
-                    "The dead letter names the source "
-                            + letter.source()
-                            + ", which share group '"
-                            + groupId
-                            + "' does not consume.");
-        }
+
         return letter.copy()
                 .or(() -> inLastSource(letter))
                 .or(() -> inSource(letter))

@@ -4,7 +4,7 @@ import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.Resource;
 import io.kq.broker.request.group.GroupLimits;
-import io.kq.broker.request.group.ShareGroupMembership;
+import io.kq.broker.request.group.ShareGroupRequests;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.Clock;
@@ -12,7 +12,6 @@ import io.kq.runtime.RandomSource;
 import io.kq.runtime.Threads;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -34,7 +33,7 @@ public final class DeadLetterRequests implements AutoCloseable {
     private static final int WAITING_MAX = 16;
 
     private final Function<String, Optional<String>> topics;
-    private final ShareGroupMembership groups;
+    private final ShareGroupRequests groups;
     private final Function<RequestContext, ClientLog> logs;
     private final Clock clock;
     private final RandomSource random;
@@ -44,7 +43,7 @@ public final class DeadLetterRequests implements AutoCloseable {
     /** {@code topics} gives a group's dead-letter topic. */
     public DeadLetterRequests(
             Function<String, Optional<String>> topics,
-            ShareGroupMembership groups,
+            ShareGroupRequests groups,
             Function<RequestContext, ClientLog> logs,
             Clock clock,
             RandomSource random) {
@@ -84,33 +83,39 @@ public final class DeadLetterRequests implements AutoCloseable {
                             + ".");
         }
         RedriveLease.Owner owner = new RedriveLease.Owner(random.nextLong(), log, clock);
-        return run(context, groupId, log, reader -> new Redrive(owner, reader, request).run());
+        return groups.offsets()
+                .describeEach(context.asInternal("redrive"), groupId, Optional.empty())
+                .thenApply(offsets -> new RedriveTargets(groupId, offsets))
+                .thenCompose(
+                        targets ->
+                                run(
+                                        context,
+                                        groupId,
+                                        log,
+                                        reader ->
+                                                new Redrive(owner, reader, targets, request)
+                                                        .run()));
     }
 
     private <T> CompletableFuture<T> run(
             RequestContext context,
             String groupId,
-            ClientLog log,
-            Function<DeadLetterReader, T> work) {
-        return groups.topics(context, groupId)
-                .thenCompose(sources -> run(context, groupId, sources, log, work))
-                .whenComplete((result, failure) -> log.close());
-    }
-
-    private <T> CompletableFuture<T> run(
-            RequestContext context,
-            String groupId,
-            Set<String> sources,
             ClientLog log,
             Function<DeadLetterReader, T> work) {
         String topic =
                 topics.apply(groupId)
                         .filter(name -> context.mayDescribe(Resource.topic(name)))
-                        .orElseThrow(() -> noTopic(groupId));
+                        .orElse(null);
+        if (topic == null) {
+            // The first error to report is the one that says that there is no such share group.
+            return groups.membership()
+                    .describe(context, groupId)
+                    .thenCompose(group -> CompletableFuture.<T>failedFuture(noTopic(groupId)));
+        }
         long deadlineNanos = clock.nanoTime() + context.timeLeft(CALL_MAX).toNanos();
         DeadLetterReader reader =
                 new DeadLetterReader(
-                        log, groupId, topic, sources, () -> clock.nanoTime() - deadlineNanos >= 0);
+                        log, groupId, topic, () -> clock.nanoTime() - deadlineNanos >= 0);
         try {
             return CompletableFuture.supplyAsync(
                     () -> {
@@ -119,7 +124,9 @@ public final class DeadLetterRequests implements AutoCloseable {
                                     ErrorCode.DEADLINE_EXCEEDED,
                                     "The call ended while it was queued.");
                         }
-                        return work.apply(reader);
+                        try (log) {
+                            return work.apply(reader);
+                        }
                     },
                     workers);
         } catch (RejectedExecutionException full) {

@@ -61,6 +61,7 @@ public final class Redrive {
 
     private final RedriveLease.Owner owner;
     private final DeadLetterReader reader;
+    private final RedriveTargets targets;
     private final Request request;
     private final List<RejectedException> skipped = new ArrayList<>();
     private int sentCount;
@@ -69,7 +70,12 @@ public final class Redrive {
     /** In the current partition. */
     private RedrivePosition position = RedrivePosition.of(Commit.NONE);
 
-    Redrive(RedriveLease.Owner owner, DeadLetterReader reader, Request request) {
+    Redrive(
+            RedriveLease.Owner owner,
+            DeadLetterReader reader,
+            RedriveTargets targets,
+            Request request) {
+        this.targets = targets;
         this.owner = owner;
         this.reader = reader;
         this.request = request;
@@ -202,6 +208,7 @@ public final class Redrive {
             return false;
         }
         try {
+            targets.require(letter.source().topic());
             BatchRecord original = reader.original(letter);
             if (lease.needsRenewal()) {
                 lease.renew(position);

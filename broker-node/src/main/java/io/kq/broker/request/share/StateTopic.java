@@ -67,9 +67,10 @@ final class StateTopic {
     }
 
     /** A cluster from before 0.4.0 keeps the defaults of these settings. */
-private boolean applies(ConfigKey<?> key, Settings settings) {
+    private boolean applies(ConfigKey<?> key, Settings settings) {
         Settings.Setting setting = settings.all().get(key);
-        return (setting != null && setting.origin() != Settings.Origin.DEFAULT) || !host.metadata().image().cluster().hasDefaultsOf(FeatureLevel.METADATA_0_4);
+        return (setting != null && setting.origin() != Settings.Origin.DEFAULT)
+                || !host.metadata().image().cluster().hasDefaultsOf(FeatureLevel.METADATA_0_4);
     }
 
     /**

@@ -7,6 +7,8 @@ import static io.kq.protocol.DeadLetterHeaders.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kq.broker.request.group.NamedPartition;
+import io.kq.broker.request.group.ShareOffset;
 import io.kq.broker.request.redrive.ClientLog.Commit;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -19,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -92,6 +93,7 @@ class RedriveTest {
     private final ClientLog log = new SimulatedLog();
     private final ManualClock clock = new ManualClock();
     private Runnable afterSend = () -> {};
+    private List<ShareOffset> starts = List.of(start("jobs", 0));
     private int callCount;
     private int unsendable = -1;
     private boolean commitsFail;
@@ -116,7 +118,7 @@ class RedriveTest {
     }
 
     private DeadLetterReader reader() {
-        return new DeadLetterReader(log, "workers", "dlq.jobs", Set.of("jobs"), () -> timeIsUp);
+        return new DeadLetterReader(log, "workers", "dlq.jobs", () -> timeIsUp);
     }
 
     private Redrive.Outcome redrive(Map<Integer, Long> ends, int countMax, boolean skipFailed) {
@@ -124,7 +126,11 @@ class RedriveTest {
     }
 
     private Redrive.Outcome redrive(Redrive.Request request) {
-        return new Redrive(new RedriveLease.Owner(++callCount, log, clock), reader(), request)
+        return new Redrive(
+                        new RedriveLease.Owner(++callCount, log, clock),
+                        reader(),
+                        new RedriveTargets("workers", starts),
+                        request)
                 .run();
     }
 
@@ -266,5 +272,29 @@ class RedriveTest {
 
         assertThatThrownBy(() -> select(2002)).hasMessageContaining("no room");
         assertThat(sent).hasSize(1000);
+    }
+
+    private static ShareOffset start(String topic, long offset) {
+        return new ShareOffset(
+                new NamedPartition(topic, 0), Optional.empty(), offset, 0, 0, Optional.empty());
+    }
+
+    @Test
+    void aTopicThatTheGroupOnlySubscribedToGetsNothing() {
+        add(0, "workers", 1);
+        starts = List.of(start("other", 0), start("jobs", ShareOffset.NONE));
+
+        assertThat(redrive(Map.of(), 100, true).skipped()).hasSize(1);
+        assertThat(sent).isEmpty();
+    }
+
+    @Test
+    void theLettersOfADeletedGroupAreListedAndNeverSkipped() {
+        add(0, "workers", 1);
+        starts = List.of();
+
+        assertThatThrownBy(() -> redrive(Map.of(), 100, true))
+                .hasMessageContaining("start a worker");
+        assertThat(pages(100)).containsExactly(List.of(1));
     }
 }
