@@ -101,12 +101,14 @@ final class AcknowledgeCall {
                         .setPrincipal(member.principal())
                         .setTopicId(TopicIds.toBytes(id.topicId()))
                         .build();
-        return forwarder.send(
-                leaderId,
-                ShareLeaderServiceGrpc.getAcknowledgeRecordsMethod(),
-                named,
-                timeout,
-                context);
+        return forwarder
+                .send(
+                        leaderId,
+                        ShareLeaderServiceGrpc.getAcknowledgeRecordsMethod(),
+                        named,
+                        timeout,
+                        context)
+                .map(sent -> sent.thenApply(done -> AcknowledgeResponse.getDefaultInstance()));
     }
 
     private static Acknowledgement fromProto(io.kq.v1.Acknowledgement proto) {

@@ -7,6 +7,7 @@ import io.kq.broker.request.share.ShareRequests;
 import io.kq.broker.rpc.Answers;
 import io.kq.broker.rpc.access.Access;
 import io.kq.internal.v1.AcknowledgeRecordsRequest;
+import io.kq.internal.v1.AcknowledgeRecordsResponse;
 import io.kq.internal.v1.AcquireRecordsRequest;
 import io.kq.internal.v1.AcquireRecordsResponse;
 import io.kq.internal.v1.AwaitRecordsRequest;
@@ -19,12 +20,10 @@ import io.kq.internal.v1.WantedRecords;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.rpc.TopicIds;
 import io.kq.v1.AcknowledgeRequest;
-import io.kq.v1.AcknowledgeResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Function;
 
 /** {@code kq.internal.v1.ShareLeaderService} on the node port. */
 public final class ShareLeaderService extends ShareLeaderServiceImplBase {
@@ -75,7 +74,8 @@ public final class ShareLeaderService extends ShareLeaderServiceImplBase {
 
     @Override
     public void acknowledgeRecords(
-            AcknowledgeRecordsRequest forwarded, StreamObserver<AcknowledgeResponse> observer) {
+            AcknowledgeRecordsRequest forwarded,
+            StreamObserver<AcknowledgeRecordsResponse> observer) {
         AcknowledgeRequest request = forwarded.getRequest();
         Member member =
                 new Member(
@@ -89,7 +89,7 @@ public final class ShareLeaderService extends ShareLeaderServiceImplBase {
         Answers.unary(
                 observer,
                 () -> AcknowledgeCall.atLeader(shares, member, id, AcknowledgeCall.ranges(request)),
-                Function.identity());
+                done -> AcknowledgeRecordsResponse.getDefaultInstance());
     }
 
     private static ShareLeader.Wanted wanted(WantedRecords proto) {

@@ -14,6 +14,8 @@ import io.kq.internal.v1.AppendDeadLettersRequest;
 import io.kq.internal.v1.ApplyShareStateRequest;
 import io.kq.internal.v1.DescribeSharePartitionsRequest;
 import io.kq.internal.v1.DescribeSharePartitionsResponse;
+import io.kq.internal.v1.EndShareBackoffsRequest;
+import io.kq.internal.v1.EndShareBackoffsResponse;
 import io.kq.internal.v1.ShareStateServiceGrpc;
 import io.kq.metadata.group.ShareStart;
 import io.kq.protocol.MessageLimits;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Calls the {@link ShareStateService} of one other node. */
 public record GrpcShareNode(NodeChannels channels, int nodeId) implements ShareNode {
@@ -50,18 +53,30 @@ public record GrpcShareNode(NodeChannels channels, int nodeId) implements ShareN
     @Override
     public CompletableFuture<Map<TopicIdPartition, ShareDescription>> describe(
             String groupId, Map<TopicIdPartition, ShareStart> starts) {
-        return askEach(ShareStateServiceGrpc.getDescribeSharePartitionsMethod(), groupId, starts);
+        return askEach(
+                request -> ask(ShareStateServiceGrpc.getDescribeSharePartitionsMethod(), request),
+                groupId,
+                starts);
     }
 
     @Override
     public CompletableFuture<Map<TopicIdPartition, ShareDescription>> endBackoffs(
             String groupId, Map<TopicIdPartition, ShareStart> starts) {
-        return askEach(ShareStateServiceGrpc.getEndShareBackoffsMethod(), groupId, starts);
+        return askEach(this::askToEndBackoffs, groupId, starts);
+    }
+
+    private CompletableFuture<DescribeSharePartitionsResponse> askToEndBackoffs(
+            DescribeSharePartitionsRequest partitions) {
+        var request = EndShareBackoffsRequest.newBuilder().setPartitions(partitions).build();
+        return ask(ShareStateServiceGrpc.getEndShareBackoffsMethod(), request)
+                .thenApply(EndShareBackoffsResponse::getPartitions);
     }
 
     private CompletableFuture<Map<TopicIdPartition, ShareDescription>> askEach(
-            MethodDescriptor<DescribeSharePartitionsRequest, DescribeSharePartitionsResponse>
-                    method,
+            Function<
+                            DescribeSharePartitionsRequest,
+                            CompletableFuture<DescribeSharePartitionsResponse>>
+                    call,
             String groupId,
             Map<TopicIdPartition, ShareStart> starts) {
         DescribeSharePartitionsRequest.Builder request =
@@ -77,7 +92,7 @@ public record GrpcShareNode(NodeChannels channels, int nodeId) implements ShareN
                             .setInitialOffset(start.offset())
                             .setLeaderEpoch(start.leaderEpoch());
                 });
-        return ask(method, request.build())
+        return call.apply(request.build())
                 .thenApply(
                         response -> {
                             Map<TopicIdPartition, ShareDescription> found = new HashMap<>();

@@ -14,6 +14,8 @@ import io.kq.internal.v1.ApplyShareStateRequest;
 import io.kq.internal.v1.ApplyShareStateResponse;
 import io.kq.internal.v1.DescribeSharePartitionsRequest;
 import io.kq.internal.v1.DescribeSharePartitionsResponse;
+import io.kq.internal.v1.EndShareBackoffsRequest;
+import io.kq.internal.v1.EndShareBackoffsResponse;
 import io.kq.internal.v1.ShareStateServiceGrpc.ShareStateServiceImplBase;
 import io.kq.metadata.group.ShareStart;
 import io.kq.protocol.TopicIdPartition;
@@ -23,7 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /** Serves this node's {@link ShareNode}, on the node port only. */
 public final class ShareStateService extends ShareStateServiceImplBase {
@@ -54,20 +56,22 @@ public final class ShareStateService extends ShareStateServiceImplBase {
     public void describeSharePartitions(
             DescribeSharePartitionsRequest request,
             StreamObserver<DescribeSharePartitionsResponse> observer) {
-        answerEach(request, observer, starts -> node.describe(request.getGroupId(), starts));
+        Answers.unary(observer, () -> answerEach(request, node::describe), response -> response);
     }
 
     @Override
     public void endShareBackoffs(
-            DescribeSharePartitionsRequest request,
-            StreamObserver<DescribeSharePartitionsResponse> observer) {
-        answerEach(request, observer, starts -> node.endBackoffs(request.getGroupId(), starts));
+            EndShareBackoffsRequest request, StreamObserver<EndShareBackoffsResponse> observer) {
+        Answers.unary(
+                observer,
+                () -> answerEach(request.getPartitions(), node::endBackoffs),
+                found -> EndShareBackoffsResponse.newBuilder().setPartitions(found).build());
     }
 
-    private static void answerEach(
+    private static CompletableFuture<DescribeSharePartitionsResponse> answerEach(
             DescribeSharePartitionsRequest request,
-            StreamObserver<DescribeSharePartitionsResponse> observer,
-            Function<
+            BiFunction<
+                            String,
                             Map<TopicIdPartition, ShareStart>,
                             CompletableFuture<Map<TopicIdPartition, ShareDescription>>>
                     call) {
@@ -79,18 +83,17 @@ public final class ShareStateService extends ShareStateServiceImplBase {
                     new ShareStart(
                             one.getStateEpoch(), one.getInitialOffset(), one.getLeaderEpoch()));
         }
-        Answers.unary(
-                observer,
-                () -> call.apply(starts),
-                found -> {
-                    DescribeSharePartitionsResponse.Builder response =
-                            DescribeSharePartitionsResponse.newBuilder();
-                    for (TopicIdPartition id : starts.keySet()) {
-                        response.addPartitions(
-                                ShareStateMessages.toProto(requireNonNull(found.get(id))));
-                    }
-                    return response.build();
-                });
+        return call.apply(request.getGroupId(), starts)
+                .thenApply(
+                        found -> {
+                            DescribeSharePartitionsResponse.Builder response =
+                                    DescribeSharePartitionsResponse.newBuilder();
+                            for (TopicIdPartition id : starts.keySet()) {
+                                response.addPartitions(
+                                        ShareStateMessages.toProto(requireNonNull(found.get(id))));
+                            }
+                            return response.build();
+                        });
     }
 
     @Override
