@@ -205,10 +205,7 @@ class PartitionFollowerTest {
         files.failure = new RejectedException(ErrorCode.DISK_FULL, "no room");
         follower.pushed(1, 3, 90, 50, batch(48, 3));
         files.work();
-        assertThat(follower.state().phase()).isEqualTo(Phase.IDLE);
-
-        files.failure = null;
-        follower.tick();
+        retryWithRoomOnTheDisk();
         follower.pushed(2, 3, 90, 50, batch(48, 3));
         files.work();
         assertThat(follower.log().logStartOffset()).isEqualTo(50);
@@ -417,14 +414,24 @@ class PartitionFollowerTest {
     }
 
     @Test
-    void aNewBeginningThatFailsLeavesTheLogAsItIs() {
+    void aRestartThatFailsOnAFullDiskIsFinishedLater() {
         hasFour(4);
         files.failure = new RejectedException(ErrorCode.DISK_FULL, "no room");
         log.failAppends(ErrorCode.DISK_FULL);
         follower.pushed(1, 3, 90, 50, List.of());
         files.work();
         assertThat(follower.log()).isSameAs(log);
-        assertThat(follower.state().phase()).isEqualTo(Phase.IDLE);
+        retryWithRoomOnTheDisk();
+        assertThat(follower.log().logStartOffset()).isEqualTo(50);
+    }
+
+    private void retryWithRoomOnTheDisk() {
+        assertThat(follower.state().phase()).isEqualTo(Phase.CUTTING);
+        files.failure = null;
+        clock.advance(Duration.ofSeconds(5));
+        loop.runDue();
+        files.work();
+        follower.tick();
     }
 
     @Test
