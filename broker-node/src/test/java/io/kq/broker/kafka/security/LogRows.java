@@ -85,7 +85,8 @@ final class LogRows {
         var request =
                 new ShareFetchRequestData()
                         .setGroupId(ApiRow.GROUP)
-                        .setMemberId("m")
+                        // A session belongs to the principal that opened it.
+                        .setMemberId(Uuid.randomUuid().toString())
                         .setMaxRecords(1);
         request.topics().add(topic);
         return request;
