@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,8 +29,8 @@ public final class SoakMain {
     private static final Set<Feature> FEATURES =
             Set.of(Feature.TLS, Feature.SASL, Feature.ACLS, Feature.QUEUES, Feature.TIERS);
 
-    /** Below this, the nodes still load classes and fill pools in the last third of the run. */
-    private static final Duration CONCLUSIVE = Duration.ofMinutes(10);
+    /** Below this, the Raft logs and the metadata feed still fill in the middle of the run. */
+    private static final Duration CONCLUSIVE = Duration.ofMinutes(45);
 
     private final Testbed testbed;
     private final Levelling levelling = new Levelling();
@@ -57,6 +59,8 @@ public final class SoakMain {
     private int run(Duration length) throws IOException {
         for (NodeProcess node : testbed.cluster().nodes()) {
             node.addJvmOption("-XX:NativeMemoryTracking=summary");
+            // The heap sizes the Raft logs, which must reach their bounds during the warm-up.
+            node.addJvmOption("-Xmx128m");
             // By default, abandoned producers are kept for days.
             node.set("producer.id.expiration.ms", "60000");
             node.set("transactional.id.expiration.ms", "60000");
@@ -71,8 +75,14 @@ public final class SoakMain {
         try (Churn churn = new Churn(bootstrap, testbed.application());
                 Repeater repeater = new Repeater()) {
             for (TransactionClient client : TransactionClient.values()) {
-                repeater.every(Duration.ZERO, client.toString(), () -> round(churn, client));
+                repeat(
+                        repeater,
+                        client.toString(),
+                        Duration.ofSeconds(6),
+                        name -> churn.round(client, name));
             }
+            repeat(repeater, "group", Duration.ofMillis(50), churn::useGroup);
+            repeat(repeater, "config", Duration.ofMillis(200), churn::useConfig);
             sampleFor(length, repeater);
             repeater.finish();
         }
@@ -87,10 +97,23 @@ public final class SoakMain {
         return exitCode;
     }
 
-    private void round(Churn churn, TransactionClient client) {
-        String name = client + "-" + rounds.merge(client.toString(), 1L, Long::sum);
+    /** Keeps to one round per interval on average, so that a faster machine has the same load. */
+    private void repeat(Repeater repeater, String kind, Duration interval, Consumer<String> round) {
+        long beganNanos = System.nanoTime();
+        repeater.every(
+                Duration.ZERO,
+                kind,
+                () -> {
+                    long number = rounds.merge(kind, 1L, Long::sum);
+                    attempt(round, kind + "-" + number);
+                    LockSupport.parkNanos(
+                            beganNanos + number * interval.toNanos() - System.nanoTime());
+                });
+    }
+
+    private static void attempt(Consumer<String> round, String name) {
         try {
-            churn.round(client, name);
+            round.accept(name);
         } catch (RuntimeException e) {
             throw new AssertionError("the round " + name + " failed", e);
         }

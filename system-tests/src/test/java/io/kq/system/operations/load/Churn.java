@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.kq.client.KqAdmin;
 import io.kq.client.admin.ConfigResource;
 import io.kq.client.admin.NewTopic;
+import io.kq.client.group.GroupOffset;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
@@ -74,6 +75,20 @@ public final class Churn implements AutoCloseable {
         setOffsetReset(queue, Optional.empty());
         admin.deleteTopic(name).join();
         admin.deletedTopics().purge(name, Optional.empty()).join();
+    }
+
+    /**
+     * Any thread. Cheap changes of the coordination shards, so that their logs are purged often.
+     */
+    public void useGroup(String name) {
+        admin.setGroupOffsets(name, Map.of(LASTING, GroupOffset.of(0)), false).join();
+        admin.deleteGroup(name).join();
+    }
+
+    /** Any thread. The same for the metadata log. */
+    public void useConfig(String group) {
+        setOffsetReset(group, Optional.of("earliest"));
+        setOffsetReset(group, Optional.empty());
     }
 
     private void create(String topic, Map<String, String> configs) {
