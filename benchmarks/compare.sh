@@ -19,6 +19,7 @@
 #   --baseline DIR   compare with the kq distribution in DIR (0.3.0 or newer) instead of Kafka. Give both class archives, or neither.
 #   --kq-only        start no second cluster
 #   --jobs           the same, with the workloads of slow, scheduled and ordered jobs instead of the usual ones
+#   --starved        only a failover of the controller, with all nodes at nice 19 beside busy CPUs. It needs root.
 #   --profile DIR    write a flight recording of each kq node and workload to DIR
 #
 # Needs Linux, a JDK and Maven. Each finished workload replaces its samples in benchmarks/results/compare-java-VERSION.txt and

@@ -30,8 +30,7 @@ public final class Comparison {
         this.distribution = distribution;
         this.commit = commit;
         this.options = options;
-        this.workloads =
-                options.jobs() && !options.reportOnly() ? Workloads.jobs() : Workloads.all();
+        this.workloads = options.workloads();
         this.report = new Report(root, Workloads.rows(workloads));
     }
 

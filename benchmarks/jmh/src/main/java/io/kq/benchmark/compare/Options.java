@@ -21,7 +21,7 @@ final class Options {
     private boolean resume;
     private boolean quick;
     private boolean kqOnly;
-    private boolean jobs;
+    private Optional<List<Workload>> otherWorkloads = Optional.empty();
     private Pattern kqClient = Pattern.compile("");
     private Optional<Path> baseline = Optional.empty();
     private Optional<Path> profiles = Optional.empty();
@@ -43,9 +43,10 @@ final class Options {
                 case "--baseline" -> baseline = Optional.of(Path.of(value(option, rest)));
                 case "--profile" -> profiles = Optional.of(Path.of(value(option, rest)));
                 case "--jobs" -> {
-                    jobs = true;
+                    otherWorkloads = Optional.of(Workloads.jobs());
                     kqOnly = true;
                 }
+                case "--starved" -> otherWorkloads = Optional.of(Workloads.starved());
                 case "--quick" -> {
                     quick = true;
                     minutes = 0;
@@ -88,7 +89,11 @@ final class Options {
 
     /** Only a proper comparison with Kafka is published. */
     boolean storesSamples() {
-        return !quick && !kqOnly && baseline.isEmpty() && profiles.isEmpty();
+        return !quick
+                && !kqOnly
+                && otherWorkloads.isEmpty()
+                && baseline.isEmpty()
+                && profiles.isEmpty();
     }
 
     /** The time that the run should take; zero: no warm-up. */
@@ -112,8 +117,8 @@ final class Options {
         return resume;
     }
 
-    boolean jobs() {
-        return jobs;
+    List<Workload> workloads() {
+        return reportOnly ? Workloads.all() : otherWorkloads.orElseGet(Workloads::all);
     }
 
     boolean quick() {

@@ -186,15 +186,24 @@ final class Workloads {
 
     private static List<Workload> failovers() {
         return List.of(
-                Workload.of("failover-leader", new FailoverLoad(false, true))
+                Workload.of("failover-leader", new FailoverLoad(false, true, false))
                         .warmUpWeight(0)
                         .overheadSeconds(19)
                         .headline("gap", "Write gap after kill -9 of the leader", SECONDS)
                         .row("delivery", "Queue delivery gap after that kill", SECONDS)
                         .row("restart", "Restart of that node, until it is in sync", SECONDS),
-                Workload.of("failover-controller", new FailoverLoad(true, false))
+                Workload.of("failover-controller", new FailoverLoad(true, false, false))
                         .warmUpWeight(0)
                         .overheadSeconds(21)
                         .row("gap", "Write gap if the leader is also the controller", SECONDS));
+    }
+
+    /** Not among the usual ones, because it needs root. */
+    static List<Workload> starved() {
+        return List.of(
+                Workload.of("failover-starved", new FailoverLoad(true, false, true))
+                        .warmUpWeight(0)
+                        .overheadSeconds(90)
+                        .row("gap", "Write gap after kill -9 of a starved controller", SECONDS));
     }
 }

@@ -16,8 +16,9 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * @param controller whether the leader is also the active controller
  * @param queue whether a {@link QueueWatch} reads the partition, and adds its figures
+ * @param starved whether the nodes suffer {@link Starvation} from the kill until writes resume
  */
-public record FailoverLoad(boolean controller, boolean queue) implements Load {
+public record FailoverLoad(boolean controller, boolean queue, boolean starved) implements Load {
 
     private static final int PER_SECOND = 200;
     private static final int VALUE_BYTES = 100;
@@ -42,10 +43,13 @@ public record FailoverLoad(boolean controller, boolean queue) implements Load {
             if ((round.topics().activeController() == victim) != controller) {
                 throw new IllegalStateException("The active controller changed before the kill.");
             }
-            gap.start();
-            cluster.kill(victim);
-            // The later ones of these records are sent when the process has certainly ended.
-            await(acks, sent.get() + PER_SECOND / 2);
+            Starvation starvation = starved ? new Starvation(cluster) : null;
+            try (starvation) {
+                gap.start();
+                cluster.kill(victim);
+                // The later ones of these records are sent when the process has certainly ended.
+                await(acks, sent.get() + PER_SECOND / 2);
+            }
             sender.join();
             if (watch != null) {
                 figures.putAll(watch.endAt(sent.get()));
