@@ -16,7 +16,7 @@ import java.util.UUID;
  *
  * @param passEndMillis when the last pass ended, or the scrubber first started
  * @param cursor how far the running pass has come; empty between passes
- * @param unrepaired the damaged replicas that are still in service
+ * @param unrepaired the damaged or unreadable replicas that are still in service
  */
 record ScrubProgress(long passEndMillis, Optional<Place> cursor, List<Place> unrepaired) {
 

@@ -53,6 +53,10 @@ public final class Scrubber {
 
     private @Nullable UncachedReader reader;
     private Cancellable timer = () -> {};
+
+    /** Whether the pass has failed at its current replica. */
+    private boolean retrying;
+
     private long savedNanos;
     private long recheckedNanos;
 
@@ -143,11 +147,11 @@ public final class Scrubber {
                     "Failed to check a replica, retrying partition={} reason={}",
                     task.from().partition(),
                     e.toString());
-            return postpone();
+            return onFailure(task);
         } catch (RuntimeException bug) {
             // A broker works without its scrubber, so a bug in it does not stop the node.
             Bugs.report("Failed to check a replica partition=" + task.from().partition(), bug);
-            return postpone();
+            return onFailure(task);
         }
         if (hasElapsed(SAVE_INTERVAL, savedNanos)) {
             save();
@@ -155,11 +159,20 @@ public final class Scrubber {
         return settings.pauseAfter(disk.bytesRead() - bytesRead.getAndSet(disk.bytesRead()));
     }
 
-    /** The other replicas go first, but the pass does not end without this one. */
-    private Duration postpone() {
+    /**
+     * A file can vanish under the scan, so it tries once more. After that the replica counts as
+     * unrepaired, which reports and rechecks it, and the pass continues.
+     */
+    private Duration onFailure(Task task) {
         scan = null;
-        tasks.addLast(tasks.removeFirst());
-        return settings.retryDelay();
+        if (task.inPass() && !retrying) {
+            retrying = true;
+            return settings.retryDelay();
+        }
+        progress = progress.withUnrepaired(task.from());
+        save();
+        finish(task);
+        return Duration.ZERO;
     }
 
     private void plan() {
@@ -241,7 +254,10 @@ public final class Scrubber {
         tasks.removeFirst();
         if (!task.inPass()) {
             recheckedNanos = clock.nanoTime();
-        } else if (tasks.stream().noneMatch(Task::inPass)) {
+            return;
+        }
+        retrying = false;
+        if (tasks.stream().noneMatch(Task::inPass)) {
             endPass();
         }
     }

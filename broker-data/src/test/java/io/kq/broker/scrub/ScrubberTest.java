@@ -1,5 +1,6 @@
 package io.kq.broker.scrub;
 
+import java.io.UncheckedIOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.broker.doubles.Batches;
@@ -48,6 +49,7 @@ class ScrubberTest {
     private LogStore store;
     private ManualEventLoop loop;
     private Scrubber scrubber;
+private int unreadablePartition = -1;
 
     @BeforeEach
     void fill() {
@@ -76,7 +78,7 @@ class ScrubberTest {
                 new ScrubbedReplicas(
                         1,
                         store::partitions,
-                        id -> Optional.of(logs.get(id.partition())),
+                        this::open,
                         metadata::image);
         scrubber = new Scrubber(replicas, SETTINGS, directory, loop, clock);
     }
@@ -89,11 +91,15 @@ class ScrubberTest {
         return scrubber.report();
     }
 
-    private void damage(int partition) throws IOException {
-        Path file =
-                new StoreLayout(directory)
-                        .directoryOf(logs.get(partition).partition())
-                        .resolve(SegmentName.appended(0).fileName());
+    private Optional<PartitionLog> open(TopicIdPartition id) {
+if (id.partition() == unreadablePartition) {
+throw new UncheckedIOException(new IOException("Permission denied"));
+}
+return Optional.of(logs.get(id.partition()));
+}
+
+private void damage(int partition) throws IOException {
+Path file = new StoreLayout(directory).directoryOf(logs.get(partition).partition()).resolve(SegmentName.appended(0).fileName());
         byte[] bytes = Files.readAllBytes(file);
         bytes[LOG_BYTES / 2] ^= 1;
         Files.write(file, bytes);
@@ -176,5 +182,20 @@ class ScrubberTest {
                 new ScrubbedReplicas(1, Set::of, id -> Optional.empty(), metadata::image);
 
         assertThat(replicas.isExpendable(new TopicIdPartition(pair, 0))).isFalse();
+    }
+
+    @Test
+    void reportsAReplicaThatItCannotOpenAndKeepsCheckingTheOthers() throws IOException {
+        unreadablePartition = 1;
+        afterMinutes(15);
+        restart();
+        assertThat(afterMinutes(60).unrepairedCount()).isOne();
+
+        damage(3);
+        assertThat(afterMinutes(360).damagedCount()).isOne();
+
+        unreadablePartition = -1;
+        assertThat(afterMinutes(30).unrepairedCount()).isZero();
+        assertThat(logs.get(1).isWritable()).isTrue();
     }
 }

@@ -64,16 +64,19 @@ public final class IntegrityFindings {
                             FindingKind.REPLICA_UNREPAIRED,
                             report.unrepairedCount(),
                             Phrases.count(report.unrepairedCount(), "replica", "has", "have")
-                                    + " damaged data on broker "
+                                    + " damaged or unreadable data on broker "
                                     + nodeId
                                     + ".",
-                            "The repair waits until min.insync.replicas other replicas are in sync."
-                                    + " A read of the damaged batch quarantines the replica.",
+                            "The repair waits until min.insync.replicas other replicas, and at"
+                                + " least two, are in sync. A read of the damaged batch quarantines"
+                                + " the replica.",
                             "search the log of node "
                                     + nodeId
-                                    + " for 'Failed to repair', and check its disk",
-                            "start the brokers of the other replicas; if there are none, copy the"
-                                    + " records out and delete them up to the damage"));
+                                    + " for 'Failed to repair' and 'Failed to check', and check its"
+                                    + " disk",
+                            "start the brokers of the other replicas, or reassign the partition to"
+                                    + " three; without a good copy, copy the records out and delete"
+                                    + " them up to the damage"));
         }
         if (report.overdue()) {
             findings.add(
