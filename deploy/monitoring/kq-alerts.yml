@@ -74,15 +74,6 @@ groups:
           runbook: "A shard is a Raft group of its own and can fail while the metadata quorum is healthy. Start the voters that kq doctor names. Replace no disk meanwhile."
           command: "kq doctor"
 
-      - alert: KqWorkOverdue
-        expr: max by (job, instance, work) (kq_work_oldest_age_seconds) >= 15
-        labels:
-          severity: critical
-        annotations:
-          summary: "{{ $labels.instance }} has had {{ $labels.work }} work unfinished for {{ $value | humanizeDuration }}"
-          runbook: "kq doctor says what the node waits for. Resolve its other findings first; without any, check the node's log, disk and network."
-          command: "kq doctor"
-
       - alert: KqShardDegraded
         expr: max by (job) (kq_health_findings{finding=~"shard_voter_down|shard_voters_differ"}) > 0
         for: 2m
@@ -391,3 +382,16 @@ groups:
           summary: "{{ $labels.instance }} is down"
           runbook: "It is stopped, cut off, or fails during startup: check its log. The other nodes continue as long as enough replicas and voters are left."
           command: "kq cluster health"
+
+  # The default of one minute would delay this alert by more than the work is overdue.
+  - name: kq-progress
+    interval: 5s
+    rules:
+      - alert: KqWorkOverdue
+        expr: max by (job, instance, work) (kq_work_oldest_age_seconds) >= 15
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has had {{ $labels.work }} work unfinished for {{ $value | humanizeDuration }}"
+          runbook: "kq doctor says what the node waits for. Resolve its other findings first; without any, check the node's log, disk and network."
+          command: "kq doctor"

@@ -174,7 +174,8 @@ pdb:
 metrics:
   serviceMonitor:
     enabled: false
-    interval: ""
+    # KqWorkOverdue then fires within 30 s of a stall.
+    interval: 10s
     labels: {}
   prometheusRule:
     enabled: false

@@ -11,6 +11,7 @@ spec:
   endpoints:
     - port: admin
       path: /metrics
+      interval: 10s
       # Of overlays/dev, which has no certificates: http, and no tlsConfig.
       scheme: https
       tlsConfig:
