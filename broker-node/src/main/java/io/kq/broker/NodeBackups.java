@@ -29,6 +29,7 @@ import io.kq.metadata.image.ImageTransition;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.protocol.config.TopicConfig;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
 import io.kq.runtime.RandomSource;
 import io.kq.runtime.Threads;
@@ -205,6 +206,7 @@ final class NodeBackups {
                         Thread.currentThread().interrupt();
                     } catch (RuntimeException bug) {
                         if (!thread.isShutdown()) {
+                            Bugs.report("Failed to run a step of=" + name, bug);
                             node.environment().faults().onFault(name, bug);
                         }
                     }

@@ -75,6 +75,7 @@ record NodeTiering(Optional<NodeRemoteStorage> remote, Tiering tiering) {
                                 settings.get(TieringKeys.DELETE_DELAY)),
                         settings.get(TieringKeys.UPLOAD_THREADS));
         stop.add(Stage.SERVICES, "tiering", tiering);
+        node.born().work().register(WorkKind.TIER_COMMIT, tiering::oldestCommit);
         remote.ifPresent(opened -> opened.reads().onDamage(tiering::onDamage));
         return new NodeTiering(remote, tiering);
     }

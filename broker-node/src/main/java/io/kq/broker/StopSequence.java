@@ -1,5 +1,6 @@
 package io.kq.broker;
 
+import io.kq.runtime.Bugs;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -110,6 +111,7 @@ final class StopSequence {
         try {
             step.action().close();
         } catch (Exception e) {
+            Bugs.reportIfBug("Failed to stop part=" + step.name(), e);
             log.warn("Component did not stop cleanly, continuing shutdown part={}", step.name(), e);
         }
     }

@@ -2,6 +2,7 @@ package io.kq.runtime;
 
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,6 +69,22 @@ public final class Bugs {
         }
         reportOnce(what, failure);
         return true;
+    }
+
+    /** For {@code exceptionally}: replaces any failure with the fallback, and reports a bug. */
+    public static <T> Function<Throwable, T> orElse(String what, T fallback) {
+        return failure -> {
+            reportIfBug(what, failure);
+            return fallback;
+        };
+    }
+
+    /** The same for a step without a result. */
+    public static <T> Function<Throwable, @Nullable T> orSkip(String what) {
+        return failure -> {
+            reportIfBug(what, failure);
+            return null;
+        };
     }
 
     /** Whether {@link #reportIfBug} would report it. */

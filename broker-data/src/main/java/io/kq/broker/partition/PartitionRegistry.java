@@ -20,6 +20,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.TopicPartition;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.FaultHandler;
@@ -434,7 +435,7 @@ public final class PartitionRegistry implements AutoCloseable {
             here.filesBusyUntil(
                     here.files()
                             .thenRunAsync(() -> store.setAsideDamaged(id), fileThreads)
-                            .exceptionally(failure -> null));
+                            .exceptionally(Bugs.orSkip("Failed to set a replica aside")));
             open(id, here, topic);
         }
     }

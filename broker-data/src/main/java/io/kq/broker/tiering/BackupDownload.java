@@ -12,6 +12,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.record.BatchFilter;
 import io.kq.protocol.tier.TierPointer;
+import io.kq.runtime.Bugs;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -80,6 +81,7 @@ final class BackupDownload {
             error = Optional.of(String.valueOf(e.getMessage()));
             throw new RejectedException(ErrorCode.STORAGE_FAULT, String.valueOf(e.getMessage()));
         } catch (ExecutionException e) {
+            Bugs.reportIfBug("Failed to append downloaded records", e);
             error = Optional.ofNullable(e.getCause()).map(Throwable::getMessage);
         } catch (TimeoutException e) {
             error = Optional.of("the disk is slow");

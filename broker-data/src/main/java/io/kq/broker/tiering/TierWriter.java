@@ -14,6 +14,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.protocol.tier.TierPointer;
+import io.kq.runtime.work.WorkAge;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
@@ -69,7 +70,13 @@ final class TierWriter {
             TierCommit commit,
             Predicate<TierPointer> isShown,
             CompletableFuture<Void> reply,
-            Moment sentAt) {}
+            Moment sentAt,
+            Moment firstSentAt) {
+
+        boolean isSettled(Optional<TierPointer> pointer) {
+            return pointer.map(isShown::test).orElse(commit instanceof TierCommit.Publish);
+        }
+    }
 
     TierWriter(
             LedLog log,
@@ -106,6 +113,20 @@ final class TierWriter {
     /** Whether it waits for the image. Any thread. */
     boolean isCommitting() {
         return pending != null;
+    }
+
+    /** How long the image has not shown its commit, across retries. Any thread. */
+    Optional<WorkAge> commitAge(long nowNanos) {
+        return Optional.ofNullable(pending)
+                .filter(sent -> !sent.isSettled(services.image().get().tiers().pointer(log.id())))
+                .map(
+                        sent ->
+                                new WorkAge(
+                                        "",
+                                        Duration.ofNanos(
+                                                Math.max(
+                                                        0,
+                                                        nowNanos - sent.firstSentAt().nanos()))));
     }
 
     /** Does the most urgent thing that is due. */
@@ -146,9 +167,7 @@ final class TierWriter {
     /** Whether no commit is pending any more. */
     private boolean settle(Optional<TierPointer> pointer, Moment now) {
         Pending sent = pending;
-        boolean ended =
-                sent != null && pointer.isEmpty() && sent.commit() instanceof TierCommit.Publish;
-        if (sent == null || ended || pointer.filter(sent.isShown()).isPresent()) {
+        if (sent == null || sent.isSettled(pointer)) {
             pending = null;
             return true;
         }
@@ -164,7 +183,9 @@ final class TierWriter {
     }
 
     private void send(TierCommit commit, Predicate<TierPointer> isShown, Moment now) {
-        pending = new Pending(commit, isShown, services.commits().apply(commit), now);
+        Pending earlier = pending;
+        Moment first = earlier == null ? now : earlier.firstSentAt();
+        pending = new Pending(commit, isShown, services.commits().apply(commit), now, first);
     }
 
     private void advanceStart(long offset, Moment now) {

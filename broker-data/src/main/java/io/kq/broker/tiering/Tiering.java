@@ -25,10 +25,12 @@ import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.protocol.tier.TierPointer;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
 import io.kq.runtime.FaultHandler;
 import io.kq.runtime.RandomSource;
 import io.kq.runtime.ThreadSource;
+import io.kq.runtime.work.WorkAge;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -301,6 +303,13 @@ public final class Tiering implements TierLinks, AutoCloseable {
         led.values().stream().filter(tier -> tier.writer().isCommitting()).forEach(this::stepSoon);
     }
 
+    public Optional<WorkAge> oldestCommit() {
+        long nowNanos = host.clock().nanoTime();
+        return led.values().stream()
+                .flatMap(tier -> tier.writer().commitAge(nowNanos).stream())
+                .reduce(WorkAge::older);
+    }
+
     private void repeat(Runnable work, Duration interval) {
         var unused =
                 scheduler.scheduleWithFixedDelay(
@@ -381,6 +390,7 @@ public final class Tiering implements TierLinks, AutoCloseable {
                 work.run();
             } catch (RuntimeException bug) {
                 if (!scheduler.isShutdown()) {
+                    Bugs.report("Failed to run a step of tiering", bug);
                     host.faults().onFault("tiering", bug);
                 }
             }

@@ -1,6 +1,5 @@
 package io.kq.broker.scrub;
 
-import java.io.UncheckedIOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.broker.doubles.Batches;
@@ -18,6 +17,7 @@ import io.kq.runtime.ManualClock;
 import io.kq.runtime.ManualEventLoop;
 import io.kq.runtime.NoBugs;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,7 +49,7 @@ class ScrubberTest {
     private LogStore store;
     private ManualEventLoop loop;
     private Scrubber scrubber;
-private int unreadablePartition = -1;
+    private int unreadablePartition = -1;
 
     @BeforeEach
     void fill() {
@@ -75,11 +75,7 @@ private int unreadablePartition = -1;
     private void restart() {
         loop = new ManualEventLoop(clock);
         ScrubbedReplicas replicas =
-                new ScrubbedReplicas(
-                        1,
-                        store::partitions,
-                        this::open,
-                        metadata::image);
+                new ScrubbedReplicas(1, store::partitions, this::open, metadata::image);
         scrubber = new Scrubber(replicas, SETTINGS, directory, loop, clock);
     }
 
@@ -92,14 +88,17 @@ private int unreadablePartition = -1;
     }
 
     private Optional<PartitionLog> open(TopicIdPartition id) {
-if (id.partition() == unreadablePartition) {
-throw new UncheckedIOException(new IOException("Permission denied"));
-}
-return Optional.of(logs.get(id.partition()));
-}
+        if (id.partition() == unreadablePartition) {
+            throw new UncheckedIOException(new IOException("Permission denied"));
+        }
+        return Optional.of(logs.get(id.partition()));
+    }
 
-private void damage(int partition) throws IOException {
-Path file = new StoreLayout(directory).directoryOf(logs.get(partition).partition()).resolve(SegmentName.appended(0).fileName());
+    private void damage(int partition) throws IOException {
+        Path file =
+                new StoreLayout(directory)
+                        .directoryOf(logs.get(partition).partition())
+                        .resolve(SegmentName.appended(0).fileName());
         byte[] bytes = Files.readAllBytes(file);
         bytes[LOG_BYTES / 2] ^= 1;
         Files.write(file, bytes);

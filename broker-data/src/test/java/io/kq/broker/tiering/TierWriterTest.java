@@ -23,9 +23,12 @@ import io.kq.metadata.record.MetadataRecord.PartitionChanged;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.PartitionState;
 import io.kq.metadata.restore.RestoredCluster;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
 import io.kq.protocol.tier.TierPointer;
 import io.kq.runtime.ManualClock;
 import io.kq.runtime.RandomSource;
+import io.kq.runtime.work.WorkAge;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,6 +72,7 @@ class TierWriterTest {
                     this::commit,
                     new TieringConfig(INTERVAL, INTERVAL, INTERVAL),
                     random);
+    private boolean losesCommits;
     private RetentionPolicy retention = RetentionPolicy.keepAll();
     private SimulatedLog log = new SimulatedLog(0, 0, List.of(), () -> true);
     private TierWriter writer = newWriter();
@@ -88,6 +92,10 @@ class TierWriterTest {
     }
 
     private CompletableFuture<Void> commit(TierCommit commit) {
+        if (losesCommits) {
+            return CompletableFuture.failedFuture(
+                    new RejectedException(ErrorCode.UNREACHABLE, "reset"));
+        }
         apply(
                 TierDecisions.commit(
                                 new CommitTiers(0, List.of(commit)), image, new Turn(0, 0, random))
@@ -205,5 +213,16 @@ class TierWriterTest {
                 .hasMessageStartingWith("invariant broken");
         assertThatThrownBy(() -> dropping.finish(2)).hasMessageStartingWith("invariant broken");
         assertThat(store.keys()).isEqualTo(before);
+    }
+
+    @Test
+    void theAgeOfACommitRunsAcrossBackoffsUntilTheImageShowsIt() {
+        losesCommits = true;
+        run(STEP.plus(INTERVAL));
+        assertThat(writer.commitAge(clock.nanoTime())).map(WorkAge::age).contains(INTERVAL);
+
+        losesCommits = false;
+        run(INTERVAL);
+        assertThat(writer.commitAge(clock.nanoTime())).isEmpty();
     }
 }

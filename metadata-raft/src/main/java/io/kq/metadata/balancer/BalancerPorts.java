@@ -5,6 +5,7 @@ import io.kq.metadata.balance.BrokerUsage;
 import io.kq.metadata.balance.ClusterUsage;
 import io.kq.metadata.decision.BalanceOperation;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import java.util.Collection;
@@ -47,8 +48,8 @@ public record BalancerPorts(
                         .map(
                                 id ->
                                         probe.describe(id, withSizes)
-                                                .thenAccept(usage -> reports.put(id, usage))
-                                                .exceptionally(unreachable -> null))
+                                                .thenAccept(usage -> reports.put(id, usage)))
+                        .map(call -> call.exceptionally(Bugs.orSkip("Failed to survey a broker")))
                         .toArray(CompletableFuture<?>[]::new);
         return CompletableFuture.allOf(calls)
                 .thenApplyAsync(done -> new ClusterUsage(reports, withSizes), loop::submit);

@@ -1,6 +1,7 @@
 package io.kq.metadata.controller;
 
 import io.kq.metadata.controller.BrokerSessions.BrokerProbe.Answer;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.EventLoop;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -18,7 +19,8 @@ final class Dials {
      * on.
      */
     static void await(CompletableFuture<Answer> dial, EventLoop loop, Consumer<Answer> then) {
-        CompletableFuture<Answer> answered = dial.exceptionally(failure -> Answer.SILENT);
+        CompletableFuture<Answer> answered =
+                dial.exceptionally(Bugs.orElse("Failed to dial a broker", Answer.SILENT));
         EventLoop.Cancellable timer =
                 loop.schedule(WAIT_MAX, () -> answered.complete(Answer.SILENT));
         var unused =

@@ -11,6 +11,7 @@ import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.EventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -100,7 +101,9 @@ final class LogSurveys {
             Map<TopicIdPartition, List<Answer>> ends) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         CompletableFuture<List<Optional<ReplicaReport>>> answer =
-                ports.replicaProbe().describe(broker, replicas).exceptionally(failure -> List.of());
+                ports.replicaProbe()
+                        .describe(broker, replicas)
+                        .exceptionally(Bugs.orElse("Failed to describe replicas", List.of()));
         EventLoop.Cancellable timer =
                 ports.loop().schedule(ANSWER_MAX, () -> answer.complete(List.of()));
         CompletableFuture<Void> unused =

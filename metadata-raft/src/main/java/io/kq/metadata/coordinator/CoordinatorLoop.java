@@ -7,6 +7,7 @@ import io.kq.metadata.shard.ShardBatch;
 import io.kq.metadata.shard.ShardImage;
 import io.kq.metadata.sharegroup.ShareGroupCoordinator;
 import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.runtime.Bugs;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -209,6 +210,7 @@ public final class CoordinatorLoop implements AutoCloseable {
             present.pacing().onJoinEnded(membership, stream);
         }
         if (failure != null) {
+            Bugs.reportIfBug("Failed to add a member", failure);
             stream.fenced(RejectionCodec.fromThrowable(failure));
         } else if (member == null) {
             throw new IllegalStateException("joined as nobody");

@@ -1,5 +1,6 @@
 package io.kq.metadata.raft;
 
+import io.kq.runtime.Bugs;
 import io.kq.runtime.FaultHandler;
 import io.kq.runtime.Threads;
 import io.kq.runtime.io.DurableFile;
@@ -92,6 +93,7 @@ final class SnapshotWriter implements AutoCloseable {
                                 name,
                                 e.toString());
                     } catch (RuntimeException | Error bug) {
+                        Bugs.report("Failed to write a snapshot of=" + name, bug);
                         faults.onFault(name + " snapshot", bug);
                     } finally {
                         writing = false;

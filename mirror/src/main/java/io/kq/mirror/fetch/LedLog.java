@@ -22,6 +22,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.mirror.MirroredTopic;
 import io.kq.protocol.record.BatchBytes;
+import io.kq.runtime.Bugs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -181,7 +182,9 @@ public final class LedLog implements CopyLog {
         if (start > leader.reads().logStartOffset()
                 && deletion.isDone()
                 && leader.log().mirror().filter(MirroredTopic::followsLogStart).isPresent()) {
-            deletion = leader.deleteRecords(start);
+            deletion =
+                    leader.deleteRecords(start)
+                            .exceptionally(Bugs.orSkip("Failed to delete records"));
         }
     }
 
@@ -203,7 +206,8 @@ public final class LedLog implements CopyLog {
                                                     producerId,
                                                     state.epoch(),
                                                     state.coordinatorEpoch(),
-                                                    firstOffset));
+                                                    firstOffset))
+                                    .exceptionally(Bugs.orSkip("Failed to abort a transaction"));
                 });
         return open.values();
     }

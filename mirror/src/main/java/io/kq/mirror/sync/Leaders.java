@@ -5,6 +5,7 @@ import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.mirror.MirrorPartition;
 import io.kq.protocol.mirror.MirrorTask;
+import io.kq.runtime.Bugs;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /**
  * The nodes that lead mirror partitions. Any thread; futures fail within seconds if a node does not
@@ -47,23 +49,17 @@ public interface Leaders {
                                             .add(topic.name()));
         }
         Map<TopicPartition, MirrorPartition> reports = new ConcurrentHashMap<>();
+        Consumer<MirrorPartition> collect = report -> reports.put(report.partition(), report);
         CompletableFuture<?>[] calls =
                 byLeader.entrySet().stream()
                         .map(
                                 led ->
                                         describe(
-                                                        led.getKey(),
-                                                        List.copyOf(led.getValue()),
-                                                        metadataIndex)
-                                                .exceptionally(failure -> List.of())
-                                                .thenAccept(
-                                                        some ->
-                                                                some.forEach(
-                                                                        one ->
-                                                                                reports.put(
-                                                                                        one
-                                                                                                .partition(),
-                                                                                        one))))
+                                                led.getKey(),
+                                                List.copyOf(led.getValue()),
+                                                metadataIndex))
+                        .map(call -> call.thenAccept(some -> some.forEach(collect)))
+                        .map(call -> call.exceptionally(Bugs.orSkip("Failed to ask a leader")))
                         .toArray(CompletableFuture<?>[]::new);
         return CompletableFuture.allOf(calls)
                 .thenApply(

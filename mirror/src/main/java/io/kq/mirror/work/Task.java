@@ -1,6 +1,7 @@
 package io.kq.mirror.work;
 
 import io.kq.protocol.mirror.MirrorTask;
+import io.kq.runtime.Bugs;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +38,7 @@ public final class Task {
         } catch (CancellationException cancelled) {
             result.completeExceptionally(Tasks.unknown());
         } catch (RuntimeException | Error failure) {
+            Bugs.reportIfBug("Failed to run a mirror task", failure);
             result.completeExceptionally(failure);
         }
     }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /** Work that has begun and has not finished, by a key of the caller's choice. Any thread. */
 public final class PendingWork {
@@ -53,10 +54,16 @@ public final class PendingWork {
      * @return completes like {@code attempt}
      */
     public <T> CompletableFuture<T> attempt(Object key, CompletableFuture<T> attempt) {
+        return attempt(key, attempt, result -> true);
+    }
+
+    /** The same where a response can hold errors, after which the owner retries too. */
+    public <T> CompletableFuture<T> attempt(
+            Object key, CompletableFuture<T> attempt, Predicate<T> isProgress) {
         begin(key);
         return attempt.whenComplete(
                 (result, failure) -> {
-                    if (failure == null) {
+                    if (failure == null && isProgress.test(result)) {
                         finish(key);
                     } else {
                         onFailed(key);

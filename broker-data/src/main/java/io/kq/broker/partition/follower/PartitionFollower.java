@@ -31,6 +31,7 @@ import io.kq.protocol.TopicPartition;
 import io.kq.protocol.history.HistoryMark;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import java.time.Duration;
@@ -402,7 +403,7 @@ public final class PartitionFollower implements Follower {
                         .whenComplete(
                                 (producers, failure) -> {
                                     if (producers == null) {
-                                        retryLater(RejectionCodec.fromThrowable(failure));
+                                        retryLater(failure);
                                         return;
                                     }
                                     Runnable restart = () -> restartAt(startOffset, producers);
@@ -411,11 +412,12 @@ public final class PartitionFollower implements Follower {
     }
 
     /** The log and its disk are as they were, and the next subscription asks for the change. */
-    private void retryLater(RejectedException failure) {
+    private void retryLater(Throwable failure) {
+        Bugs.reportIfBug("Failed to get the producers from the leader", failure);
         LOG.warn(
                 "Failed to get the producers from the leader, retrying partition={} reason={}",
                 partition,
-                failure.getMessage());
+                RejectionCodec.fromThrowable(failure).getMessage());
         timers.schedule(
                 RETRY_PAUSE_MAX,
                 () -> files.run(() -> step(new FollowerInput.LogChanged(endsOf(log)))));

@@ -13,6 +13,7 @@ import io.kq.metadata.decision.MetadataOperation.UpgradeMetadata;
 import io.kq.metadata.decision.MetadataOperation.UpgradeMetadata.Reader;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.record.FeatureLevel;
+import io.kq.runtime.Bugs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,7 +129,7 @@ public final class ClusterAdmin {
             calls.add(
                     brokers.identify(id, IDENTIFY_TIMEOUT)
                             .thenAccept(reader -> readers.put(id, reader))
-                            .exceptionally(unreachable -> null));
+                            .exceptionally(Bugs.orSkip("Failed to ask a node")));
         }
         return Batches.all(calls).thenApply(done -> readers);
     }

@@ -5,6 +5,7 @@ import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.TopicPartition;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.EventLoop;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -50,7 +51,7 @@ public final class Propagation {
             if (brokerId != host.nodeId() && image.isUp(brokerId)) {
                 confirmations.add(
                         brokers.awaitMetadata(brokerId, image.index(), topics, timeout)
-                                .exceptionally(unreachable -> false));
+                                .exceptionally(Bugs.orElse("Failed to ask a node", false)));
             }
         }
         return Batches.all(confirmations).thenApply(confirmed -> !confirmed.contains(false));

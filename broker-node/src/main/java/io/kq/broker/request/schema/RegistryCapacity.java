@@ -2,6 +2,7 @@ package io.kq.broker.request.schema;
 
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
 import io.kq.runtime.heap.StoreHeap;
 import java.time.Duration;
@@ -92,7 +93,7 @@ public final class RegistryCapacity {
         return CompletableFuture.completedFuture(node)
                 .thenCompose(askLimit::apply)
                 .thenAccept(limit -> limits.put(node, limit))
-                .exceptionally(unreachable -> null);
+                .exceptionally(Bugs.orSkip("Failed to ask a node"));
     }
 
     /**

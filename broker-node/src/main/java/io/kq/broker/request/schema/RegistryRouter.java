@@ -24,6 +24,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.schema.LogPage;
 import io.kq.protocol.schema.LogPosition;
 import io.kq.protocol.schema.RegistryRecord;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.Threads;
 import java.time.Duration;
@@ -148,7 +149,7 @@ final class RegistryRouter implements AutoCloseable {
     CompletableFuture<Boolean> trySync(Duration timeout) {
         CompletableFuture<Boolean> synced =
                 query(self.withTimeout(timeout), snapshot -> true)
-                        .exceptionally(unavailable -> false);
+                        .exceptionally(Bugs.orElse("Failed to ask the registry", false));
         EventLoop.Cancellable expiry =
                 host.partitions().timers().schedule(timeout, () -> synced.complete(false));
         return synced.whenComplete((done, never) -> expiry.cancel());

@@ -77,7 +77,9 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
         TopicImage topic = host.metadata().image().topics().get(ShareStateTopic.NAME);
         if (topic == null) {
             return command.kind() == StateCommand.Kind.CLAIM
-                    ? create(stateTopic.creation(command)).thenCompose(created -> apply(command))
+                    ? stateCalls
+                            .attempt(ShareStateTopic.NAME, create(stateTopic.creation(command)))
+                            .thenCompose(created -> apply(command))
                     : withoutTopic(command);
         }
         if (!topic.internal()) {
@@ -91,7 +93,11 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
         StateLane lane =
                 lanes.computeIfAbsent(
                         command.key().statePartition(topic.partitions().size()), this::lane);
-        return stateTopic.prepare(topic, command).thenCompose(ready -> lane.apply(command));
+        CompletableFuture<?> prepared = stateTopic.prepare(topic, command);
+        if (!prepared.isDone() || prepared.isCompletedExceptionally()) {
+            prepared = stateCalls.attempt(ShareStateTopic.NAME, prepared);
+        }
+        return prepared.thenCompose(ready -> lane.apply(command));
     }
 
     private static CompletableFuture<StoredState> withoutTopic(StateCommand command) {
@@ -107,7 +113,13 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
                                 atLeader(
                                         ShareStateTopic.NAME,
                                         partition,
-                                        node -> node.apply(partition, commands))));
+                                        node -> node.apply(partition, commands)),
+                                results -> results.stream().anyMatch(ShareRouter::isSettled)));
+    }
+
+    private static boolean isSettled(StateCommand.Result result) {
+        RejectedException error = result.failure();
+        return error == null || !error.code().isRetriable();
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.kq.metadata.group.ShareStart;
 import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.ShareStateTopic;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.runtime.Bugs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -54,7 +55,7 @@ record StateSweep(ShareHost host, LocalShares local) {
     private CompletableFuture<Void> then(
             CompletableFuture<Void> before, Supplier<CompletableFuture<Void>> step) {
         return before.thenComposeAsync(done -> step.get(), host.timers()::submit)
-                .exceptionally(failure -> null);
+                .exceptionally(Bugs.orSkip("Failed to sweep the share state"));
     }
 
     private CompletableFuture<Void> collect(

@@ -133,7 +133,8 @@ final class FetchOnceCall {
                         origin,
                         node.leader(),
                         LogServiceGrpc.getFetchOnceMethod(),
-                        request.build());
+                        request.build(),
+                        Duration.ofMillis(waitMillis));
         waits.add(asked);
         parts.add(
                 asked.thenApply(FetchOnceResponse::getDataList)

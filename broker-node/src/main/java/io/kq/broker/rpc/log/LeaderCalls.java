@@ -12,6 +12,7 @@ import io.kq.broker.partition.RemoteLeader;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.RejectionCodec;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * Unary calls to the nodes that lead, on behalf of a call here: its deadline and end hold there.
  */
 final class LeaderCalls {
+
+    /** For callers without a deadline. A search of the remote tier is the slowest request. */
+    private static final Duration RESPONSE_MAX = Duration.ofMinutes(2);
 
     private LeaderCalls() {}
 
@@ -29,6 +33,17 @@ final class LeaderCalls {
             RemoteLeader leader,
             MethodDescriptor<Q, A> method,
             Q request) {
+        return ask(rooms, origin, leader, method, request, Duration.ZERO);
+    }
+
+    /** The same for a request that tells the leader to wait for up to {@code wait}. */
+    static <Q, A> CompletableFuture<A> ask(
+            LogRooms rooms,
+            CallOrigin origin,
+            RemoteLeader leader,
+            MethodDescriptor<Q, A> method,
+            Q request,
+            Duration wait) {
         CompletableFuture<A> answer = new CompletableFuture<>();
         Channel channel = rooms.channels().toNode(leader.nodeId()).orElse(null);
         if (channel == null) {
@@ -40,7 +55,9 @@ final class LeaderCalls {
                         channel,
                         MetadataUtils.newAttachHeadersInterceptor(
                                 origin.forwardedBy(rooms.config().nodeId())));
-        ClientCall<Q, A> call = marked.newCall(method, CallOptions.DEFAULT);
+        ClientCall<Q, A> call =
+                marked.newCall(
+                        method, CallOptions.DEFAULT.withDeadlineAfter(RESPONSE_MAX.plus(wait)));
         CompletableFuture<?> unused =
                 answer.whenComplete(
                         (done, failure) -> {

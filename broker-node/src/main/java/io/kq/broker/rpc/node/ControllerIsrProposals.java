@@ -6,6 +6,7 @@ import io.kq.broker.rpc.UnaryCall;
 import io.kq.internal.v1.ControllerServiceGrpc;
 import io.kq.metadata.decision.IsrProposal;
 import io.kq.metadata.decision.MetadataOperation.AlterIsr;
+import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.runtime.work.PendingWork;
@@ -42,7 +43,17 @@ public final class ControllerIsrProposals implements IsrProposals {
                     new AlterIsr(controller.nodeId(), brokerEpoch, proposals.subList(from, to));
             all = all.thenCombine(propose(part), ControllerIsrProposals::joined);
         }
-        return pending.attempt(this, all);
+        return pending.attempt(
+                this,
+                all,
+                results ->
+                        results.isEmpty()
+                                || results.stream().anyMatch(ControllerIsrProposals::isSettled));
+    }
+
+    /** No write waits for a replica that may not join the ISR. */
+    private static boolean isSettled(Optional<RejectedException> error) {
+        return error.isEmpty() || error.get().code() == ErrorCode.INELIGIBLE_REPLICA;
     }
 
     private CompletableFuture<List<Optional<RejectedException>>> propose(AlterIsr part) {

@@ -5,6 +5,7 @@ import io.kq.broker.request.share.PlainShareFetch.Member;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.sharegroup.ShareHeartbeat;
 import io.kq.protocol.ErrorCode;
+import io.kq.runtime.Bugs;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -28,7 +29,7 @@ final class MemberExit {
     /** A broker that does not answer lets the locks expire, or loses them with its leadership. */
     private static CompletableFuture<?> release(ShareLeader leader, Member member) {
         return CancellableCalls.attempt(() -> leader.release(member).thenApply(done -> true))
-                .exceptionally(failure -> false);
+                .exceptionally(Bugs.orElse("Failed to remove a member", false));
     }
 
     /** Completes with whether it was a member. */

@@ -7,6 +7,7 @@ import io.kq.broker.rpc.UnaryCall;
 import io.kq.internal.v1.DescribeStorageRequest;
 import io.kq.internal.v1.DescribeStorageResponse;
 import io.kq.internal.v1.StorageServiceGrpc;
+import io.kq.runtime.Bugs;
 import io.kq.v1.Quorum;
 import io.kq.v1.Voter;
 import java.time.Duration;
@@ -78,7 +79,8 @@ public final class DiskSurvey {
                                                 StorageServiceGrpc.getDescribeStorageMethod(),
                                                 DescribeStorageRequest.getDefaultInstance(),
                                                 TIMEOUT)
-                                        .exceptionally(unreachable -> UNKNOWN))
+                                        .exceptionally(
+                                                Bugs.orElse("Failed to ask a node", UNKNOWN)))
                 .orElseGet(() -> CompletableFuture.completedFuture(UNKNOWN));
     }
 }

@@ -7,6 +7,7 @@ import io.kq.broker.rpc.NodeChannels;
 import io.kq.broker.rpc.UnaryCall;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
 import io.kq.v1.GetTrafficRequest;
 import io.kq.v1.GetTrafficResponse;
@@ -91,7 +92,8 @@ public final class TrafficService extends TrafficServiceImplBase {
                                                 OF_ONE,
                                                 TIMEOUT)
                                         .thenApply(GetTrafficResponse::getNodesList)
-                                        .exceptionally(silent -> List.of()))
+                                        .exceptionally(
+                                                Bugs.orElse("Failed to ask a node", List.of())))
                 .orElseGet(() -> CompletableFuture.completedFuture(List.of()));
     }
 

@@ -16,6 +16,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.runtime.ManualClock;
 import io.kq.runtime.ManualEventLoop;
 import io.kq.runtime.work.PendingWork;
+import io.kq.runtime.work.WorkAge;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ class ControllerIsrProposalsTest {
     /** What every proposal is answered. */
     private Optional<RejectedException> answer = Optional.empty();
 
+    private final PendingWork pending = new PendingWork(clock);
     private final ControllerIsrProposals proposals =
             new ControllerIsrProposals(
                     new ControllerCalls(
@@ -49,7 +51,7 @@ class ControllerIsrProposalsTest {
                             true,
                             loop,
                             clock),
-                    new PendingWork(clock));
+                    pending);
 
     private record ControlledByNode1() implements MetadataSource {
         @Override
@@ -158,5 +160,16 @@ class ControllerIsrProposalsTest {
         assertThat(asked.stream().map(a -> a.proposals().size()))
                 .containsExactly(1_000, 1_000, 500);
         assertThat(propose(List.of())).isEmpty();
+    }
+
+    @Test
+    void proposalsThatAreRejectedAgainAndAgainBecomeOverdue() {
+        answer = Optional.of(new RejectedException(ErrorCode.STALE_PARTITION_EPOCH, "is 10"));
+        IntStream.range(0, 10).forEach(attempt -> propose(List.of(proposal(0))));
+        assertThat(pending.oldest()).map(WorkAge::age).contains(Duration.ofSeconds(15));
+
+        answer = Optional.empty();
+        propose(List.of(proposal(0)));
+        assertThat(pending.oldest()).isEmpty();
     }
 }
