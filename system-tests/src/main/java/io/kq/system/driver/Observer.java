@@ -101,9 +101,9 @@ final class Observer implements AutoCloseable {
     /** Asks each node for the state of all partitions, and writes down what is answered. */
     void ask() {
         List<CompletableFuture<?>> answers = new ArrayList<>();
-        for (KqAdmin node : nodes) {
-            long question = questions.incrementAndGet();
-            history.write(t -> new Event.Asked(t, question));
+        // One question for all, so that the history shows which responses form a round.
+long question = questions.incrementAndGet(); history.write(t -> new Event.Asked(t, question));
+for (KqAdmin node : nodes) {
             answers.add(
                     node.describeTopic(plan.topic())
                             .thenAccept(topic -> topic.partitions().forEach(p -> told(question, p)))

@@ -40,7 +40,7 @@ final class EventText {
         if (event instanceof Event.Started e) {
             text(kind(to, "started"), "topic", e.topic());
             number(number(to, "partitions", e.partitions()), "replicas", e.replicas());
-            number(to, "minIsr", e.minIsr());
+            number(to, "minIsr", e.minIsr()).append(",\"kafka\":").append(e.kafkaProtocol());
         } else if (event instanceof Event.Asked e) {
             number(kind(to, "asked"), "q", e.question());
         } else if (event instanceof Event.OffsetTold e) {
@@ -150,6 +150,7 @@ final class EventText {
         private int replicas;
         private int minIsr;
         private boolean definite;
+private boolean kafka;
         private String r = "";
         private String acks = "";
         private String bound = "";
@@ -183,7 +184,7 @@ final class EventText {
                 case "state" -> new Event.StateTold(t, q, p, leader, epoch, version, isr);
                 case "admin" -> new Event.AdminTold(t, q, op, name, code, definite);
                 case "mark" -> new Event.Marked(t, constant(Event.Mark.class, mark), text, led);
-                case "started" -> new Event.Started(t, topic, partitions, replicas, minIsr);
+                case "started" -> new Event.Started(t, topic, partitions, replicas, minIsr, kafka);
                 case "share" -> new Event.ShareTold(t, r, constant(Event.Share.class, share), of);
                 case "commit" -> new Event.CommitAsked(t, c, r, p, o);
                 case "committed" -> new Event.CommitTold(t, c, p, code, definite);

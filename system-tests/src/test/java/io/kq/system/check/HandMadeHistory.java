@@ -36,8 +36,12 @@ final class HandMadeHistory {
 
     HandMadeHistory(Path directory) {
         this.directory = directory;
-        event(t -> new Event.Started(t, "faults", 1, 3, 2));
-    }
+        event(t -> new Event.Started(t, "faults", 1, 3, 2, false)); }
+
+HandMadeHistory overKafkaProtocol() {
+events.set(0, t -> new Event.Started(t, "faults", 1, 3, 2, true));
+return this;
+}
 
     static long v(int writer, long number) {
         return WrittenValue.of(writer, number);
@@ -116,7 +120,13 @@ final class HandMadeHistory {
                                         t, question, 0, leader, epoch, version, List.of(isr)));
     }
 
-    HandMadeHistory admin(String operation, String name, String code) {
+    /** Another node's response to the request of the last {@link #state}. */
+HandMadeHistory stateInSameRound(int leader, int epoch, int version, Integer... isr) {
+long question = questions - 1;
+return event(t -> new Event.StateTold(t, question, 0, leader, epoch, version, List.of(isr)));
+}
+
+HandMadeHistory admin(String operation, String name, String code) {
         long question = questions++;
         return asked(question)
                 .event(t -> new Event.AdminTold(t, question, operation, name, code, true));

@@ -27,7 +27,7 @@ class HistoryTest {
     void isReadAsItWasWritten() throws IOException {
         List<Event> events =
                 List.of(
-                        new Event.Started(0, "faults", 6, 3, 2),
+                        new Event.Started(0, "faults", 6, 3, 2, true),
                         new Event.Sent(0, VALUE, 5, Acks.LEADER),
                         new Event.Acked(0, VALUE, 5, 1L << 50),
                         new Event.Failed(0, VALUE, 5, true, "NO_LEADER"),

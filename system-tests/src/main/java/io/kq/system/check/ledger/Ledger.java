@@ -21,7 +21,7 @@ public final class Ledger {
     private final List<ReplicaDump> dumps = new ArrayList<>();
     private final List<List<Integer>> lastIsr = new ArrayList<>();
     private final IntColumn lastPartitionEpoch = new IntColumn();
-    private Event.Started started = new Event.Started(0, "", 0, 1, 1);
+    private Event.Started started = new Event.Started(0, "", 0, 1, 1, false);
 
     /** Takes the event in. */
     public void take(Event event, int line) {

@@ -16,8 +16,9 @@ import java.util.Map;
 
 /**
  * R10: while the ISR is smaller than min ISR, the high watermark stands still and no write is
- * acknowledged. That it was small all the time is known between two answers with the same partition
- * epoch; that the leader knew, a while after the first of them.
+ * acknowledged, except at Kafka's acks=1. The leader knows of the small ISR a while after a node
+ * has first described it. Any single node's metadata may lag behind the leader, so the ISR is known
+ * to have stayed small only when a whole round of requests to all nodes has found no newer epoch.
  */
 final class StrictMinIsr implements Rule {
 
@@ -35,7 +36,11 @@ final class StrictMinIsr implements Rule {
         /** First line at which the leader must know; -1: not yet. */
         private int sureLine = -1;
 
-        private long highWatermark = -1;
+        /** The request and the response with which the latest round has begun. */
+private long roundAskedLine = -1;
+
+private int roundLine = -1;
+private long highWatermark = -1;
         private int highWatermarkLine;
 
         Window(Event.StateTold state, int line) {
@@ -47,7 +52,8 @@ final class StrictMinIsr implements Rule {
     private final Ledger ledger;
     private final Findings findings;
     private final Map<Integer, Window> windows = new HashMap<>();
-    private final LongColumn askedLines = new LongColumn();
+    private final Map<Integer, Integer> newestEpochs = new HashMap<>();
+private final LongColumn askedLines = new LongColumn();
 
     StrictMinIsr(Ledger ledger, Findings findings) {
         this.ledger = ledger;
@@ -68,17 +74,28 @@ final class StrictMinIsr implements Rule {
         } else if (event instanceof Event.OffsetTold told && told.bound() == Bound.HIGH_WATERMARK) {
             highWatermark(told, line);
         } else if (event instanceof Event.Acked acked
-                && ledger.writes().acks(acked.value()) != Acks.NONE) {
+                && needsMinIsr(ledger.writes().acks(acked.value()))) {
             acked(acked, line);
         }
     }
 
-    private void state(Event.StateTold state, int line) {
-        Window window = windows.get(state.partition());
-        if (window != null && window.state.partitionEpoch() == state.partitionEpoch()) {
-            confirm(window, askedLines.get(state.question()), line);
-            return;
-        }
+    private boolean needsMinIsr(Acks acks) {
+return acks == Acks.ALL || (acks == Acks.LEADER && !ledger.started().kafkaProtocol());
+}
+
+private void state(Event.StateTold state, int line) {
+int epoch = state.partitionEpoch();
+if (epoch < newestEpochs.merge(state.partition(), epoch, Math::max)) { return; }
+Window window = windows.get(state.partition());
+if (window != null && window.state.partitionEpoch() == epoch) {
+long askedLine = askedLines.get(state.question());
+// The observer starts a round when the previous one is complete.
+if (askedLine > window.roundLine) {
+confirm(window, window.roundAskedLine, window.roundLine);
+window.roundAskedLine = askedLine;
+window.roundLine = line;
+}
+return; }
         windows.remove(state.partition());
         if (state.isr().size() < ledger.started().minIsr()) {
             windows.put(state.partition(), new Window(state, line));
