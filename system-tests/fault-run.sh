@@ -23,12 +23,18 @@ for option; do [[ $option != --seed=* ]] || seed=${option#*=}; done
 [[ $seed =~ ^(0|[1-9][0-9]{0,17})$ ]] || refuse "the seed '$seed' is not a number of up to 18 digits" "see the top of $0"
 
 build
+jvm=(-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m)
 path=target/classes:target/test-classes:$(< target/test.classpath)
 if [[ -n ${KAFKA_VERSION:-} ]]; then
   fetch "$KAFKA_VERSION"
   path=$jars/kafka-clients-$KAFKA_VERSION.jar:$(tr : '\n' <<< "$path" | grep -v /kafka-clients/ | paste -s -d :)
+elif [[ target/test.jsa -nt target/test.classpath ]]; then
+  # The class archive of .ci/junit, which needs its jars first.
+  own=("$PWD"/target/kq-*[0-9].jar)
+  path=$(tr : '\n' <<< "${own[0]}:$path" | grep '\.jar$' | paste -s -d :):target/test-classes
+  jvm+=(-XX:SharedArchiveFile=target/test.jsa)
 fi
-java=("${KQ_JAVA_HOME:+$KQ_JAVA_HOME/bin/}java" -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "$path")
+java=("${KQ_JAVA_HOME:+$KQ_JAVA_HOME/bin/}java" "${jvm[@]}" -cp "$path")
 [[ ${1:-} != list ]] || exec "${java[@]}" io.kq.system.operations.FaultRunMain list
 
 # Nodes start many times in a run, and a class archive makes each start cheaper.

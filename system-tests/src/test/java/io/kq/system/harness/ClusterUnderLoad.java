@@ -1,5 +1,6 @@
 package io.kq.system.harness;
 
+import java.util.concurrent.locks.LockSupport;
 import static io.kq.runtime.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,7 +38,10 @@ public final class ClusterUnderLoad implements AutoCloseable {
     /** The limit of every wait for the cluster. */
     public static final Duration TIMEOUT = Duration.ofSeconds(90);
 
-    /** Fewer acknowledged writes than this, and a history proves nothing. */
+    /** Asking more often takes the processors from the nodes that a test waits for. */
+static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+/** Fewer acknowledged writes than this, and a history proves nothing. */
     private static final int ACKNOWLEDGED_MIN = 500;
 
     private final Path directory;
@@ -155,11 +159,11 @@ public final class ClusterUnderLoad implements AutoCloseable {
                 "the workload knows the leaders",
                 TIMEOUT,
                 () -> {
-                    workload.electPreferred();
-                    return IntStream.range(0, plan.partitions())
+                    if (IntStream.range(0, plan.partitions())
                             .allMatch(
                                     index ->
-                                            workload.leader(index) == replicas.apply(index).get(0));
+                                            workload.leader(index) == replicas.apply(index).get(0))) {return true;}
+workload.electPreferred();LockSupport.parkNanos(POLL_INTERVAL.toNanos());return false;
                 });
     }
 
@@ -185,11 +189,13 @@ public final class ClusterUnderLoad implements AutoCloseable {
         Concurrently.run(
                 () -> Concurrently.forEach(companions, Companion::awaitRecovery),
                 this::awaitProgress);
-        eventually("HEALTHY after " + operation, TIMEOUT, this::isHealthy);
+        awaitHealthy();
         require("full ISRs", workload.awaitInSync(plan.replicas(), TIMEOUT));
     }
 
-    public void awaitProgress() {
+    public void awaitHealthy() {eventually("HEALTHY after " + operation, TIMEOUT, this::isHealthy);}
+
+public void awaitProgress() {
         awaitWrites();
         Concurrently.run(
                 () -> require("metadata changes", workload.awaitChange(TIMEOUT)),
@@ -207,6 +213,7 @@ public final class ClusterUnderLoad implements AutoCloseable {
     private boolean isHealthy() {
         ClusterDescription.Health health = admin.health().join();
         if (!health.healthy()) {
+LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             // The last exception is what a wait that times out reports.
             throw new IllegalStateException(health.problems().toString());
         }

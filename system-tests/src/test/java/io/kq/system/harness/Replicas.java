@@ -1,5 +1,7 @@
 package io.kq.system.harness;
 
+import static io.kq.system.harness.ClusterUnderLoad.POLL_INTERVAL;
+import java.util.concurrent.locks.LockSupport;
 import static io.kq.runtime.Eventually.eventually;
 import static io.kq.system.driver.transaction.TransactionWorkload.TIMEOUT;
 
@@ -41,7 +43,9 @@ public record Replicas(KqAdmin admin) {
                     if (!moves.isEmpty()) {
                         admin.alterReplicas(moves, false).join();
                     } else if (!unsettled.isEmpty()) {
-                        admin.electLeaders(false, unsettled).join();
+                        if (admin.electLeaders(false, unsettled).join().isEmpty()) {
+LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+}
                     }
                     return unsettled.isEmpty();
                 });

@@ -48,7 +48,7 @@ final class NodeOperations {
     void rollingRestart(Roles roles) {
         load.begin("rolling restart");
         for (NodeProcess node : List.of(roles.victim(), roles.second(), roles.third())) {
-            eventually("HEALTHY", TIMEOUT, () -> load.admin().health().join().healthy());
+            load.awaitHealthy();
             assertThat(node.stop()).isEqualTo(NodeProcess.STOPPED);
             node.start();
             node.awaitReady();

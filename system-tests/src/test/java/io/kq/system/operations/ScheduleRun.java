@@ -26,7 +26,10 @@ import java.util.SplittableRandom;
 
 /** Carries out one schedule on a new cluster, and has all checkers judge it. */
 final class ScheduleRun {
-    private final Schedule schedule;
+    /** With small heaps on shared cores, G1's barriers and threads cost more than they save. */
+private static final String JVM_OPTIONS = "-XX:+UseSerialGC -XX:MetaspaceSize=256m -Xms256m";
+
+private final Schedule schedule;
     private final Testbed testbed;
     private final Workloads workloads;
     private final RecordDeletions deletions;
@@ -51,6 +54,7 @@ final class ScheduleRun {
             // A paused node does not notice that this process has ended.
             Threads.onShutdown("end-cluster", testbed::close);
             announce("the nodes start");
+testbed.cluster().nodes().forEach(node -> node.addJvmOption(JVM_OPTIONS));
             testbed.start();
             return new ScheduleRun(options.schedule(), testbed).runAndCheck();
         } catch (Exception | AssertionError failure) {
@@ -89,7 +93,8 @@ final class ScheduleRun {
             load().awaitWrites();
             step.operation().action().perform(this, Roles.of(step, testbed.cluster()));
             if (!step.operation().equals(Operations.RESTORE_METADATA)) {
-                load().awaitHealed();
+                announce("the recovery");
+load().awaitHealed();
                 deletions.check();
             }
         }

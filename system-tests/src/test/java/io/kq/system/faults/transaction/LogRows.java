@@ -43,8 +43,7 @@ record LogRows(TransactionWorkload workload) {
                     "retention passes offset " + first,
                     TIMEOUT,
                     () -> {
-                        probes.write(TRIMMED);
-                        return workload.logStart(TRIMMED) > first;
+                        probes.fill(TRIMMED); return workload.logStart(TRIMMED) > first;
                     });
             return endBeyond(first, probes);
         }

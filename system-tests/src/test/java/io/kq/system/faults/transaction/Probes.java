@@ -16,7 +16,9 @@ public final class Probes implements AutoCloseable {
     /** One record of each transaction. */
     public record Pair(Sent committed, Sent aborted) {}
 
-    private final RecordedProducer committing;
+    private static final int FILL_RECORDS = 8;
+
+private final RecordedProducer committing;
     private final RecordedProducer aborting;
 
     /** Keeps all its records, and so shows each outcome. */
@@ -51,7 +53,13 @@ public final class Probes implements AutoCloseable {
         return pair;
     }
 
-    /** Ends both transactions, and opens the next two, which wait for the markers of the first. */
+    /** Writes several records in each transaction, for retention to delete older ones. */
+public void fill(TopicPartition partition) {
+for (int i = 0; i < FILL_RECORDS; i++) { committing.write(partition); aborting.write(partition); }
+write(partition);
+}
+
+/** Ends both transactions, and opens the next two, which wait for the markers of the first. */
     void endAndBegin() {
         ledger.forEach(this::write);
         commitAndAbort();
