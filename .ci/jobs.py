@@ -33,6 +33,8 @@ SHARE_SECONDS = 360
 UNKNOWN_SECONDS = 60
 TIMEOUT_SECONDS = 1200
 TAGS = ("slow", "rotation")
+# No script may rebuild the jars that other jobs are using.
+ENVIRONMENT = {**os.environ, "NO_BUILD": "1"}
 
 # These run first, and leave a class archive for the other jobs of their modules. Each is short and loads many classes.
 ARCHIVING = ("KafkaPropertiesIT", "KafkaGroupFailoverIT", "RatisQuorumIT")
@@ -41,6 +43,8 @@ ARCHIVING = ("KafkaPropertiesIT", "KafkaGroupFailoverIT", "RatisQuorumIT")
 SCRIPTS = {
     "linters": ("slow", ".ci/lint"),
     "protos": ("slow", "protocol/buf-lint.sh"),
+    "fault-run": ("slow", "system-tests/fault-run.sh --schedule=short --seed=1"),
+    "planted-bug": ("all", "system-tests/faults/planted-bug.sh"),
     "console": ("rotation", "system-tests/console/check.sh"),
     "console-tasks": ("rotation", "system-tests/console/tasks.sh"),
     "console-sso": ("all", "system-tests/console/sso.sh"),
@@ -128,7 +132,7 @@ def run(job: Job) -> Result:
     began = time.monotonic()
     with log.open("w") as file:
         # In a process group of its own, so that its nodes can be stopped with it.
-        process = subprocess.Popen(job.command, cwd=ROOT, stdout=file, stderr=file, start_new_session=True)
+        process = subprocess.Popen(job.command, cwd=ROOT, env=ENVIRONMENT, stdout=file, stderr=file, start_new_session=True)
         try:
             process.wait(TIMEOUT_SECONDS)
         except subprocess.TimeoutExpired:

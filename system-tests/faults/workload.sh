@@ -1,15 +1,11 @@
 # shellcheck shell=bash
-# Sourced by the scripts of the fault tests: builds and starts their main classes.
+# Sourced by the scripts of the fault tests: builds kq, and fetches other versions of Kafka's client.
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd -P)
 jars=$root/system-tests/target/kafka
 
 refuse() {
   printf 'error: %s\n  next: %s\n' "$1" "$2" >&2
   exit 2
-}
-
-current_kafka() {
-  sed -n 's|.*<kafka.version>\(.*\)</kafka.version>.*|\1|p' "$root/pom.xml"
 }
 
 build() { # also changes the directory
@@ -24,11 +20,4 @@ build() { # also changes the directory
 fetch() { # fetch VERSION: of kafka-clients, into $jars
   [[ -f $jars/kafka-clients-$1.jar ]] || mvn -B -ntp -q -N -f "$root/pom.xml" dependency:copy "-DoutputDirectory=$jars" \
     "-Dartifact=org.apache.kafka:kafka-clients:$1" >&2 || refuse "Maven could not fetch kafka-clients $1" "see its output above"
-}
-
-run_main() { # run_main KAFKA_VERSION CLASS ARGUMENT...
-  local path=target/classes:target/test-classes:$root/runtime/target/test-classes:$jars/kafka-clients-$1.jar
-  shift
-  "${KQ_JAVA_HOME:+$KQ_JAVA_HOME/bin/}java" -Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC \
-    -cp "$path:$(sed "s|@lib@|$home/lib|g" "$home/lib/cli.classpath")" "$@"
 }

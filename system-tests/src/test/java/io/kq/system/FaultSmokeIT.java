@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Four faults in a row of a cluster that is written and read all the time, also by a group, without
  * root: a leader is killed, stands still, cannot be reached by its followers, and is stopped in
  * good order. Then what all clients were told, and what the nodes have on their disks, is held
- * against the invariants. {@code system-tests/faults/run.sh} has many more, with a network of their
+ * against the invariants. {@code system-tests/fault-run.sh} has many more, with a network of their
  * own.
  */
 @Timeout(300)

@@ -8,12 +8,11 @@ import java.util.Locale;
  * What a workload can be told in a line:
  *
  * <ul>
- *   <li>{@code leader P}, {@code metadata-leader}: a node's id, -1 if there is none
- *   <li>{@code elect}: has the preferred replicas lead; how many partitions are led by another one
- *   <li>{@code state}, {@code counts}: for people
+ *   <li>{@code metadata-leader}: a node's id, -1 if there is none
+ *   <li>{@code counts}: for people
  *   <li>{@code in-sync N SECONDS}, {@code writes SECONDS}, {@code commits SECONDS}, {@code change
- *       SECONDS}, {@code other-leader P NODE SECONDS}, {@code isr P N SECONDS}: waits, the last for
- *       an ISR of exactly N; {@code ok} or {@code no STATE}
+ *       SECONDS}, {@code isr P N SECONDS}: waits, the last for an ISR of exactly N; {@code ok} or
+ *       {@code no STATE}
  *   <li>{@code fault NODE TEXT}, {@code bit TEXT}, {@code healed TEXT}: marks; a node of -1 is
  *       nobody in particular
  *   <li>{@code final}: the last reading; {@code ok}, or {@code no} if not everything could be read
@@ -32,10 +31,8 @@ final class Commands {
         String[] words = line.split(" ", -1);
         try {
             return switch (words[0]) {
-                case "leader" -> "" + workload.leader(Integer.parseInt(words[1]));
                 case "metadata-leader" -> "" + workload.metadataLeader();
-                case "elect" -> "" + workload.electPreferred();
-                case "state" -> workload.state();
+
                 case "counts" -> workload.counts();
                 case "in-sync" ->
                         waited(workload.awaitInSync(Integer.parseInt(words[1]), seconds(words[2])));
@@ -43,12 +40,7 @@ final class Commands {
                 case "commits" -> waited(workload.awaitCommits(seconds(words[1])));
                 case "offsets" -> waited(workload.awaitOffsets(seconds(words[1])));
                 case "change" -> waited(workload.awaitChange(seconds(words[1])));
-                case "other-leader" ->
-                        waited(
-                                workload.awaitOtherLeader(
-                                        Integer.parseInt(words[1]),
-                                        Integer.parseInt(words[2]),
-                                        seconds(words[3])));
+
                 case "isr" ->
                         waited(
                                 workload.awaitIsr(

@@ -102,8 +102,9 @@ final class Observer implements AutoCloseable {
     void ask() {
         List<CompletableFuture<?>> answers = new ArrayList<>();
         // One question for all, so that the history shows which responses form a round.
-long question = questions.incrementAndGet(); history.write(t -> new Event.Asked(t, question));
-for (KqAdmin node : nodes) {
+        long question = questions.incrementAndGet();
+        history.write(t -> new Event.Asked(t, question));
+        for (KqAdmin node : nodes) {
             answers.add(
                     node.describeTopic(plan.topic())
                             .thenAccept(topic -> topic.partitions().forEach(p -> told(question, p)))

@@ -70,7 +70,8 @@ public final class Workload implements AutoCloseable {
                                 plan.topic(),
                                 plan.partitions(),
                                 plan.replicas(),
-                                plan.minIsr(), !clients.equals(Clients.GRPC)));
+                                plan.minIsr(),
+                                !clients.equals(Clients.GRPC)));
         boolean created = Progress.await(BEGIN_MAX, observer::createTopic);
         observer.start();
         if (!created || !awaitInSync(plan.replicas(), BEGIN_MAX)) {

@@ -28,7 +28,13 @@ public sealed interface Event
     long nanos();
 
     /** The first line: what the run is about. */
-    record Started(long nanos, String topic, int partitions, int replicas, int minIsr, boolean kafkaProtocol)
+    record Started(
+            long nanos,
+            String topic,
+            int partitions,
+            int replicas,
+            int minIsr,
+            boolean kafkaProtocol)
             implements Event {}
 
     /** A write is about to be asked for. */

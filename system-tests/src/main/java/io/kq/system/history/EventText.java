@@ -150,7 +150,7 @@ final class EventText {
         private int replicas;
         private int minIsr;
         private boolean definite;
-private boolean kafka;
+        private boolean kafka;
         private String r = "";
         private String acks = "";
         private String bound = "";

@@ -36,12 +36,13 @@ final class HandMadeHistory {
 
     HandMadeHistory(Path directory) {
         this.directory = directory;
-        event(t -> new Event.Started(t, "faults", 1, 3, 2, false)); }
+        event(t -> new Event.Started(t, "faults", 1, 3, 2, false));
+    }
 
-HandMadeHistory overKafkaProtocol() {
-events.set(0, t -> new Event.Started(t, "faults", 1, 3, 2, true));
-return this;
-}
+    HandMadeHistory overKafkaProtocol() {
+        events.set(0, t -> new Event.Started(t, "faults", 1, 3, 2, true));
+        return this;
+    }
 
     static long v(int writer, long number) {
         return WrittenValue.of(writer, number);
@@ -121,12 +122,13 @@ return this;
     }
 
     /** Another node's response to the request of the last {@link #state}. */
-HandMadeHistory stateInSameRound(int leader, int epoch, int version, Integer... isr) {
-long question = questions - 1;
-return event(t -> new Event.StateTold(t, question, 0, leader, epoch, version, List.of(isr)));
-}
+    HandMadeHistory stateInSameRound(int leader, int epoch, int version, Integer... isr) {
+        long question = questions - 1;
+        return event(
+                t -> new Event.StateTold(t, question, 0, leader, epoch, version, List.of(isr)));
+    }
 
-HandMadeHistory admin(String operation, String name, String code) {
+    HandMadeHistory admin(String operation, String name, String code) {
         long question = questions++;
         return asked(question)
                 .event(t -> new Event.AdminTold(t, question, operation, name, code, true));

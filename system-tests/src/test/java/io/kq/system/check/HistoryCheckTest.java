@@ -365,7 +365,9 @@ class HistoryCheckTest {
                         .highWatermark(1, 0)
                         .sent(A, Acks.LEADER)
                         .acked(A, 0)
-                        .state(0, 1, 4, 0).stateInSameRound(0, 1, 3, 0, 1).state(0, 1, 4, 0)
+                        .state(0, 1, 4, 0)
+                        .stateInSameRound(0, 1, 3, 0, 1)
+                        .state(0, 1, 4, 0)
                         .finish(A)
                         .check();
         assertThat(breaks("R10", verdict))
@@ -373,20 +375,43 @@ class HistoryCheckTest {
     }
 
     @Test
-void laggingNodesDoNotProveThatTheIsrStayedSmall() {
-Verdict verdict = history().state(0, 1, 4, 0).pause(Duration.ofSeconds(6)).highWatermark(1, 0).written(A, 0)
-.state(0, 1, 4, 0).stateInSameRound(0, 1, 4, 0).stateInSameRound(0, 1, 5, 0, 1).state(0, 1, 4, 0).finish(A).check();
-assertThat(verdict.broken()).isEmpty();
-}
+    void laggingNodesDoNotProveThatTheIsrStayedSmall() {
+        Verdict verdict =
+                history()
+                        .state(0, 1, 4, 0)
+                        .pause(Duration.ofSeconds(6))
+                        .highWatermark(1, 0)
+                        .written(A, 0)
+                        .state(0, 1, 4, 0)
+                        .stateInSameRound(0, 1, 4, 0)
+                        .stateInSameRound(0, 1, 5, 0, 1)
+                        .state(0, 1, 4, 0)
+                        .finish(A)
+                        .check();
+        assertThat(verdict.broken()).isEmpty();
+    }
 
-@Test
-void kafkaProtocolNeedsMinIsrOnlyAtAcksAll() {
-Verdict verdict = history().overKafkaProtocol().state(0, 1, 4, 0).pause(Duration.ofSeconds(6)).highWatermark(1, 0)
-.sent(A, Acks.LEADER).acked(A, 0).written(B, 1).state(0, 1, 4, 0).state(0, 1, 4, 0).finish(A, B).check();
-assertThat(breaks("R10", verdict)).contains("acknowledged in line 9").doesNotContain("0-0 was sent");
-}
+    @Test
+    void kafkaProtocolNeedsMinIsrOnlyAtAcksAll() {
+        Verdict verdict =
+                history()
+                        .overKafkaProtocol()
+                        .state(0, 1, 4, 0)
+                        .pause(Duration.ofSeconds(6))
+                        .highWatermark(1, 0)
+                        .sent(A, Acks.LEADER)
+                        .acked(A, 0)
+                        .written(B, 1)
+                        .state(0, 1, 4, 0)
+                        .state(0, 1, 4, 0)
+                        .finish(A, B)
+                        .check();
+        assertThat(breaks("R10", verdict))
+                .contains("acknowledged in line 9")
+                .doesNotContain("0-0 was sent");
+    }
 
-@Test
+    @Test
     void catchesAHighWatermarkThatMovesUnderMinIsr() {
         Verdict verdict =
                 history()
@@ -396,7 +421,8 @@ assertThat(breaks("R10", verdict)).contains("acknowledged in line 9").doesNotCon
                         .highWatermark(1, 0)
                         .highWatermark(1, 0)
                         .highWatermark(1, 1)
-                        .state(0, 1, 4, 0).state(0, 1, 4, 0)
+                        .state(0, 1, 4, 0)
+                        .state(0, 1, 4, 0)
                         .acked(A, 0)
                         .finish(A)
                         .check();

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Kafka's Java client produces, consumes and commits in a classic group while the group's
- * coordinator is killed and a node freezes. {@code system-tests/faults/run.sh} runs the other
- * faults and group protocols.
+ * coordinator is killed and a node freezes. {@code system-tests/fault-run.sh} runs the other faults
+ * and group protocols.
  */
 @Tag("slow")
 @Timeout(400)

@@ -1,6 +1,5 @@
 package io.kq.system.harness;
 
-import java.util.concurrent.locks.LockSupport;
 import static io.kq.runtime.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -39,9 +39,9 @@ public final class ClusterUnderLoad implements AutoCloseable {
     public static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     /** Asking more often takes the processors from the nodes that a test waits for. */
-static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-/** Fewer acknowledged writes than this, and a history proves nothing. */
+    /** Fewer acknowledged writes than this, and a history proves nothing. */
     private static final int ACKNOWLEDGED_MIN = 500;
 
     private final Path directory;
@@ -162,8 +162,13 @@ static final Duration POLL_INTERVAL = Duration.ofMillis(200);
                     if (IntStream.range(0, plan.partitions())
                             .allMatch(
                                     index ->
-                                            workload.leader(index) == replicas.apply(index).get(0))) {return true;}
-workload.electPreferred();LockSupport.parkNanos(POLL_INTERVAL.toNanos());return false;
+                                            workload.leader(index)
+                                                    == replicas.apply(index).get(0))) {
+                        return true;
+                    }
+                    workload.electPreferred();
+                    LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+                    return false;
                 });
     }
 
@@ -193,9 +198,11 @@ workload.electPreferred();LockSupport.parkNanos(POLL_INTERVAL.toNanos());return 
         require("full ISRs", workload.awaitInSync(plan.replicas(), TIMEOUT));
     }
 
-    public void awaitHealthy() {eventually("HEALTHY after " + operation, TIMEOUT, this::isHealthy);}
+    public void awaitHealthy() {
+        eventually("HEALTHY after " + operation, TIMEOUT, this::isHealthy);
+    }
 
-public void awaitProgress() {
+    public void awaitProgress() {
         awaitWrites();
         Concurrently.run(
                 () -> require("metadata changes", workload.awaitChange(TIMEOUT)),
@@ -213,7 +220,7 @@ public void awaitProgress() {
     private boolean isHealthy() {
         ClusterDescription.Health health = admin.health().join();
         if (!health.healthy()) {
-LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             // The last exception is what a wait that times out reports.
             throw new IllegalStateException(health.problems().toString());
         }

@@ -1,9 +1,8 @@
 package io.kq.system.harness;
 
-import static io.kq.system.harness.ClusterUnderLoad.POLL_INTERVAL;
-import java.util.concurrent.locks.LockSupport;
 import static io.kq.runtime.Eventually.eventually;
 import static io.kq.system.driver.transaction.TransactionWorkload.TIMEOUT;
+import static io.kq.system.harness.ClusterUnderLoad.POLL_INTERVAL;
 
 import io.kq.client.KqAdmin;
 import io.kq.client.admin.TopicDescription;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
 /** Moves replicas and leaders. */
@@ -44,8 +44,8 @@ public record Replicas(KqAdmin admin) {
                         admin.alterReplicas(moves, false).join();
                     } else if (!unsettled.isEmpty()) {
                         if (admin.electLeaders(false, unsettled).join().isEmpty()) {
-LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-}
+                            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+                        }
                     }
                     return unsettled.isEmpty();
                 });

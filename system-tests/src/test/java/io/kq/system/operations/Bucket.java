@@ -4,6 +4,7 @@ import static io.kq.runtime.Eventually.eventually;
 import static io.kq.system.harness.ClusterUnderLoad.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.broker.backup.StoredBackups;
 import io.kq.client.KqAdmin;
 import io.kq.client.admin.TierDescription;
 import io.kq.log.remote.BucketAccess;
@@ -95,6 +96,19 @@ final class Bucket implements AutoCloseable {
     private static void signal(String name) throws IOException {
         Process kill = new ProcessBuilder("kill", name, server("PID")).start();
         assertThat(kill.onExit().join().exitValue()).as("kill " + name).isZero();
+    }
+
+    /** The credentials, which no node may show. */
+    static List<String> keys() {
+        return List.of(server("ACCESS_KEY"), server("SECRET_KEY"));
+    }
+
+    void awaitBackupAfter(String clusterId, long millis) {
+        StoredBackups backups = new StoredBackups(store);
+        eventually(
+                "a new backup in the bucket",
+                TIMEOUT,
+                () -> backups.read(backups.keysOf(clusterId).get(0)).takenAtMillis() > millis);
     }
 
     void awaitNoObjectOf(UUID topicId) {

@@ -43,6 +43,8 @@ enum Feature {
     EAGER_BALANCER,
     /** The object store is SeaweedFS. Needs {@code remote-s3/with-seaweedfs.sh}. */
     S3,
+    /** After the checks all disks are destroyed, and the cluster is restored from the bucket. */
+    TOTAL_LOSS,
     /** Each node has a wall clock of its own. Needs libfaketime. */
     FAKE_CLOCKS,
     /** Nodes reach each other's node ports through proxies. */
@@ -65,6 +67,7 @@ enum Feature {
         return switch (this) {
             case QUEUES, ORDERED_QUEUE, BACKUP -> Optional.of(TRANSACTIONS);
 
+            case TOTAL_LOSS -> Optional.of(S3);
             case S3 -> Optional.of(TIERS);
             case ACLS -> Optional.of(SASL);
             default -> Optional.empty();

@@ -1,7 +1,6 @@
 package io.kq.system.operations;
 
 import static io.kq.runtime.Eventually.eventually;
-import static io.kq.system.harness.ClusterUnderLoad.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.client.admin.ClusterDescription;

@@ -324,6 +324,11 @@ final class Operations {
                                     (run, roles) -> run.volumes().slowDown(roles.victim()))
                             .needing(Feature.LOOP_DISKS, Feature.FSYNC),
                     Operation.of(
+                                    "slow-disk-follower",
+                                    "the same for a node that leads none of the partitions",
+                                    (run, roles) -> run.volumes().slowDownFollower(roles))
+                            .needing(Feature.LOOP_DISKS, Feature.FSYNC),
+                    Operation.of(
                                     "kill-lone-leader",
                                     "a leader loses its followers, and is then killed",
                                     (run, roles) -> run.inbound().killLoneLeader(roles.victim()))

@@ -57,8 +57,9 @@ record Schedule(
     private static Set<Feature> completed(Set<Feature> features, List<Operation> operations) {
         Set<Feature> all = new TreeSet<>(features);
         operations.forEach(operation -> all.addAll(operation.needs()));
-        List.copyOf(all).forEach(feature -> feature.prerequisite().ifPresent(all::add));
-        return Collections.unmodifiableSet(all);
+        return all.addAll(all.stream().flatMap(feature -> feature.prerequisite().stream()).toList())
+                ? completed(all, operations)
+                : Collections.unmodifiableSet(all);
     }
 
     private static Optional<String> conflict(Set<Feature> features, List<Operation> operations) {
@@ -153,12 +154,20 @@ record Schedule(
                                 new Schedule(
                                         seed, slower, kafka, select(Operations.ALL, operations)));
         define.accept("time", "clock-jump,clock-jump-controller,pause-clients");
-        define.accept("slow-disk", "slow-disk");
+        define.accept("slow-disk", "slow-disk,slow-disk-follower");
         define.accept("mirror", "mirror");
         define.accept("elr", "kill-lone-leader");
         define.accept("undelete", "undelete");
         define.accept("balance", "double-and-halve");
-        define.accept("tiers", "kill,kill-controller,store-hang,tier-new-replica,store-audit");
+        named.put(
+                "tiers",
+                new Schedule(
+                        seed,
+                        Set.of(Feature.SHORT_TIMEOUTS, Feature.TOTAL_LOSS),
+                        kafka,
+                        select(
+                                Operations.ALL,
+                                "kill,kill-controller,store-hang,tier-new-replica,store-audit")));
         define.accept(
                 "tiered-transactions",
                 "store-hang,transaction-kill-coordinator,transaction-truncation,"

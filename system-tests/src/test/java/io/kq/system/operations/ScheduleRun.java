@@ -27,9 +27,9 @@ import java.util.SplittableRandom;
 /** Carries out one schedule on a new cluster, and has all checkers judge it. */
 final class ScheduleRun {
     /** With small heaps on shared cores, G1's barriers and threads cost more than they save. */
-private static final String JVM_OPTIONS = "-XX:+UseSerialGC -XX:MetaspaceSize=256m -Xms256m";
+    private static final String JVM_OPTIONS = "-XX:+UseSerialGC -XX:MetaspaceSize=256m -Xms256m";
 
-private final Schedule schedule;
+    private final Schedule schedule;
     private final Testbed testbed;
     private final Workloads workloads;
     private final RecordDeletions deletions;
@@ -54,7 +54,7 @@ private final Schedule schedule;
             // A paused node does not notice that this process has ended.
             Threads.onShutdown("end-cluster", testbed::close);
             announce("the nodes start");
-testbed.cluster().nodes().forEach(node -> node.addJvmOption(JVM_OPTIONS));
+            testbed.cluster().nodes().forEach(node -> node.addJvmOption(JVM_OPTIONS));
             testbed.start();
             return new ScheduleRun(options.schedule(), testbed).runAndCheck();
         } catch (Exception | AssertionError failure) {
@@ -77,6 +77,12 @@ testbed.cluster().nodes().forEach(node -> node.addJvmOption(JVM_OPTIONS));
         }
         int exitCode = print(workloads.check());
         DoctoredHistory.requireRejected(testbed.directory());
+        if (exitCode == 0 && schedule.has(Feature.TOTAL_LOSS)) {
+            announce("the loss of all disks");
+            try (Bucket bucket = new Bucket()) {
+                new TotalLoss(testbed, load().plan(), bucket).run();
+            }
+        }
         return exitCode;
     }
 
@@ -94,7 +100,7 @@ testbed.cluster().nodes().forEach(node -> node.addJvmOption(JVM_OPTIONS));
             step.operation().action().perform(this, Roles.of(step, testbed.cluster()));
             if (!step.operation().equals(Operations.RESTORE_METADATA)) {
                 announce("the recovery");
-load().awaitHealed();
+                load().awaitHealed();
                 deletions.check();
             }
         }

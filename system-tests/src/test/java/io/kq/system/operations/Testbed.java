@@ -85,6 +85,8 @@ final class Testbed implements AutoCloseable {
         }
         if (has(Feature.BACKUP)) {
             settings.put("remote.backup.enable", "true");
+        }
+        if (has(Feature.BACKUP) || has(Feature.TOTAL_LOSS)) {
             settings.put("remote.backup.interval", "2s");
         }
         if (has(Feature.TIERS) || has(Feature.BACKUP)) {

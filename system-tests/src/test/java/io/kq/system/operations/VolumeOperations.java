@@ -27,6 +27,12 @@ record VolumeOperations(ClusterUnderLoad load, Path directory) {
         load.tookEffect("eight synced writes took " + millis + " ms");
     }
 
+    void slowDownFollower(Roles roles) {
+        load.place(
+                partition -> List.of(roles.second().id(), roles.third().id(), roles.victim().id()));
+        slowDown(roles.victim());
+    }
+
     private void powerOff(List<NodeProcess> victims) {
         load.begin("power cut of " + victims.size(), victims.get(0));
         List<LoopDisk> disks = victims.stream().map(node -> new LoopDisk(node, directory)).toList();

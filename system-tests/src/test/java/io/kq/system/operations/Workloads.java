@@ -128,7 +128,11 @@ final class Workloads implements AutoCloseable {
                 () -> Concurrently.forEach(List.copyOf(independent.values()), Companion::start));
         independent.forEach(this::register);
         if (schedule.has(Feature.TIERS)) {
-            start("tiers", new TierLoad(load, topics));
+            TierLoad tiers = new TierLoad(load, topics);
+            start("tiers", tiers);
+            if (schedule.has(Feature.S3)) {
+                tiers.awaitRemoteOnlyRecords();
+            }
         }
         if (schedule.has(Feature.BACKUP)) {
             startBackup();

@@ -135,7 +135,7 @@ class RollingUpgradeScenario {
         }
     }
 
-    /** The names are those of {@code system-tests/faults/run.sh}. */
+    /** The names are those of {@code system-tests/fault-run.sh}. */
     private static Clients named(String client) {
         return client.equals("grpc")
                 ? Clients.GRPC

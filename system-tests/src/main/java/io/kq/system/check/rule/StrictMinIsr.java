@@ -37,10 +37,10 @@ final class StrictMinIsr implements Rule {
         private int sureLine = -1;
 
         /** The request and the response with which the latest round has begun. */
-private long roundAskedLine = -1;
+        private long roundAskedLine = -1;
 
-private int roundLine = -1;
-private long highWatermark = -1;
+        private int roundLine = -1;
+        private long highWatermark = -1;
         private int highWatermarkLine;
 
         Window(Event.StateTold state, int line) {
@@ -53,7 +53,7 @@ private long highWatermark = -1;
     private final Findings findings;
     private final Map<Integer, Window> windows = new HashMap<>();
     private final Map<Integer, Integer> newestEpochs = new HashMap<>();
-private final LongColumn askedLines = new LongColumn();
+    private final LongColumn askedLines = new LongColumn();
 
     StrictMinIsr(Ledger ledger, Findings findings) {
         this.ledger = ledger;
@@ -80,22 +80,25 @@ private final LongColumn askedLines = new LongColumn();
     }
 
     private boolean needsMinIsr(Acks acks) {
-return acks == Acks.ALL || (acks == Acks.LEADER && !ledger.started().kafkaProtocol());
-}
+        return acks == Acks.ALL || (acks == Acks.LEADER && !ledger.started().kafkaProtocol());
+    }
 
-private void state(Event.StateTold state, int line) {
-int epoch = state.partitionEpoch();
-if (epoch < newestEpochs.merge(state.partition(), epoch, Math::max)) { return; }
-Window window = windows.get(state.partition());
-if (window != null && window.state.partitionEpoch() == epoch) {
-long askedLine = askedLines.get(state.question());
-// The observer starts a round when the previous one is complete.
-if (askedLine > window.roundLine) {
-confirm(window, window.roundAskedLine, window.roundLine);
-window.roundAskedLine = askedLine;
-window.roundLine = line;
-}
-return; }
+    private void state(Event.StateTold state, int line) {
+        int epoch = state.partitionEpoch();
+        if (epoch < newestEpochs.merge(state.partition(), epoch, Math::max)) {
+            return;
+        }
+        Window window = windows.get(state.partition());
+        if (window != null && window.state.partitionEpoch() == epoch) {
+            long askedLine = askedLines.get(state.question());
+            // The observer starts a round when the previous one is complete.
+            if (askedLine > window.roundLine) {
+                confirm(window, window.roundAskedLine, window.roundLine);
+                window.roundAskedLine = askedLine;
+                window.roundLine = line;
+            }
+            return;
+        }
         windows.remove(state.partition());
         if (state.isr().size() < ledger.started().minIsr()) {
             windows.put(state.partition(), new Window(state, line));

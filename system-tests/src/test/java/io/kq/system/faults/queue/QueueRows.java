@@ -74,7 +74,8 @@ public record QueueRows(TransactionWorkload log, QueueWorkload queues, Cluster c
                     "retention passes offset " + unread,
                     TIMEOUT,
                     () -> {
-                        probes.fill(TRIMMED); return log.logStart(TRIMMED) > unread;
+                        probes.fill(TRIMMED);
+                        return log.logStart(TRIMMED) > unread;
                     });
             probes.end();
             return "retention deleted offset " + unread + " before it was delivered";

@@ -1,4 +1,4 @@
-/** Faults under share groups. {@code system-tests/faults/queues.sh} runs them. */
+/** Faults under share groups. {@code system-tests/fault-run.sh} runs them. */
 @NullMarked
 package io.kq.system.faults.queue;
 

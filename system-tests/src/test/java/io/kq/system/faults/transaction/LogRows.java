@@ -43,7 +43,8 @@ record LogRows(TransactionWorkload workload) {
                     "retention passes offset " + first,
                     TIMEOUT,
                     () -> {
-                        probes.fill(TRIMMED); return workload.logStart(TRIMMED) > first;
+                        probes.fill(TRIMMED);
+                        return workload.logStart(TRIMMED) > first;
                     });
             return endBeyond(first, probes);
         }

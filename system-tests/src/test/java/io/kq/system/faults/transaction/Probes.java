@@ -18,7 +18,7 @@ public final class Probes implements AutoCloseable {
 
     private static final int FILL_RECORDS = 8;
 
-private final RecordedProducer committing;
+    private final RecordedProducer committing;
     private final RecordedProducer aborting;
 
     /** Keeps all its records, and so shows each outcome. */
@@ -54,12 +54,15 @@ private final RecordedProducer committing;
     }
 
     /** Writes several records in each transaction, for retention to delete older ones. */
-public void fill(TopicPartition partition) {
-for (int i = 0; i < FILL_RECORDS; i++) { committing.write(partition); aborting.write(partition); }
-write(partition);
-}
+    public void fill(TopicPartition partition) {
+        for (int i = 0; i < FILL_RECORDS; i++) {
+            committing.write(partition);
+            aborting.write(partition);
+        }
+        write(partition);
+    }
 
-/** Ends both transactions, and opens the next two, which wait for the markers of the first. */
+    /** Ends both transactions, and opens the next two, which wait for the markers of the first. */
     void endAndBegin() {
         ledger.forEach(this::write);
         commitAndAbort();

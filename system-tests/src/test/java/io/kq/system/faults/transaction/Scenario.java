@@ -60,26 +60,11 @@ public final class Scenario {
     /** Throws if a row fails or the cluster does not recover from it. */
     static void run(TransactionWorkload workload, List<Row> chosen, Rows rows) throws Exception {
         begin(workload);
-        performAll(workload, chosen, rows);
-        end(workload);
-    }
-
-    /** Carries out the rows with these names, on three nodes behind proxies. */
-    public static void performRows(
-            TransactionWorkload workload, Cluster cluster, Path directory, List<String> names)
-            throws Exception {
-        performAll(
-                workload,
-                FaultRun.rows(Row.values(), names),
-                onCluster(workload, cluster, directory));
-    }
-
-    private static void performAll(TransactionWorkload workload, List<Row> chosen, Rows rows)
-            throws Exception {
         for (Row row : chosen) {
             perform(workload, row.toString(), row.description(), () -> rows.perform(row));
             workload.scan();
         }
+        end(workload);
     }
 
     /** Returns when the workload makes progress. */

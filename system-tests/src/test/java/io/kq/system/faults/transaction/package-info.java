@@ -1,4 +1,4 @@
-/** Faults under a transactional workload. {@code system-tests/faults/transactions.sh} runs them. */
+/** Faults under a transactional workload. {@code system-tests/fault-run.sh} runs them. */
 @NullMarked
 package io.kq.system.faults.transaction;
 

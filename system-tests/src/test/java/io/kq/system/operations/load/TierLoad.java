@@ -27,9 +27,9 @@ public final class TierLoad implements Companion {
                     "remote.storage.enable",
                     Optional.of("true"),
                     "segment.bytes",
-                    Optional.of("8192"),
+                    Optional.of("4096"),
                     "local.retention.bytes",
-                    Optional.of("8192"));
+                    Optional.of("4096"));
 
     private final ClusterUnderLoad load;
     private final List<String> topics;
@@ -59,6 +59,22 @@ public final class TierLoad implements Companion {
                     return !uploaded.isEmpty();
                 });
         repeater.every(Duration.ofSeconds(1), "tiers", this::askUploads);
+    }
+
+    /** Waits until each topic has records that are only in the object store. */
+    public void awaitRemoteOnlyRecords() {
+        for (String topic : topics) {
+            eventually(
+                    topic + " has records that are only in the object store",
+                    ClusterUnderLoad.TIMEOUT,
+                    () ->
+                            load.admin().describeTiers(topic).join().stream()
+                                    .anyMatch(TierLoad::isPartlyRemote));
+        }
+    }
+
+    private static boolean isPartlyRemote(TierDescription tier) {
+        return tier.remoteBytes() > 0 && tier.local().orElseThrow().startOffset() > 0;
     }
 
     private void askUploads() {

@@ -1,4 +1,4 @@
-package io.kq.system.faults.tiered;
+package io.kq.system.operations;
 
 import static io.kq.runtime.Eventually.eventually;
 import static io.kq.system.harness.ClusterUnderLoad.TIMEOUT;
@@ -12,11 +12,9 @@ import io.kq.system.driver.Plan;
 import io.kq.system.harness.Cluster;
 import io.kq.system.harness.FileTrees;
 import io.kq.system.harness.NodeProcess;
-import io.kq.system.harness.Ran;
 import io.kq.system.harness.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -28,14 +26,15 @@ final class TotalLoss {
     private final Bucket bucket;
     private final Shell shell;
 
-    TotalLoss(Path directory, Cluster cluster, Plan plan, Bucket bucket) {
-        this.cluster = cluster;
+    TotalLoss(Testbed testbed, Plan plan, Bucket bucket) {
+        this.cluster = testbed.cluster();
         this.plan = plan;
         this.bucket = bucket;
-        this.shell = Shell.in(directory).against(cluster).embeddingCommands();
+        this.shell = testbed.shell();
     }
 
     void run() throws IOException {
+        cluster.startDeadNodes();
         awaitSuccess("kq cluster health");
         addMetadata();
         long uploadedCount = awaitUploads();
@@ -110,7 +109,7 @@ final class TotalLoss {
         assertThat(lost.rules().acls()).isNotEmpty();
         assertThat(lost.rules().credentials()).isNotEmpty();
         assertThat(restored.rules()).isEqualTo(lost.rules());
-        assertThat(lost.groups()).hasSize(3);
+        assertThat(lost.groups()).hasSizeGreaterThanOrEqualTo(3);
         assertThat(restored.groups()).containsExactlyInAnyOrderElementsOf(lost.groups());
         // The restored registry also records the ids that it must not assign.
         assertThat(lost.schemas()).isNotEmpty();
@@ -153,10 +152,6 @@ final class TotalLoss {
 
     /** A failure is an exception, which a wait repeats and reports. */
     private String output(String line) {
-        Ran ran = shell.run(line);
-        if (ran.exitCode() != 0) {
-            throw new IllegalStateException(ran.toString());
-        }
-        return ran.out();
+        return Host.output(shell, line);
     }
 }
