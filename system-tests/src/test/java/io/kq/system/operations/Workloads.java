@@ -137,7 +137,7 @@ final class Workloads implements AutoCloseable {
         if (schedule.has(Feature.BACKUP)) {
             startBackup();
         }
-        watch.awaitRecovery();
+        watch.awaitFirstProgress();
     }
 
     private void startBackup() {

@@ -115,7 +115,12 @@ public final class ProgressWatch implements Companion {
         }
     }
 
-    /** Waits until every counter has risen. */
+    public void awaitFirstProgress() {
+Progress.await(Liveness.RECOVERY_MAX, () -> counters().values().stream().allMatch(count -> count > 0));
+assertThat(counters()).allSatisfy((name, count) -> assertThat(count).as(name).isPositive());
+}
+
+/** Waits until every counter has risen. */
     @Override
     public void awaitRecovery() {
         sample();

@@ -83,7 +83,7 @@ public final class TransactionLoad implements Companion {
 
     @Override
     public void start() {
-        Scenario.begin(workload);
+        workload.createTopics();workload.start();
         ClientProfile profile = workload.profile();
         queues.ifPresent(
                 groups ->
@@ -93,8 +93,7 @@ public final class TransactionLoad implements Companion {
                                         new KafkaQueueClient(profile),
                                         "grpc",
                                         new GrpcQueueClient(profile)),
-                                seed));
-        queues.ifPresent(QueueWorkload::awaitProgress);
+                                seed));awaitRecovery();
     }
 
     @Override
