@@ -86,6 +86,12 @@ record Schedule(
                 features.add(feature);
             }
         }
+        // They differ only in their group protocol, and each costs as much as the gRPC workload.
+        List<Feature> kafka =
+                List.of(Feature.KAFKA_EAGER, Feature.KAFKA_COOPERATIVE, Feature.KAFKA_CONSUMER);
+        if (features.removeAll(kafka)) {
+            features.add(kafka.get(Math.floorMod(seed, kafka.size())));
+        }
         TransactionClient[] clients = TransactionClient.values();
         return new Schedule(seed, features, clients[random.nextInt(clients.length)], operations);
     }

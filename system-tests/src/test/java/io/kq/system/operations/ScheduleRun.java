@@ -54,7 +54,11 @@ final class ScheduleRun {
             // A paused node does not notice that this process has ended.
             Threads.onShutdown("end-cluster", testbed::close);
             announce("the nodes start");
-            testbed.cluster().nodes().forEach(node -> node.addJvmOption(JVM_OPTIONS));
+            for (NodeProcess node : testbed.cluster().nodes()) {
+                node.addJvmOption(JVM_OPTIONS);
+                // Each shard is a Raft group, whose heartbeats cost CPU even when it is idle.
+                node.set("coordination.shards", "2");
+            }
             testbed.start();
             return new ScheduleRun(options.schedule(), testbed).runAndCheck();
         } catch (Exception | AssertionError failure) {

@@ -35,7 +35,7 @@ class ScheduleTest {
 
     @Test
     void everyOperationMeetsEveryFeatureThatItAllowsAndNoShortTimeouts() {
-        List<Schedule> schedules = seeds(0, 400, true);
+        List<Schedule> schedules = seeds(0, 1000, true);
         for (Operation operation : Schedule.choices(true)) {
             Set<Feature> allowed = Feature.optional();
             allowed.removeAll(operation.excludes());

@@ -52,17 +52,20 @@ final class Workloads implements AutoCloseable {
                 ClusterUnderLoad.planFor(testbed.cluster())
                         .withPause(writePause())
                         .withMinIsr(schedule.has(Feature.MIN_ISR_1) ? 1 : 2)
-                        .withProfile(testbed.application().withSlowdown(Math.max(2, 1 + weight())));
+                        .withProfile(testbed.application().withSlowdown(3 + weight()));
         load = new ClusterUnderLoad(testbed.directory(), testbed.cluster(), plan);
         watch = new ProgressWatch(plan.bootstrap(), plan.profile());
     }
 
     private Duration writePause() {
         return Duration.ofMillis(
-                schedule.has(Feature.FAST_WRITES) ? 15 : Math.min(800, 200 * (1 + weight())));
+                schedule.has(Feature.FAST_WRITES) ? 15 : Math.min(1200, 400 * (1 + weight())));
     }
 
-    /** The number of costly features. Clients slow down by it, so that two cores are enough. */
+    /**
+     * The number of costly features. Clients slow down by it, so that they leave the nodes CPU to
+     * recover.
+     */
     private int weight() {
         return (int)
                 Stream.concat(
@@ -114,7 +117,7 @@ final class Workloads implements AutoCloseable {
                                                                                     Feature
                                                                                             .FAST_WRITES)
                                                                             ? 1
-                                                                            : 2 + weight())),
+                                                                            : 5 + weight())),
                                     shareGroups(schedule),
                                     schedule.seed()));
             independent.put("transactions", transactions());

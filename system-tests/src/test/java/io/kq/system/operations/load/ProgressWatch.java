@@ -116,11 +116,13 @@ public final class ProgressWatch implements Companion {
     }
 
     public void awaitFirstProgress() {
-Progress.await(Liveness.RECOVERY_MAX, () -> counters().values().stream().allMatch(count -> count > 0));
-assertThat(counters()).allSatisfy((name, count) -> assertThat(count).as(name).isPositive());
-}
+        Progress.await(
+                Liveness.RECOVERY_MAX,
+                () -> counters().values().stream().allMatch(count -> count > 0));
+        assertThat(counters()).allSatisfy((name, count) -> assertThat(count).as(name).isPositive());
+    }
 
-/** Waits until every counter has risen. */
+    /** Waits until every counter has risen. */
     @Override
     public void awaitRecovery() {
         sample();

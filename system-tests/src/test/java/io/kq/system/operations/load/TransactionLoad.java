@@ -83,7 +83,8 @@ public final class TransactionLoad implements Companion {
 
     @Override
     public void start() {
-        workload.createTopics();workload.start();
+        workload.createTopics();
+        workload.start();
         ClientProfile profile = workload.profile();
         queues.ifPresent(
                 groups ->
@@ -93,7 +94,8 @@ public final class TransactionLoad implements Companion {
                                         new KafkaQueueClient(profile),
                                         "grpc",
                                         new GrpcQueueClient(profile)),
-                                seed));awaitRecovery();
+                                seed));
+        awaitRecovery();
     }
 
     @Override
