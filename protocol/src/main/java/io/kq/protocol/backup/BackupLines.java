@@ -89,19 +89,7 @@ final class BackupLines {
      */
     static ClusterBackup read(Iterator<String> lines) {
         BackupLines read = new BackupLines();
-        while (lines.hasNext()) {
-            String line = lines.next();
-            List<String> fields =
-                    Arrays.stream(line.split(" ", -1))
-                            .map(field -> URLDecoder.decode(field, UTF_8))
-                            .toList();
-            try {
-                read.take(fields.get(0), fields.subList(1, fields.size()));
-            } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-                throw new IllegalArgumentException(
-                        "this version of kq does not understand its line '" + line + "'", e);
-            }
-        }
+        lines.forEachRemaining(read::take);
         read.finish();
         return new ClusterBackup(
                 read.clusterId,
@@ -127,6 +115,27 @@ final class BackupLines {
                         new ClusterBackup.Kept(read.keptTopics, read.keptPointers)));
     }
 
+    private void take(String line) {
+        List<String> fields =
+                Arrays.stream(line.split(" ", -1))
+                        .map(field -> URLDecoder.decode(field, UTF_8))
+                        .toList();
+        try {
+            take(fields.get(0), fields.subList(1, fields.size()));
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            throw new IllegalArgumentException(
+                    "this version of kq does not understand its line '" + line + "'", e);
+        }
+    }
+
+    private void take(BrokerSetting setting) {
+        if (setting.name().equals(BackupText.WRAPPED_LINES)) {
+            setting.value().lines().forEach(this::take);
+        } else {
+            settings.add(setting);
+        }
+    }
+
     private void take(String kind, List<String> field) {
         switch (kind) {
             case "cluster" -> {
@@ -142,7 +151,7 @@ final class BackupLines {
             case "scram" -> credentials.add(credential(field));
             case MirrorLines.KIND -> mirrors.add(MirrorLines.parse(field));
             case SchemaLines.KIND -> schemas.add(SchemaLines.parse(field));
-            case "setting" -> settings.add(setting(field));
+            case "setting" -> take(setting(field));
             case "group-config" ->
                     groupConfigs.add(new GroupConfig(field.get(0), field.get(1), field.get(2)));
             case "balancer" -> balancing = balancing(field);

@@ -55,6 +55,21 @@ public final class BackupText {
     /** Not "tier": older versions would drop the origin, and find no objects. */
     static final String UNDELETED_TIER = "undeleted-tier";
 
+    /**
+     * A broker setting whose value is more lines. Clients parse a backup and write it again, and
+     * the released ones reject a line that they do not know, but copy any setting.
+     */
+    static final String WRAPPED_LINES = "kq.backup.lines";
+
+    private static final List<String> LEVEL_8_KINDS =
+            List.of(
+                    "membership",
+                    MirrorLines.KIND,
+                    UNDELETED_TIER,
+                    "kept-topic",
+                    "kept-tier",
+                    "log-end");
+
     private static final String NAME = "kq-cluster-backup ";
     private static final String HEADER = NAME + "1\n";
 
@@ -65,11 +80,24 @@ public final class BackupText {
     private final List<byte[]> chunks = new ArrayList<>();
     private final CRC32C crc = new CRC32C();
 
-    private BackupText() {}
+    private final List<String> wrappedKinds;
+    private final StringBuilder wrapped = new StringBuilder();
+
+    /** Where the last line went. A topic's configs follow it there. */
+    private StringBuilder target = text;
+
+    private BackupText(int readableLevel) {
+        wrappedKinds = readableLevel < READABLE_LEVEL ? LEVEL_8_KINDS : List.of();
+    }
 
     /** The text of a backup. */
     public static String of(ClusterBackup backup) {
-        return chunksOf(backup).stream()
+        return of(backup, READABLE_LEVEL);
+    }
+
+    /** The same contents, for a client that knows the lines up to this {@code metadata.version}. */
+    public static String of(ClusterBackup backup, int readableLevel) {
+        return chunksOf(backup, readableLevel).stream()
                 .map(chunk -> new String(chunk, UTF_8))
                 .collect(Collectors.joining());
     }
@@ -79,7 +107,11 @@ public final class BackupText {
      * node's heap.
      */
     public static List<byte[]> chunksOf(ClusterBackup backup) {
-        BackupText text = new BackupText();
+        return chunksOf(backup, READABLE_LEVEL);
+    }
+
+    private static List<byte[]> chunksOf(ClusterBackup backup, int readableLevel) {
+        BackupText text = new BackupText(readableLevel);
         text.line("cluster", backup.clusterId(), backup.takenAtMillis());
         text.write(backup.rules());
         text.write(backup.rules().balancing());
@@ -91,6 +123,9 @@ public final class BackupText {
                 .forEach(
                         record ->
                                 text.line(SchemaLines.KIND, SchemaLines.fields(record).toArray()));
+        if (!text.wrapped.isEmpty()) {
+            text.line("setting", ALL_BROKERS, WRAPPED_LINES, text.wrapped);
+        }
         text.endChunk();
         text.chunks.add(lastLine(text.crc).getBytes(UTF_8));
         return text.chunks;
@@ -309,11 +344,14 @@ public final class BackupText {
     }
 
     private void line(String kind, Object... fields) {
-        text.append(kind);
-        for (Object field : fields) {
-            text.append(' ').append(URLEncoder.encode(field.toString(), UTF_8));
+        if (!kind.equals("config")) {
+            target = wrappedKinds.contains(kind) ? wrapped : text;
         }
-        text.append('\n');
+        target.append(kind);
+        for (Object field : fields) {
+            target.append(' ').append(URLEncoder.encode(field.toString(), UTF_8));
+        }
+        target.append('\n');
         if (text.length() >= CHUNK_BYTES) {
             endChunk();
         }

@@ -182,7 +182,7 @@ public final class ClusterService extends ClusterServiceImplBase {
                         MetadataBackup.of(metadata.image(), picture.clock().epochMillis()),
                         request.getIncludeCredentials());
         return ExportMetadataResponse.newBuilder()
-                .setBackup(BackupText.of(OlderClients.readable(backup, request.getReadableLevel())))
+                .setBackup(BackupText.of(backup, request.getReadableLevel()))
                 .build();
     }
 
