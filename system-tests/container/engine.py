@@ -41,6 +41,7 @@ class Engine:
         self.files = directory / "image"
         self.hosts = directory / "hosts"
         self.containers: dict[int, Container] = {}  # by the last byte of their address
+        self.host_aliases: list[str] = []  # services that run on the host
         self._unpack(archive)
         self.user: str = self.config["User"].partition(":")[0]
         Path("/run/netns").mkdir(exist_ok=True)
@@ -90,6 +91,7 @@ class Engine:
     def write_hosts(self) -> None:
         """In place, so that running containers see the change."""
         entries = [f"{one.address} {one.hostname} {one.spec.name}\n" for one in self.containers.values()]
+        entries += [f"{SUBNET}.1 {name}\n" for name in self.host_aliases]
         self.hosts.write_text("127.0.0.1 localhost\n" + "".join(entries))
 
 

@@ -1,5 +1,9 @@
 """Checks of the image in place of Kafka's: the Compose files in kafka/, and what Testcontainers does."""
 
+import subprocess
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import replace
 from pathlib import Path
 
 from engine import Container, Engine, eventually, run
@@ -53,6 +57,33 @@ def kafka_files_with_two_listeners_serve_both(engine: Engine) -> None:
         round_trip(*HOST)
         assert f"broker 1 at {inner}" in node.beside("kcat", "-b", inner, "-L")
         node.remove()
+
+
+@contextmanager
+def zookeeper(engine: Engine) -> Iterator[None]:
+    command = ["java", "-Dzookeeper.admin.enableServer=false", "-cp", "/usr/share/java/zookeeper.jar"]
+    command += ["org.apache.zookeeper.server.ZooKeeperServerMain", "2181", str(engine.directory / "zookeeper")]
+    with (engine.directory / "zookeeper.log").open("w") as log, subprocess.Popen(command, stdout=log, stderr=log) as server:
+        engine.host_aliases.append("zookeeper")
+        try:
+            yield
+        finally:
+            engine.host_aliases.clear()
+            server.kill()
+
+
+def kafka_brokers_of_one_zookeeper_never_form_two_clusters(engine: Engine) -> None:
+    with zookeeper(engine):
+        [node] = up(engine, "zookeeper-minimal")
+        node.beside("kcat", "-b", "kafka:9092", "-P", "-t", "orders", text="first\n")
+        node.stop()
+        node.remove()
+        for variables in ({}, {"KAFKA_BROKER_ID": "1"}):
+            second = engine.start(replace(node.spec, environment=node.spec.environment | variables, volumes={"second": "/bitnami"}))
+            assert second.wait() == 2 and "would form a second cluster" in second.log(), second.log()
+            second.remove()
+    [node] = up(engine, "zookeeper-minimal")
+    assert node.beside("kcat", "-b", "kafka:9092", "-C", "-t", "orders", "-e").split() == ["first"]
 
 
 def kafka_file_of_three_nodes_forms_one_cluster(engine: Engine) -> None:
@@ -142,6 +173,7 @@ def kafka_modules_of_testcontainers_start_the_image(engine: Engine) -> None:
 KAFKA_CHECKS = (
     kafka_file_of_one_node_keeps_its_retention_and_its_volume,
     kafka_files_with_two_listeners_serve_both,
+    kafka_brokers_of_one_zookeeper_never_form_two_clusters,
     kafka_file_of_three_nodes_forms_one_cluster,
     kafka_file_with_sasl_enforces_logins_and_acls,
     kafka_file_with_tls_presents_its_key_store,

@@ -16,6 +16,7 @@ image=${1:+$(realpath "$1")}
 [[ -f $image ]] || refuse "there is no image" "deploy/dist.sh && deploy/image.sh"
 
 for tool in umoci socat kcat openssl python3 bwrap:bubblewrap ip:iproute2; do from_debian "${tool%:*}" "${tool#*:}"; done
+from_debian /usr/share/java/zookeeper.jar libzookeeper-java
 from_conda_forge docker-compose 5
 linter=$tools/npm/node_modules/.bin/dockerfile-utils
 [[ -x $linter ]] || npm install --silent --ignore-scripts --prefix "$tools/npm" dockerfile-utils@0.16.3 ||

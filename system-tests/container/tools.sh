@@ -8,8 +8,8 @@ refuse() {
   exit 2
 }
 
-from_debian() { # from_debian COMMAND PACKAGE
-  type -P "$1" >/dev/null && return
+from_debian() { # from_debian COMMAND|FILE PACKAGE
+  if [[ $1 == /* && -e $1 ]] || type -P "$1" >/dev/null; then return; fi
   local install=(env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$2")
   { "${install[@]}" || { apt-get update -qq && "${install[@]}"; }; } >/dev/null ||
     refuse "$1 is not installed, and installing it failed" "install the package $2"

@@ -1,4 +1,4 @@
-# For confluentinc/cp-kafka. Nothing connects to the zookeeper service, which is left out.
+# For confluentinc/cp-kafka. Broker 1 also starts if the zookeeper service is removed, as here.
 services:
   kafka:
     image: kq

@@ -16,7 +16,9 @@ import io.kq.broker.logging.Logging;
 import io.kq.broker.logging.LoggingConfig;
 import io.kq.broker.logging.LoggingConfig.Format;
 import io.kq.broker.paging.MemoryAdvice;
+import io.kq.broker.zookeeper.SingleBrokerClaim;
 import io.kq.runtime.Bugs;
+import io.kq.runtime.Clock;
 import io.kq.runtime.Threads;
 import io.kq.runtime.io.DiskFull;
 import io.kq.runtime.io.FileProblem;
@@ -156,6 +158,13 @@ public final class BrokerMain {
         } else if (arguments.mode() == Arguments.Mode.START) {
             NativeCheck.requireDirectory(config.dataDirectories());
             FileCheck.requireFiles(config, ambiguities(err));
+            if (config.dataDirectories().stream().noneMatch(FileCheck::belongsToANode)) {
+                file.zooKeeperBroker()
+                        .ifPresent(
+                                broker ->
+                                        new SingleBrokerClaim(broker, Clock.system())
+                                                .require(note -> err.println("note: " + note)));
+            }
             start(config, settings, host, out, err);
         } else {
             new RecoveryCommands(config, host, out, err).run(arguments);

@@ -132,7 +132,8 @@ public final class ConfigSources {
      */
     public void translate(SettingsFile file, Consumer<String> lines) {
         KafkaTranslation translation =
-                new KafkaTranslation(file.properties(), file.asKafkaReads(), CATALOG);
+                new KafkaTranslation(
+                        file.properties(), file.asKafkaReads(), file.source(), CATALOG);
         translation.file().forEach(lines);
         List<StartRefusedException> problems =
                 translation.unresolved().stream()

@@ -1,6 +1,8 @@
 package io.kq.broker.config;
 
 import io.kq.broker.config.translation.ImageTranslation;
+import io.kq.broker.config.translation.SettingsSource;
+import io.kq.runtime.RandomSource;
 import io.kq.runtime.text.Property;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,7 +80,12 @@ public final class ContainerSettings {
                     translation.problems().stream().map(ContainerSettings::unresolved).toList());
         }
         translation.notes().forEach(notes);
-        return SettingsFile.of(translation.settings());
+        String hostName =
+                environment.getOrDefault("HOSTNAME", RandomSource.secure().nextUuid().toString());
+        return SettingsFile.of(
+                translation.settings(),
+                SettingsSource.CONTAINER,
+                translation.zooKeeperBroker(hostName));
     }
 
     private static StartRefusedException unresolved(String problem) {

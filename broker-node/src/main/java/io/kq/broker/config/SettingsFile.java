@@ -1,6 +1,8 @@
 package io.kq.broker.config;
 
 import io.kq.broker.config.translation.ImageTranslation;
+import io.kq.broker.config.translation.SettingsSource;
+import io.kq.broker.config.translation.ZooKeeperBroker;
 import io.kq.runtime.text.InputException;
 import io.kq.runtime.text.PropertiesFile;
 import io.kq.runtime.text.Property;
@@ -10,6 +12,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Collectors;
 
@@ -18,28 +21,47 @@ import java.util.stream.Collectors;
  *
  * @param warnings one for each value that a later line overrides with another
  * @param asKafkaReads the same bytes as {@link Properties} reads them
+ * @param zooKeeperBroker present if the node has to ask ZooKeeper before it bootstraps a cluster
  */
 public record SettingsFile(
-        List<Property> properties, List<String> warnings, Map<String, String> asKafkaReads) {
+        List<Property> properties,
+        List<String> warnings,
+        Map<String, String> asKafkaReads,
+        SettingsSource source,
+        Optional<ZooKeeperBroker> zooKeeperBroker) {
 
-    static final SettingsFile NONE = new SettingsFile(List.of(), List.of(), Map.of());
+    static final SettingsFile NONE =
+            of(List.of(), SettingsSource.PROPERTIES_FILE, Optional.empty());
 
     static SettingsFile parse(String name, byte[] content) throws InputException {
         TextFile text = TextFile.of(name, content);
         List<Property> variables = VariablesFile.parse(text);
         if (!variables.isEmpty()) {
-            return of(ImageTranslation.kafkaLines(variables, ContainerFiles.LOCAL));
+            return of(
+                    ImageTranslation.kafkaLines(variables, ContainerFiles.LOCAL),
+                    SettingsSource.VARIABLES_FILE,
+                    Optional.empty());
         }
         PropertiesFile file = PropertiesFile.parse(text);
-        return new SettingsFile(file.properties(), file.warnings(), asKafkaReads(content));
+        return new SettingsFile(
+                file.properties(),
+                file.warnings(),
+                asKafkaReads(content),
+                SettingsSource.PROPERTIES_FILE,
+                Optional.empty());
     }
 
     /** For lines that were generated, and so have only one reading. */
-    static SettingsFile of(List<Property> lines) {
+    static SettingsFile of(
+            List<Property> lines,
+            SettingsSource source,
+            Optional<ZooKeeperBroker> zooKeeperBroker) {
         return new SettingsFile(
                 lines,
                 List.of(),
-                lines.stream().collect(Collectors.toMap(Property::key, Property::value)));
+                lines.stream().collect(Collectors.toMap(Property::key, Property::value)),
+                source,
+                zooKeeperBroker);
     }
 
     private static Map<String, String> asKafkaReads(byte[] content) {

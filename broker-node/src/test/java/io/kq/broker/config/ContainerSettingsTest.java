@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.broker.NodeConfig;
+import io.kq.broker.config.translation.ZooKeeperBroker;
 import io.kq.runtime.RandomSource;
 import io.kq.runtime.text.Property;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,7 @@ class ContainerSettingsTest {
 
     private final List<String> notes = new ArrayList<>();
 
+    private Optional<String> zooKeeperName = Optional.empty();
     @TempDir private Path root;
 
     @BeforeEach
@@ -59,9 +62,10 @@ class ContainerSettingsTest {
                 .lines()
                 .map(line -> line.split("=", 2))
                 .forEach(parts -> environment.put(parts[0], parts[1]));
-        List<Property> lines =
-                ContainerSettings.read(environment, new ContainerFiles(root), notes::add)
-                        .properties();
+        SettingsFile file =
+                ContainerSettings.read(environment, new ContainerFiles(root), notes::add);
+        zooKeeperName = file.zooKeeperBroker().map(ZooKeeperBroker::name);
+        List<Property> lines = file.properties();
         var unused =
                 NodeConfig.from(
                         ConfigSources.ofNode().resolve(lines, environment, List.of()),
@@ -155,6 +159,25 @@ class ContainerSettingsTest {
         assertThatThrownBy(() -> settings(variables))
                 .hasMessageContaining("KAFKA_ZOOKEEPER_CONNECT");
         assertThat(settings(variables + "KQ_CONF_METADATA_PEERS=1@a:9194")).contains("node.id=2");
+        assertThat(zooKeeperName).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ALLOW_PLAINTEXT_LISTENER=yes, PLAINTEXT://c0ffee:9092",
+        "KAFKA_BROKER_ID=-1, PLAINTEXT://c0ffee:9092",
+        "KAFKA_BROKER_ID=0, 0",
+        "KAFKA_CFG_BROKER_ID=1001, 1001",
+        "KAFKA_CFG_NODE_ID=2, 2",
+        "KAFKA_CFG_ADVERTISED_LISTENERS=PLAINTEXT://localhost:29092, PLAINTEXT://localhost:29092"
+    })
+    void anyZooKeeperBrokerMayAskToStartAlone(String variable, String name) {
+        assertThat(
+                        settings(
+                                "HOSTNAME=c0ffee\nKAFKA_CFG_ZOOKEEPER_CONNECT=zookeeper:2181\n"
+                                        + variable))
+                .noneMatch(line -> line.startsWith("metadata.peers"));
+        assertThat(zooKeeperName).contains(name);
     }
 
     @Test
@@ -244,5 +267,22 @@ class ContainerSettingsTest {
                         "ssl.keystore.certificate.chain=the chain",
                         "ssl.truststore.type=PEM",
                         "ssl.client.auth=required");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "KAFKA_ZOOKEEPER_CONNECT=",
+                "KAFKA_CFG_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS=",
+                "KAFKA_INITIAL_CONTROLLERS=1@a:9093:x,2@b:9093:y,3@c:9093:z",
+                "KAFKA_DEFAULT_REPLICATION_FACTOR=3"
+            })
+    void aSignOfOtherNodesStopsANodeWithoutVoters(String variable) {
+        String node = "KAFKA_NODE_ID=1\n" + variable;
+
+        assertThatThrownBy(() -> settings(node))
+                .hasMessageContainingAll(variable.split("=", 2)[0], "a cluster of its own");
+        assertThat(settings(node + "\nKAFKA_CONTROLLER_QUORUM_VOTERS=1@a:9093"))
+                .contains("metadata.peers=1@a:9194");
     }
 }

@@ -49,6 +49,8 @@ class DurabilityTranslationTest {
                 "broker.rack=${env:ZONE}",
                 "log.dirs=${env:DATA}",
                 "remote.log.storage.system.enable=true",
+                "confluent.log.placement.constraints={}",
+                "process.roles=broker,controller;controller.quorum.voter=1@a:9093,2@b:9093,3@c:9093",
                 "confluent.tier.enable=true"
             })
     void firstLineIsNamedAndStopsTheNode(String lines) throws IOException {
@@ -65,7 +67,7 @@ class DurabilityTranslationTest {
                 "controller.quorum.bootstrap.servers=a:9093;advertised.listeners=PLAINTEXT://a:9092",
                 "process.roles=broker,controller",
                 "zookeeper.connect=localhost:2181/kafka;broker.id=0",
-                "zookeeper.connect=zk:2181;broker.id=1;offsets.topic.replication.factor=1",
+                "zookeeper.connect=zk:2181;broker.id=0;offsets.topic.replication.factor=1",
                 "log.cleaner.enable=true;metadata.max.retention.ms=${env:MS}"
             })
     void singleNodeNeedsNoPeers(String lines) throws IOException {
@@ -112,7 +114,9 @@ class DurabilityTranslationTest {
     @CsvSource({
         "zk:2181, zk:2181",
         "localhost:2181, localhost:2181",
-        "localhost:2181, host-a:2181"
+        "localhost:2181, host-a:2181",
+        "localhost:2181, zk1:2181",
+        "zookeeper:2181;advertised.listeners=PLAINTEXT://kafka:9092, zookeeper:2181"
     })
     void noTwoBrokersOfAZooKeeperClusterBothStartAlone(String first, String second)
             throws IOException {
@@ -139,11 +143,12 @@ class DurabilityTranslationTest {
     }
 
     @Test
-    void brokerWithoutAnIdStartsAloneOnlyAtTheUsualAddress() throws IOException {
-        String advertising = "zookeeper:2181;advertised.listeners=PLAINTEXT://";
+    void ofAClustersVariablesFilesOnlyBrokerOnesPasses() throws IOException {
+        String file = "KAFKA_CFG_ZOOKEEPER_CONNECT=localhost:2181\nKAFKA_BROKER_ID=";
 
-        assertThat(zooKeeperErrors(advertising + "kafka:9092", "")).isEmpty();
-        assertThat(zooKeeperErrors(advertising + "kafka2:9092", "")).contains("metadata.peers");
-        assertThat(zooKeeperErrors(advertising + "localhost:9095", "")).contains("metadata.peers");
+        assertThat(Translated.of(file + 1).errors()).isEmpty();
+        for (String id : List.of("", "0", "2")) {
+            assertThat(Translated.of(file + id).errors()).contains("a container asks ZooKeeper");
+        }
     }
 }

@@ -35,6 +35,10 @@ final class DurabilitySettings {
 
     /** Why a node without this line would keep fewer records than Kafka; empty: it would not. */
     static Optional<String> whyIndispensable(String key, String value) {
+        if (key.equals("confluent.log.placement.constraints") && !value.isEmpty()) {
+            return Optional.of(
+                    "kq has no placement constraints; it spreads replicas over the racks");
+        }
         return switch (key + "=" + value.toLowerCase(Locale.ROOT)) {
             case "log.cleaner.enable=false" ->
                     Optional.of(

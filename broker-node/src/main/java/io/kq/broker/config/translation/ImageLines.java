@@ -38,6 +38,11 @@ final class ImageLines {
                     "KAFKA_(CFG_)?(LOG_(RETENTION|LOCAL_RETENTION|CLEANUP|FLUSH|DIR)|MIN_INSYNC"
                             + "|DEFAULT_REPLICATION|CONTROLLER_QUORUM_VOTERS)\\w*");
 
+    /** The same, unless another variable decides the membership. */
+    private static final Pattern MEMBERSHIP =
+            Pattern.compile(
+                    "KAFKA_(CFG_)?(ZOOKEEPER_CONNECT|CONTROLLER_QUORUM_BOOTSTRAP_SERVERS)|KQ_CONF_METADATA_PEERS");
+
     /** The node's own settings with which an operator resolves a line. */
     private static final Pattern RESOLVING =
             Pattern.compile(
@@ -72,6 +77,16 @@ final class ImageLines {
             putUnescaped(variable, key.replaceFirst("sasl\\.(ssl|plaintext)\\.", "sasl_$1."));
         }
         this.isBitnami = !bitnamis.isEmpty();
+        if (QuorumTranslation.membershipLines(file()).isEmpty()) {
+            variables.stream()
+                    .filter(variable -> MEMBERSHIP.matcher(variable.key()).matches())
+                    .forEach(
+                            empty ->
+                                    refuse(
+                                            empty,
+                                            "it is empty, so each node would form a cluster of its"
+                                                    + " own"));
+        }
     }
 
     /** One underscore stands for a dot, two for an underscore, and three for a hyphen. */

@@ -34,6 +34,7 @@ public final class ImageTranslation {
     private static final List<String> NODE_TLS = List.of("tls.cert", "tls.key", "tls.ca");
 
     private final Set<String> given = new HashSet<>();
+    private final KafkaFile file;
     private final Map<String, Property> settings;
     private final List<String> problems = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
@@ -51,7 +52,9 @@ public final class ImageTranslation {
                 .forEach(one -> given.add(one.key()));
         ImageLines lines = complete(new ImageLines(mounted, variables), files);
         addNodeDefaults(lines, files);
-        KafkaTranslation translation = new KafkaTranslation(lines.all(), node);
+        KafkaTranslation translation =
+                new KafkaTranslation(lines.all(), SettingsSource.CONTAINER, node);
+        this.file = lines.file();
         this.settings = translation.draft().settings();
         problems.addAll(translation.allProblems());
         lines.all()
@@ -210,5 +213,11 @@ public final class ImageTranslation {
     /** The same for those that are left out or changed without harm. */
     public List<String> notes() {
         return List.copyOf(notes);
+    }
+
+    /** Present if only ZooKeeper can tell whether this is a single node. */
+    public Optional<ZooKeeperBroker> zooKeeperBroker(String hostName) {
+        return QuorumTranslation.zooKeeper(file)
+                .map(line -> ZooKeeperBroker.of(line, file, hostName));
     }
 }

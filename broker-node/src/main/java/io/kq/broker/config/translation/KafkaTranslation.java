@@ -45,10 +45,15 @@ public final class KafkaTranslation {
 
     /** For settings that are not from a file, or whose file is only checked. */
     public KafkaTranslation(List<Property> properties, NodeSettings node) {
+        this(properties, SettingsSource.PROPERTIES_FILE, node);
+    }
+
+    KafkaTranslation(List<Property> properties, SettingsSource source, NodeSettings node) {
         this(
                 properties,
                 properties.stream()
                         .collect(Collectors.toMap(Property::key, Property::value, (a, b) -> b)),
+                source,
                 node);
     }
 
@@ -59,7 +64,10 @@ public final class KafkaTranslation {
      *     more lenient, and must not give effect to a line that Kafka ignores
      */
     public KafkaTranslation(
-            List<Property> properties, Map<String, String> asKafkaReads, NodeSettings node) {
+            List<Property> properties,
+            Map<String, String> asKafkaReads,
+            SettingsSource source,
+            NodeSettings node) {
         this.file = new KafkaFile(properties);
         this.node = node;
         this.draft = new Draft(node);
@@ -77,7 +85,7 @@ public final class KafkaTranslation {
             access.translateShared();
         }
         access.translateKafkasOwn();
-        new QuorumTranslation(file, listeners, draft).run();
+        new QuorumTranslation(file, listeners, draft, source).run();
         new RemoteTranslation(file, draft).run();
         GeneralTranslation general = new GeneralTranslation(file, draft);
         file.lines().forEach(line -> translateRest(line, general));

@@ -3,7 +3,6 @@ package io.kq.broker.config.translation;
 import io.kq.broker.config.translation.Endpoints.Address;
 import io.kq.runtime.text.Property;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +16,8 @@ import java.util.stream.Stream;
  * own, so that setting is left out only if the file is that of a single node.
  */
 final class QuorumTranslation {
+
+    static final String FIRST_CONTAINER = "1";
 
     private static final String PEERS = "metadata.peers";
     private static final String VOTERS = "controller.quorum.voters";
@@ -39,21 +40,20 @@ final class QuorumTranslation {
     private final KafkaFile file;
     private final KafkaListeners listeners;
     private final Draft draft;
+    private final SettingsSource source;
 
-    QuorumTranslation(KafkaFile file, KafkaListeners listeners, Draft draft) {
+    QuorumTranslation(
+            KafkaFile file, KafkaListeners listeners, Draft draft, SettingsSource source) {
+        this.source = source;
         this.file = file;
         this.listeners = listeners;
         this.draft = draft;
     }
 
     void run() {
-        List<Property> sources =
-                Stream.of(PEERS, VOTERS, BOOTSTRAP, ZOOKEEPER)
-                        .filter(key -> !file.value(key).isEmpty())
-                        .flatMap(key -> file.find(key).stream())
-                        .toList();
+        List<Property> sources = membershipLines(file);
         if (sources.isEmpty()) {
-            file.find(ROLES).ifPresent(this::withoutQuorum);
+            withoutQuorum();
             return;
         }
         Property line = sources.get(0);
@@ -66,11 +66,17 @@ final class QuorumTranslation {
         }
     }
 
-    private void withoutQuorum(Property roles) {
+    private void withoutQuorum() {
+        String why = "no line names the voters";
         // A single role is also a node's own setting, which the node checks against its peers.
         if (GeneralTranslation.hasCombinedRoles(file)) {
-            requireSingleNode(roles, "no line names the voters", Optional.empty());
+            Property roles = file.find(ROLES).orElseThrow();
+            requireSingleNode(roles, why, Optional.empty());
             draft.set(roles, ROLES, "auto");
+        } else if (source != SettingsSource.PROPERTIES_FILE) {
+            // A properties file without these lines may be a node's own.
+            lineOfSeveralNodes()
+                    .ifPresent(line -> refuse(line, "it needs several nodes, and " + why));
         }
     }
 
@@ -95,7 +101,7 @@ final class QuorumTranslation {
 
     private void requireSingleNode(Property line, String why, Optional<String> signOfOthers) {
         signOfOthers
-                .or(this::severalReplicas)
+                .or(() -> lineOfSeveralNodes().map(sign -> sign.key() + " needs several nodes"))
                 .ifPresentOrElse(
                         sign -> refuse(line, why + ", and " + sign),
                         () ->
@@ -118,11 +124,19 @@ final class QuorumTranslation {
                         + " of 1, 3 or 5 voters, or each node forms a cluster of its own");
     }
 
-    private Optional<String> severalReplicas() {
-        return REPLICA_COUNTS.stream()
-                .filter(this::exceedsOne)
-                .findFirst()
-                .map(key -> key + " needs several brokers");
+    private Optional<Property> lineOfSeveralNodes() {
+        return file.lines().stream()
+                .filter(
+                        line ->
+                                REPLICA_COUNTS.contains(line.key())
+                                        ? exceedsOne(line.key())
+                                        : listsVoters(line))
+                .findFirst();
+    }
+
+    /** Whatever its key: Bitnami's {@code initial.controllers}, or a misspelt one. */
+    private static boolean listsVoters(Property line) {
+        return KafkaFile.list(line.value()).stream().filter(VOTER.asPredicate()).count() > 1;
     }
 
     private boolean exceedsOne(String key) {
@@ -152,36 +166,43 @@ final class QuorumTranslation {
     }
 
     /**
-     * Such a file names no other broker. But ids are unique, so accepting a single id lets at most
-     * one broker start alone: 0 beside a local ZooKeeper, as in Kafka's sample file, and 1 with a
-     * ZooKeeper service, as in Compose files.
+     * Such a file names no other broker. A container asks ZooKeeper. Of a cluster's files at most
+     * one passes, because ids are unique: 0 as in Kafka's sample, or 1 as in most Compose files.
      */
     private Optional<String> otherBroker(Property line) {
         if (KafkaFile.list(line.value()).size() > 1) {
             return Optional.of("an ensemble suggests several brokers");
         }
-
-        boolean isLocal = KafkaFile.value(line).matches("(localhost|127\\.0\\.0\\.1)([:/].*)?");
-        String id =
-                file.value("broker.id").isEmpty() ? file.value("node.id") : file.value("broker.id");
-        // Any other host could be the machine on which broker 0 calls ZooKeeper localhost.
-        boolean isService = KafkaFile.value(line).matches("(?i)[^:/]*(zoo|zk).*");
-        if (!(isLocal && id.equals("0"))
-                && !(isService && (id.equals("1") || (id.isEmpty() && hasUsualAddress())))) {
+        if (source == SettingsSource.PROPERTIES_FILE && !brokerId(file).equals("0")) {
             return Optional.of("it may have other brokers (if not, remove this setting)");
         }
+        if (source == SettingsSource.VARIABLES_FILE && !brokerId(file).equals(FIRST_CONTAINER)) {
+            return Optional.of(
+                    "it may have other brokers (a container asks ZooKeeper, and starts if it has"
+                            + " none)");
+        }
+        boolean isLocal = KafkaFile.value(line).matches("(localhost|127\\.0\\.0\\.1)([:/].*)?");
         return isLocal || KafkaFile.number(file.value(OFFSETS_REPLICAS)).isPresent()
                 ? Optional.empty()
                 : Optional.of("the default of " + OFFSETS_REPLICAS + " needs three brokers");
     }
 
-    /** Stands in for a generated id: no two brokers advertise the same address. */
-    private boolean hasUsualAddress() {
-        Collection<Address> advertised =
-                Endpoints.addresses(file.value("advertised.listeners")).values();
-        return advertised.stream()
-                        .allMatch(
-                                one -> one.host().matches("kafka|broker|localhost|127\\.0\\.0\\.1"))
-                && advertised.stream().anyMatch(one -> one.port() == 9092);
+    static String brokerId(KafkaFile file) {
+        return file.value("broker.id").isEmpty() ? file.value("node.id") : file.value("broker.id");
+    }
+
+    /** The line {@code zookeeper.connect}, unless another decides the membership. */
+    static Optional<Property> zooKeeper(KafkaFile file) {
+        return membershipLines(file).stream()
+                .findFirst()
+                .filter(line -> line.key().equals(ZOOKEEPER));
+    }
+
+    /** The first overrides the others. */
+    static List<Property> membershipLines(KafkaFile file) {
+        return Stream.of(PEERS, VOTERS, BOOTSTRAP, ZOOKEEPER)
+                .filter(key -> !file.value(key).isEmpty())
+                .flatMap(key -> file.find(key).stream())
+                .toList();
     }
 }

@@ -1,0 +1,9 @@
+/**
+ * Keeps the containers of a ZooKeeper-based Compose file from bootstrapping a cluster each. Entry
+ * point: {@link io.kq.broker.zookeeper.SingleBrokerClaim}. It blocks the main thread before a
+ * node's first start. May import {@code broker.config} and {@code runtime}.
+ */
+@NullMarked
+package io.kq.broker.zookeeper;
+
+import org.jspecify.annotations.NullMarked;
