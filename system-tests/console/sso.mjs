@@ -44,9 +44,14 @@ const isTold = (person, text) => person.dialog.filter({ hasText: text }).waitFor
 const losesSightOf = (person, text) => person.content.filter({ hasNotText: text }).waitFor();
 const start = (base) => api(base, "oidc/start", "", { redirectUri: CONSOLE });
 
+async function isRevoked(token) {
+  for (const node of NODES) await until("the sign-out", async () => /^401.*signed out/.test(await api(node, "topics", token)), TIMEOUT_MS);
+}
+
 const [browser] = await Promise.all([launch(), startCluster()]);
 const [idle, admin, alice] = await Promise.all(["topics", "user-groups", "topics"].map(arrive));
 let adminLogin;
+let beforeRenewal;
 
 await claim("nodes start while the provider is down, and say so", async () => {
   await idle.isRefused("Sign in", "cannot use the identity provider");
@@ -77,6 +82,7 @@ await claim("a group in the token grants access, until the provider removes the 
   directory.users.alice = { groups: ["Sales EMEA"] };
   directory.tokenSeconds = 4;
   await signIn(alice, "alice");
+  beforeRenewal = await stored(alice, "authorization");
   await alice.sees("orders");
   assert.doesNotMatch(await alice.content.innerText(), /payroll/);
   directory.users.alice = { groups: [] };
@@ -99,10 +105,13 @@ await claim("a certificate's user can be a member", async () => {
   useCertificate("client-robot");
   return same((await json("topics", "list")).topics.map((one) => one.name), ["payroll"]);
 });
-await claim("signing out revokes the refresh token, and the provider asks for credentials again", async () => {
+await claim("signing out revokes the tokens on every node, and the provider asks for credentials again", async () => {
   const { refreshToken } = JSON.parse(await stored(alice, "renewal"));
+  const copy = await stored(alice, "authorization");
   await Promise.all([alice.page.waitForResponse("**/oidc/revoke"), alice.page.getByRole("button", { name: "Sign out" }).click()]);
   assert.match(await api(CONSOLE, "oidc/refresh", "", { refreshToken }), /^401.*invalid_grant/);
+  await isRevoked(copy);
+  assert.match(await api(CONSOLE, "topics", beforeRenewal), /^401/);
   await alice.dialog.waitFor();
   await alice.press("Sign in");
   await alice.page.waitForURL(`${ISSUER}/**`);
@@ -121,7 +130,26 @@ await claim("a replayed code signs nobody in", async () => {
 await claim("missing and malformed credentials are rejected", async () => {
   const token = await stored(admin, "authorization");
   for (const other of ["", "Oidc x", token.slice(0, -8), token.replace("Oidc", "Bearer")]) assert.match(await api(CONSOLE, "topics", other), /^401/);
-  for (const step of ["start", "complete", "refresh", "revoke"]) assert.match(await api(CONSOLE, `oidc/${step}`, "", {}), /^400/);
+  for (const step of ["start", "complete", "refresh", "revoke", "sign-out"]) assert.match(await api(CONSOLE, `oidc/${step}`, "", {}), /^400/);
+});
+await claim("a user signs in again, and a sign-out at either node ends the open page", async () => {
+  for (const node of NODES) {
+    const again = await arrive("topics");
+    await signIn(again, "alice");
+    const authorization = await stored(again, "authorization");
+    assert.match(await api(node, "oidc/sign-out", "", { authorization }), /^200/);
+    await isRevoked(authorization);
+    await isTold(again, "signed out");
+    // Tokens tell their time in seconds.
+    const { iat } = JSON.parse(Buffer.from(authorization.split(".")[1], "base64url").toString());
+    await until("the next second", () => Date.now() >= (iat + 1) * 1000, TIMEOUT_MS);
+    await again.page.close();
+  }
+});
+await claim("a sign-out that reaches no node says so", async () => {
+  await admin.page.route("**/oidc/sign-out", (route) => route.abort());
+  await admin.page.getByRole("button", { name: "Sign out" }).click();
+  await isTold(admin, "stays valid until it expires");
 });
 await claim("an expired token ends the session", async () => {
   await isTold(idle, "it has expired");

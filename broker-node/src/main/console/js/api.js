@@ -32,9 +32,13 @@ function endSession() {
   ask("session/delete", { method: "POST", headers: headers({ "Content-Type": "application/json" }), keepalive: true }).catch(() => {});
 }
 
-export function signOut() {
+/** @returns {Promise<string>} why copies of a single sign-on's ID token stay valid; otherwise empty */
+export async function signOut() {
+  const authorization = credentials();
   endSession();
   forgetCredentials();
+  if (!authorization?.startsWith("Oidc ")) return "";
+  return oidc("sign-out", { authorization }).then(() => "", (failure) => (failure.status === 401 ? "" : failure.message));
 }
 
 export function forgetCredentials() {

@@ -138,7 +138,11 @@ function reopen() {
 const session = {
   signIn: () => askToSignIn(""),
   signOut() {
-    signOut();
+    signOut().then((problem) => {
+      if (!problem || signedIn()) return;
+      show(() => SIGNED_OUT);
+      askToSignIn(`This tab is signed out, but its token stays valid until it expires: ${problem}`);
+    });
     if (app.about.singleSignOn) askForCredentialsNextTime();
     reopen();
   },

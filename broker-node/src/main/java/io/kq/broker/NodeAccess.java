@@ -5,6 +5,7 @@ import io.kq.broker.access.AccessConfig;
 import io.kq.broker.access.AuditLog;
 import io.kq.broker.access.Authorizer;
 import io.kq.broker.access.OidcClient;
+import io.kq.broker.access.SignOuts;
 import io.kq.broker.access.TokenVerifier;
 import io.kq.broker.console.rpc.Asker;
 import io.kq.broker.health.NodeReport;
@@ -73,6 +74,7 @@ final class NodeAccess {
             AccessConfig config,
             PortTls tls,
             MetadataSource metadata,
+            SignOuts signOuts,
             LogTraffic traffic,
             NodeEnvironment environment,
             StopSequence stop) {
@@ -82,7 +84,7 @@ final class NodeAccess {
         clock = environment.clock();
         AuditLog audit = new AuditLog(clock);
         tokens = config.tokens().map(rules -> TokenVerifier.open(rules, clock));
-        singleSignOn = config.singleSignOn().map(oidc -> new OidcClient(oidc, clock));
+        singleSignOn = config.singleSignOn().map(oidc -> new OidcClient(oidc, signOuts, clock));
         passwords =
                 config.passwords()
                         ? Optional.of(

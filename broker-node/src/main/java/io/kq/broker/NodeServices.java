@@ -51,6 +51,7 @@ import io.kq.broker.rpc.log.LogService;
 import io.kq.broker.rpc.log.LogServiceConfig;
 import io.kq.broker.rpc.node.ControllerProducerIds;
 import io.kq.broker.rpc.node.ControllerService;
+import io.kq.broker.rpc.node.ControllerSignOuts;
 import io.kq.broker.rpc.node.GrpcVoterWords;
 import io.kq.broker.rpc.node.MetadataFeedService;
 import io.kq.broker.rpc.node.ReachabilityService;
@@ -247,6 +248,7 @@ record NodeServices(
                 config.access(),
                 born.sockets().ports(),
                 knowledge.source(),
+                new ControllerSignOuts(controller, knowledge.source()),
                 logs.traffic(),
                 environment,
                 stop);

@@ -50,9 +50,9 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The console's side of OpenID Connect's authorization code flow, with PKCE. It stores nothing: the
- * browser keeps the attempt and the tokens, so each step may reach another node. Any thread; the
- * calls to the provider block.
+ * The console's side of OpenID Connect's authorization code flow, with PKCE. It stores only
+ * sign-outs: the browser keeps the attempt and the tokens, so each step may reach another node. Any
+ * thread; the calls to the provider block.
  */
 public final class OidcClient {
 
@@ -98,6 +98,7 @@ public final class OidcClient {
     private final ClientID clientId;
     private final OidcProvider provider;
     private final TokenVerifier verifier;
+    private final SignOuts signOuts;
     private final Clock clock;
     private final Semaphore calls = new Semaphore(CALLS_MAX);
 
@@ -106,13 +107,16 @@ public final class OidcClient {
      *
      * @throws StartRefusedException the CA file cannot be used
      */
-    public OidcClient(OidcConfig config, Clock clock) {
+    public OidcClient(OidcConfig config, SignOuts signOuts, Clock clock) {
+        this.signOuts = signOuts;
         this.config = config;
         this.clientId = new ClientID(config.clientId());
         this.clock = clock;
         try {
             provider = new OidcProvider(config.idTokens(), clock);
-            verifier = new TokenVerifier(config.idTokens(), provider, config::problem, clock);
+            verifier =
+                    new TokenVerifier(
+                            config.idTokens(), provider, config::problem, signOuts::covers, clock);
         } catch (IOException e) {
             throw StartRefusedException.config(
                     "KEYS_UNUSABLE",
@@ -183,6 +187,15 @@ public final class OidcClient {
      */
     public Tokens refresh(String refreshToken) {
         return redeem(new RefreshTokenGrant(new RefreshToken(refreshToken)), null);
+    }
+
+    /**
+     * Revokes an ID token, and the user's older ones, on all nodes.
+     *
+     * @throws RejectedException UNAUTHENTICATED if it is invalid already
+     */
+    public void signOut(String idToken) {
+        signOuts.add(verifier.verify(idToken));
     }
 
     /** Does nothing if the provider cannot revoke tokens (RFC 7009). */

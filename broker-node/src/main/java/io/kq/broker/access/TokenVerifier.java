@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,6 +80,7 @@ public final class TokenVerifier {
     private final TokenRules rules;
     private final KeySetSource source;
     private final Function<JWTClaimsSet, Optional<String>> claimsProblem;
+    private final Predicate<VerifiedToken> isSignedOut;
     private final Clock clock;
 
     /** Null until a URL has been fetched for the first time. */
@@ -99,12 +101,14 @@ public final class TokenVerifier {
             TokenRules rules,
             KeySetSource source,
             Function<JWTClaimsSet, Optional<String>> claimsProblem,
+            Predicate<VerifiedToken> isSignedOut,
             Clock clock)
             throws IOException {
         this.rules = rules;
         this.clock = clock;
         this.source = source;
         this.claimsProblem = claimsProblem;
+        this.isSignedOut = isSignedOut;
         // A node has to start, vote and replicate while the identity provider is down.
         if (rules.hasKeysFile()) {
             this.keys = keysOf(source.poll().orElseThrow());
@@ -119,7 +123,11 @@ public final class TokenVerifier {
     public static TokenVerifier open(TokenRules rules, Clock clock) {
         try {
             return new TokenVerifier(
-                    rules, rules.keySource(clock), claims -> Optional.empty(), clock);
+                    rules,
+                    rules.keySource(clock),
+                    claims -> Optional.empty(),
+                    token -> false,
+                    clock);
         } catch (IOException e) {
             throw StartRefusedException.config(
                     "KEYS_UNUSABLE",
@@ -229,7 +237,8 @@ public final class TokenVerifier {
     public Optional<VerifiedToken> known(String token) {
         return Optional.ofNullable(keys)
                 .map(present -> present.known().get(digest(token)))
-                .filter(known -> clock.epochMillis() < known.endsAtMillis());
+                .filter(known -> clock.epochMillis() < known.endsAtMillis())
+                .filter(isSignedOut.negate());
     }
 
     /**
@@ -247,6 +256,9 @@ public final class TokenVerifier {
             throw retryLater();
         }
         VerifiedToken verified = verify(token, present);
+        if (isSignedOut.test(verified)) {
+            throw refused("its user has signed out");
+        }
         int groups = verified.groups().size();
         if (present.knownGroups().addAndGet(groups) > KNOWN_GROUPS_MAX
                 || present.known().size() >= KNOWN_MAX) {
@@ -291,7 +303,9 @@ public final class TokenVerifier {
         }
         Instant ends = claims.getExpirationTime().toInstant().plus(SKEW);
         List<Principal> groups = ClaimValues.groups(claims.getClaims(), rules.groupsClaim());
-        return new VerifiedToken(principal, groups, ends.toEpochMilli());
+        Instant issued =
+                claims.getIssueTime() == null ? Instant.EPOCH : claims.getIssueTime().toInstant();
+        return new VerifiedToken(principal, groups, issued.toEpochMilli(), ends.toEpochMilli());
     }
 
     /** A token without a key id is tried with every key of its type. */

@@ -13,6 +13,7 @@ import io.kq.runtime.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,18 @@ class OidcClientIT {
     private String issuer;
     private OidcClient client;
 
+    private record ListedSignOuts(List<VerifiedToken> tokens) implements SignOuts {
+        @Override
+        public boolean covers(VerifiedToken token) {
+            return tokens.contains(token);
+        }
+
+        @Override
+        public void add(VerifiedToken token) {
+            tokens.add(token);
+        }
+    }
+
     @BeforeEach
     void start() throws IOException {
         provider = KeySetServer.http();
@@ -44,7 +57,9 @@ class OidcClientIT {
                         provider.url(), Optional.empty(), issuer, "kq", "email", "aud", "groups");
         client =
                 new OidcClient(
-                        new OidcConfig(rules, Optional.empty(), "email,groups"), Clock.system());
+                        new OidcConfig(rules, Optional.empty(), "email,groups"),
+                        new ListedSignOuts(new ArrayList<>()),
+                        Clock.system());
     }
 
     @AfterEach
@@ -131,6 +146,19 @@ class OidcClientIT {
 
         assertThatThrownBy(this::complete).hasMessageContaining("Single sign-on failed");
         assertThat(client.verifier().holds(token)).isFalse();
+    }
+
+    @Test
+    void aTokenThatWasVerifiedBeforeIsRejectedAfterItsSignOut() {
+        discover(issuer, issuer);
+        String token = issue("groups", "ops");
+        assertThat(client.verifier().verify(token).issuedAtMillis()).isPositive();
+
+        client.signOut(token);
+
+        assertThatThrownBy(() -> client.verifier().verify(token))
+                .hasMessageContaining("signed out");
+        assertThat(client.verifier().holds(issue("email", "b@example.org"))).isTrue();
     }
 
     @Test

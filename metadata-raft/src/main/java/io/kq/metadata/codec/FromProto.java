@@ -23,6 +23,7 @@ import io.kq.internal.v1.QuotaChangedRecord;
 import io.kq.internal.v1.RequestResultRecord;
 import io.kq.internal.v1.RequestsExpiredRecord;
 import io.kq.internal.v1.ScramCredentialChangedRecord;
+import io.kq.internal.v1.SignOutChangedRecord;
 import io.kq.internal.v1.TopicConfigChangedRecord;
 import io.kq.internal.v1.TopicCreatedRecord;
 import io.kq.internal.v1.TopicDeletedRecord;
@@ -30,6 +31,7 @@ import io.kq.internal.v1.VotersChangedRecord;
 import io.kq.metadata.record.DecoySecret;
 import io.kq.metadata.record.Endpoint;
 import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.MembershipChanged;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.AclCreated;
 import io.kq.metadata.record.MetadataRecord.AclDeleted;
@@ -46,7 +48,6 @@ import io.kq.metadata.record.MetadataRecord.CoordinatorChanged;
 import io.kq.metadata.record.MetadataRecord.DecoySecretCreated;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.metadata.record.MetadataRecord.GroupConfigChanged;
-import io.kq.metadata.record.MetadataRecord.MembershipChanged;
 import io.kq.metadata.record.MetadataRecord.NoOp;
 import io.kq.metadata.record.MetadataRecord.PartitionChanged;
 import io.kq.metadata.record.MetadataRecord.PartitionsAdded;
@@ -59,6 +60,8 @@ import io.kq.metadata.record.MetadataRecord.TopicConfigChanged;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.MetadataRecord.TopicDeleted;
 import io.kq.metadata.record.MetadataRecord.VotersChanged;
+import io.kq.metadata.record.SignOut;
+import io.kq.metadata.record.SignOutChanged;
 import io.kq.metadata.record.VoterSet;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.acl.AclBinding;
@@ -114,6 +117,7 @@ final class FromProto {
             case DECOY_SECRET ->
                     new DecoySecretCreated(
                             new DecoySecret(uuid(known(record.getDecoySecret()).getKey())));
+            case SIGN_OUT_CHANGED -> signOutChanged(known(record.getSignOutChanged()));
             case MEMBERSHIP_CHANGED -> membershipChanged(known(record.getMembershipChanged()));
             case SCRAM_CREDENTIAL_CHANGED ->
                     scramCredentialChanged(known(record.getScramCredentialChanged()));
@@ -299,6 +303,13 @@ final class FromProto {
                 QuotaCodec.fromProto(known(record.getEntity())),
                 record.getName(),
                 record.hasValue() ? Optional.of(value) : Optional.empty());
+    }
+
+    private static MetadataRecord signOutChanged(SignOutChangedRecord record) {
+        return new SignOutChanged(
+                new SignOut(
+                        record.getUser(), record.getIssuedAtMillis(), record.getExpiresAtMillis()),
+                record.getPresent());
     }
 
     private static MetadataRecord membershipChanged(MembershipChangedRecord record) {

@@ -29,11 +29,13 @@ import io.kq.internal.v1.QuotaChangedRecord;
 import io.kq.internal.v1.RequestResultRecord;
 import io.kq.internal.v1.RequestsExpiredRecord;
 import io.kq.internal.v1.ScramCredentialChangedRecord;
+import io.kq.internal.v1.SignOutChangedRecord;
 import io.kq.internal.v1.TopicConfigChangedRecord;
 import io.kq.internal.v1.TopicCreatedRecord;
 import io.kq.internal.v1.TopicDeletedRecord;
 import io.kq.internal.v1.VotersChangedRecord;
 import io.kq.metadata.record.Endpoint;
+import io.kq.metadata.record.MembershipChanged;
 import io.kq.metadata.record.MetadataRecord.AclCreated;
 import io.kq.metadata.record.MetadataRecord.AclDeleted;
 import io.kq.metadata.record.MetadataRecord.BalancerPolicyChanged;
@@ -51,7 +53,6 @@ import io.kq.metadata.record.MetadataRecord.CoordinatorChanged;
 import io.kq.metadata.record.MetadataRecord.DecoySecretCreated;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.metadata.record.MetadataRecord.GroupConfigChanged;
-import io.kq.metadata.record.MetadataRecord.MembershipChanged;
 import io.kq.metadata.record.MetadataRecord.MirrorChanged;
 import io.kq.metadata.record.MetadataRecord.NoOp;
 import io.kq.metadata.record.MetadataRecord.PartitionChanged;
@@ -68,6 +69,7 @@ import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.MetadataRecord.TopicDeleted;
 import io.kq.metadata.record.MetadataRecord.VotersChanged;
 import io.kq.metadata.record.RecordVisitor;
+import io.kq.metadata.record.SignOutChanged;
 import io.kq.metadata.record.VoterSet;
 import io.kq.protocol.rpc.AclCodec;
 import io.kq.protocol.rpc.QuotaCodec;
@@ -357,6 +359,18 @@ enum ToProto implements RecordVisitor<MetadataRecord> {
     public MetadataRecord onDecoySecretCreated(DecoySecretCreated record) {
         return MetadataRecord.newBuilder()
                 .setDecoySecret(DecoySecretRecord.newBuilder().setKey(bytes(record.secret().key())))
+                .build();
+    }
+
+    @Override
+    public MetadataRecord onSignOutChanged(SignOutChanged record) {
+        return MetadataRecord.newBuilder()
+                .setSignOutChanged(
+                        SignOutChangedRecord.newBuilder()
+                                .setUser(record.signOut().user())
+                                .setIssuedAtMillis(record.signOut().issuedAtMillis())
+                                .setExpiresAtMillis(record.signOut().expiresAtMillis())
+                                .setPresent(record.present()))
                 .build();
     }
 

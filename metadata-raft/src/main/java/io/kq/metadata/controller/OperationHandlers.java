@@ -41,6 +41,7 @@ import io.kq.metadata.decision.PartitionLimits;
 import io.kq.metadata.decision.PurgeTopic;
 import io.kq.metadata.decision.ReassignmentDecisions;
 import io.kq.metadata.decision.RestoreTopic;
+import io.kq.metadata.decision.StoreSignOut;
 import io.kq.metadata.decision.TierConfigs;
 import io.kq.metadata.decision.TierDecisions;
 import io.kq.metadata.decision.TopicDecisions;
@@ -50,6 +51,7 @@ import io.kq.metadata.decision.access.AccessLimit;
 import io.kq.metadata.decision.access.AclDecisions;
 import io.kq.metadata.decision.access.MembershipDecisions;
 import io.kq.metadata.decision.access.QuotaDecisions;
+import io.kq.metadata.decision.access.SignOutDecisions;
 import io.kq.metadata.decision.access.UserDecisions;
 import io.kq.metadata.placement.ReplicaRules;
 import io.kq.protocol.RejectedException;
@@ -294,6 +296,14 @@ final class OperationHandlers {
             return new Handler<>(
                     RequestReplies.QUOTAS,
                     (image, turn) -> QuotaDecisions.alter(operation, image, accessLimit));
+        }
+
+        @Override
+        public Handler<Boolean> onStoreSignOut(StoreSignOut operation) {
+            return new Handler<>(
+                    null,
+                    (image, turn) ->
+                            SignOutDecisions.store(operation.signOut(), image, turn.nowMillis()));
         }
 
         @Override

@@ -73,6 +73,8 @@ public interface MetadataOperation<R> {
 
         T onAlterMemberships(AlterMemberships operation);
 
+        T onStoreSignOut(StoreSignOut operation);
+
         T onMirror(MirrorOperation operation);
 
         T onBalance(BalanceOperation operation);

@@ -1,5 +1,6 @@
 package io.kq.metadata.image;
 
+import io.kq.metadata.record.MembershipChanged;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.AclCreated;
 import io.kq.metadata.record.MetadataRecord.BrokerRegistered;
@@ -9,11 +10,11 @@ import io.kq.metadata.record.MetadataRecord.ClusterCreated;
 import io.kq.metadata.record.MetadataRecord.CoordinationFounded;
 import io.kq.metadata.record.MetadataRecord.CoordinatorChanged;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
-import io.kq.metadata.record.MetadataRecord.MembershipChanged;
 import io.kq.metadata.record.MetadataRecord.ProducerIdsAllocated;
 import io.kq.metadata.record.MetadataRecord.RequestAnswered;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.MetadataRecord.VotersChanged;
+import io.kq.metadata.record.SignOutChanged;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -58,6 +59,8 @@ public final class ImageRecords {
                                 .map(one -> new MembershipChanged(one, true)),
                         image.quotas().toRecords(),
                         image.users().toRecords(),
+                        image.users().signOuts().values().stream()
+                                .map(one -> new SignOutChanged(one, true)),
                         requests));
     }
 

@@ -3,6 +3,7 @@ package io.kq.metadata.image;
 import io.kq.metadata.image.CoordinationImage.Coordinator;
 import io.kq.metadata.image.MetadataImage.ClusterInfo;
 import io.kq.metadata.image.MetadataImage.RequestResult;
+import io.kq.metadata.record.MembershipChanged;
 import io.kq.metadata.record.MetadataBatch;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.AclCreated;
@@ -22,7 +23,6 @@ import io.kq.metadata.record.MetadataRecord.CoordinatorChanged;
 import io.kq.metadata.record.MetadataRecord.DecoySecretCreated;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.metadata.record.MetadataRecord.GroupConfigChanged;
-import io.kq.metadata.record.MetadataRecord.MembershipChanged;
 import io.kq.metadata.record.MetadataRecord.MirrorChanged;
 import io.kq.metadata.record.MetadataRecord.NoOp;
 import io.kq.metadata.record.MetadataRecord.PartitionChanged;
@@ -39,6 +39,7 @@ import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.MetadataRecord.TopicDeleted;
 import io.kq.metadata.record.MetadataRecord.VotersChanged;
 import io.kq.metadata.record.RecordVisitor;
+import io.kq.metadata.record.SignOutChanged;
 import io.kq.metadata.record.TierFact;
 import io.kq.metadata.record.VoterSet;
 import io.kq.protocol.mirror.MirroredTopic;
@@ -355,6 +356,12 @@ public final class ImageTransition {
         }
 
         @Override
+        public Boolean onSignOutChanged(SignOutChanged record) {
+            users = users.with(record);
+            return true;
+        }
+
+        @Override
         public Boolean onMembershipChanged(MembershipChanged record) {
             return acls.change(record.membership(), record.present());
         }
@@ -391,7 +398,7 @@ public final class ImageTransition {
             if (users.decoySecret().isPresent()) {
                 return false;
             }
-            users = new UsersImage(users.byName(), Optional.of(record.secret()));
+            users = new UsersImage(users.byName(), Optional.of(record.secret()), users.signOuts());
             return true;
         }
 

@@ -4,6 +4,8 @@ import io.kq.metadata.record.DecoySecret;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.DecoySecretCreated;
 import io.kq.metadata.record.MetadataRecord.ScramCredentialChanged;
+import io.kq.metadata.record.SignOut;
+import io.kq.metadata.record.SignOutChanged;
 import io.kq.protocol.scram.ScramCredential;
 import io.kq.protocol.scram.ScramMechanism;
 import java.util.Map;
@@ -13,16 +15,18 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * The users who can log in with a password.
+ * The users who can log in with a password, and those who have ended a single sign-on.
  *
  * @param byName each user has at least one credential
  * @param decoySecret empty below {@code metadata.version} 7
  */
 public record UsersImage(
         PSortedMap<String, PSortedMap<ScramMechanism, ScramCredential>> byName,
-        Optional<DecoySecret> decoySecret) {
+        Optional<DecoySecret> decoySecret,
+        PSortedMap<String, SignOut> signOuts) {
 
-    public static final UsersImage EMPTY = new UsersImage(TreePMap.empty(), Optional.empty());
+    public static final UsersImage EMPTY =
+            new UsersImage(TreePMap.empty(), Optional.empty(), TreePMap.empty());
 
     /** The user's credentials, by mechanism; empty: there is no such user. */
     public Map<ScramMechanism, ScramCredential> of(String user) {
@@ -44,7 +48,22 @@ public record UsersImage(
                 changed.isEmpty()
                         ? byName.minus(record.user())
                         : byName.plus(record.user(), changed),
-                decoySecret);
+                decoySecret,
+                signOuts);
+    }
+
+    UsersImage with(SignOutChanged record) {
+        String user = record.signOut().user();
+        return new UsersImage(
+                byName,
+                decoySecret,
+                record.present() ? signOuts.plus(user, record.signOut()) : signOuts.minus(user));
+    }
+
+    /** Whether a sign-out has revoked the user's ID token of that time. */
+    public boolean hasSignedOut(String user, long issuedAtMillis) {
+        SignOut last = signOuts.get(user);
+        return last != null && issuedAtMillis <= last.issuedAtMillis();
     }
 
     /** The records that rebuild it. */

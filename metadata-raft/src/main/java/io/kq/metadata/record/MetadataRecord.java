@@ -3,7 +3,6 @@ package io.kq.metadata.record;
 import io.kq.protocol.SortedCopy;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.ResourceType;
-import io.kq.protocol.acl.UserMembership;
 import io.kq.protocol.mirror.MirrorFact;
 import io.kq.protocol.quota.QuotaEntity;
 import io.kq.protocol.quota.QuotaKind;
@@ -397,15 +396,10 @@ public sealed interface MetadataRecord {
         }
     }
 
-    /** A user was added to a group, or removed from it. */
-    record MembershipChanged(UserMembership membership, boolean present) implements MetadataRecord {
+    /** A change of what a user's logins stand for. */
+    sealed interface UserRecord extends MetadataRecord permits MembershipChanged, SignOutChanged {
         @Override
-        public <R> R accept(RecordVisitor<R> visitor) {
-            return visitor.onMembershipChanged(this);
-        }
-
-        @Override
-        public int readableFrom() {
+        default int readableFrom() {
             return FeatureLevel.METADATA_0_4;
         }
     }

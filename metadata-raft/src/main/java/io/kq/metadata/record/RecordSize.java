@@ -17,7 +17,6 @@ import io.kq.metadata.record.MetadataRecord.CoordinatorChanged;
 import io.kq.metadata.record.MetadataRecord.DecoySecretCreated;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.metadata.record.MetadataRecord.GroupConfigChanged;
-import io.kq.metadata.record.MetadataRecord.MembershipChanged;
 import io.kq.metadata.record.MetadataRecord.MirrorChanged;
 import io.kq.metadata.record.MetadataRecord.NoOp;
 import io.kq.metadata.record.MetadataRecord.PartitionChanged;
@@ -262,6 +261,11 @@ public final class RecordSize {
         @Override
         public Integer onDecoySecretCreated(DecoySecretCreated record) {
             return ID;
+        }
+
+        @Override
+        public Integer onSignOutChanged(SignOutChanged record) {
+            return 3 * NUMBER + text(record.signOut().user());
         }
 
         @Override

@@ -17,7 +17,6 @@ import io.kq.metadata.record.MetadataRecord.CoordinatorChanged;
 import io.kq.metadata.record.MetadataRecord.DecoySecretCreated;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.metadata.record.MetadataRecord.GroupConfigChanged;
-import io.kq.metadata.record.MetadataRecord.MembershipChanged;
 import io.kq.metadata.record.MetadataRecord.MirrorChanged;
 import io.kq.metadata.record.MetadataRecord.NoOp;
 import io.kq.metadata.record.MetadataRecord.PartitionChanged;
@@ -87,6 +86,8 @@ public interface RecordVisitor<R> {
     R onScramCredentialChanged(ScramCredentialChanged record);
 
     R onMembershipChanged(MembershipChanged record);
+
+    R onSignOutChanged(SignOutChanged record);
 
     R onDecoySecretCreated(DecoySecretCreated record);
 

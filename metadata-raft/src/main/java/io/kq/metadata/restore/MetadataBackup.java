@@ -4,6 +4,7 @@ import io.kq.metadata.image.ImageRecords;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TiersImage;
 import io.kq.metadata.record.BalancerPolicy;
+import io.kq.metadata.record.MembershipChanged;
 import io.kq.metadata.record.MetadataRecord.AclCreated;
 import io.kq.metadata.record.MetadataRecord.AclDeleted;
 import io.kq.metadata.record.MetadataRecord.BalancerPolicyChanged;
@@ -21,7 +22,6 @@ import io.kq.metadata.record.MetadataRecord.CoordinatorChanged;
 import io.kq.metadata.record.MetadataRecord.DecoySecretCreated;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.metadata.record.MetadataRecord.GroupConfigChanged;
-import io.kq.metadata.record.MetadataRecord.MembershipChanged;
 import io.kq.metadata.record.MetadataRecord.MirrorChanged;
 import io.kq.metadata.record.MetadataRecord.NoOp;
 import io.kq.metadata.record.MetadataRecord.PartitionChanged;
@@ -39,6 +39,7 @@ import io.kq.metadata.record.MetadataRecord.TopicDeleted;
 import io.kq.metadata.record.MetadataRecord.VotersChanged;
 import io.kq.metadata.record.PartitionState;
 import io.kq.metadata.record.RecordVisitor;
+import io.kq.metadata.record.SignOutChanged;
 import io.kq.metadata.record.TierFact;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.UserMembership;
@@ -145,6 +146,12 @@ public final class MetadataBackup {
         @Override
         public Boolean onAclCreated(AclCreated record) {
             return acls.add(record.binding());
+        }
+
+        /** It expires with its token, usually long before a restore. */
+        @Override
+        public Boolean onSignOutChanged(SignOutChanged record) {
+            return false;
         }
 
         @Override

@@ -4,6 +4,7 @@ import io.kq.metadata.record.BalancerPolicy;
 import io.kq.metadata.record.BalancerRun;
 import io.kq.metadata.record.DecoySecret;
 import io.kq.metadata.record.Endpoint;
+import io.kq.metadata.record.MembershipChanged;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.AclCreated;
 import io.kq.metadata.record.MetadataRecord.AclDeleted;
@@ -22,7 +23,6 @@ import io.kq.metadata.record.MetadataRecord.CoordinatorChanged;
 import io.kq.metadata.record.MetadataRecord.DecoySecretCreated;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.metadata.record.MetadataRecord.GroupConfigChanged;
-import io.kq.metadata.record.MetadataRecord.MembershipChanged;
 import io.kq.metadata.record.MetadataRecord.MirrorChanged;
 import io.kq.metadata.record.MetadataRecord.NoOp;
 import io.kq.metadata.record.MetadataRecord.PartitionChanged;
@@ -40,6 +40,8 @@ import io.kq.metadata.record.MetadataRecord.TopicDeleted;
 import io.kq.metadata.record.MetadataRecord.VotersChanged;
 import io.kq.metadata.record.PartitionMove;
 import io.kq.metadata.record.PartitionState;
+import io.kq.metadata.record.SignOut;
+import io.kq.metadata.record.SignOutChanged;
 import io.kq.metadata.record.TierFact;
 import io.kq.metadata.record.VoterSet;
 import io.kq.metadata.record.VoterSet.Voter;
@@ -162,6 +164,7 @@ final class SampleRecords {
         all.add(new GroupConfigChanged("\u4e2d".repeat(255), "key", Optional.of("value")));
         all.add(new GroupConfigChanged("g", "key", Optional.empty()));
         all.add(new DecoySecretCreated(new DecoySecret(ID)));
+        all.add(new SignOutChanged(new SignOut("\u4e2d".repeat(255), -1, Long.MAX_VALUE), true));
         all.add(new MembershipChanged(new UserMembership("\u4e2d".repeat(255), "alice"), true));
         all.add(
                 new TierChanged(

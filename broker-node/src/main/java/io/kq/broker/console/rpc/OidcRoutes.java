@@ -44,6 +44,10 @@ public record OidcRoutes(OidcClient client) {
             case "oidc/complete" ->
                     complete(Json.read(call.body(), OidcLogin.getDefaultInstance()));
             case "oidc/refresh" -> session(client.refresh(refreshToken(call)));
+            case "oidc/sign-out" -> {
+                client.signOut(idToken(call));
+                yield OidcSession.getDefaultInstance();
+            }
             case "oidc/revoke" -> {
                 client.revoke(refreshToken(call));
                 yield OidcSession.getDefaultInstance();
@@ -81,6 +85,15 @@ public record OidcRoutes(OidcClient client) {
             throw ApiCall.invalid("redirectUri must be an http or https URL without a query");
         }
         return URI.create(login.getRedirectUri());
+    }
+
+    private static String idToken(ApiCall call) {
+        String authorization =
+                Json.read(call.body(), OidcSession.getDefaultInstance()).getAuthorization();
+        if (!authorization.startsWith(OidcClient.SCHEME)) {
+            throw ApiCall.invalid("authorization must be that of a single sign-on");
+        }
+        return authorization.substring(OidcClient.SCHEME.length());
     }
 
     private static String refreshToken(ApiCall call) {

@@ -12,8 +12,12 @@ import io.kq.internal.v1.CommitTiersResponse;
 import io.kq.internal.v1.ControllerServiceGrpc.ControllerServiceImplBase;
 import io.kq.internal.v1.SessionRequest;
 import io.kq.internal.v1.SessionResponse;
+import io.kq.internal.v1.StoreSignOutRequest;
+import io.kq.internal.v1.StoreSignOutResponse;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.decision.MetadataOperation.AllocateProducerIds;
+import io.kq.metadata.decision.StoreSignOut;
+import io.kq.metadata.record.SignOut;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.util.Optional;
@@ -75,6 +79,20 @@ public final class ControllerService extends ControllerServiceImplBase {
                         CommitTiersResponse.newBuilder()
                                 .addAllResults(IsrCodec.resultsToProto(answers))
                                 .build());
+    }
+
+    @Override
+    public void storeSignOut(
+            StoreSignOutRequest request, StreamObserver<StoreSignOutResponse> observer) {
+        SignOut signOut =
+                new SignOut(
+                        request.getUser(),
+                        request.getIssuedAtMillis(),
+                        request.getExpiresAtMillis());
+        Answers.unary(
+                observer,
+                () -> voter().submit(Optional.empty(), new StoreSignOut(signOut)),
+                changed -> StoreSignOutResponse.getDefaultInstance());
     }
 
     private MetadataQuorum voter() {

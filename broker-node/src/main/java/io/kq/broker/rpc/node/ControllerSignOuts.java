@@ -1,0 +1,63 @@
+package io.kq.broker.rpc.node;
+
+import io.grpc.Channel;
+import io.kq.broker.access.SignOuts;
+import io.kq.broker.access.VerifiedToken;
+import io.kq.broker.rpc.ControllerCalls;
+import io.kq.broker.rpc.UnaryCall;
+import io.kq.internal.v1.ControllerServiceGrpc;
+import io.kq.internal.v1.StoreSignOutRequest;
+import io.kq.metadata.MetadataSource;
+import io.kq.metadata.decision.StoreSignOut;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.SignOut;
+import io.kq.protocol.RejectedException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/** Keeps sign-outs in the metadata, so that they hold on every node and after a restart. */
+public record ControllerSignOuts(ControllerCalls controller, MetadataSource metadata)
+        implements SignOuts {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    @Override
+    public boolean covers(VerifiedToken token) {
+        return metadata.image()
+                .users()
+                .hasSignedOut(token.principal().name(), token.issuedAtMillis());
+    }
+
+    @Override
+    public void add(VerifiedToken token) {
+        FeatureLevel.require(
+                FeatureLevel.METADATA_0_4,
+                metadata.image().cluster().metadataVersion(),
+                "Revoking an ID token");
+        SignOut signOut =
+                new SignOut(token.principal().name(), token.issuedAtMillis(), token.endsAtMillis());
+        ControllerCalls.Work<Boolean> store =
+                new ControllerCalls.Work<>(
+                        voter -> voter.submit(Optional.empty(), new StoreSignOut(signOut)),
+                        (channel, timeout) -> forward(signOut, channel, timeout));
+        try {
+            var unused = controller.within(TIMEOUT, store).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RejectedException rejection ? rejection : e;
+        }
+    }
+
+    private static CompletableFuture<Boolean> forward(
+            SignOut signOut, Channel channel, Duration timeout) {
+        StoreSignOutRequest request =
+                StoreSignOutRequest.newBuilder()
+                        .setUser(signOut.user())
+                        .setIssuedAtMillis(signOut.issuedAtMillis())
+                        .setExpiresAtMillis(signOut.expiresAtMillis())
+                        .build();
+        return UnaryCall.ask(
+                        channel, ControllerServiceGrpc.getStoreSignOutMethod(), request, timeout)
+                .thenApply(response -> true);
+    }
+}

@@ -1,0 +1,11 @@
+package io.kq.metadata.decision;
+
+import io.kq.metadata.record.SignOut;
+
+/** Replies whether anything changed. Rejections: LIMIT_EXCEEDED, UPGRADE_NEEDED. */
+public record StoreSignOut(SignOut signOut) implements MetadataOperation<Boolean> {
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+        return visitor.onStoreSignOut(this);
+    }
+}
