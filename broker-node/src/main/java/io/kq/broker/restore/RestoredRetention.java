@@ -36,7 +36,7 @@ record RestoredRetention(
     static RestoredRetention of(ClusterBackup backup, int nodeId, StaticRetention own) {
         boolean recorded = hasLevel(backup, FeatureLevel.METADATA);
         Map<String, String> added =
-                recorded ? atLeastAsRecorded(backup, own) : unlimitedForTiers(backup);
+                recorded ? atLeastAsRecorded(backup, own) : unlimitedWhereInherited(backup, own);
         Map<String, String> dynamic = settingsOf(backup, BrokerSetting.ALL);
         added.keySet().removeAll(dynamic.keySet());
 
@@ -86,21 +86,28 @@ record RestoredRetention(
         return lost.longest(other).settingsUnlike(other).keySet();
     }
 
-    private static Map<String, String> unlimitedForTiers(ClusterBackup backup) {
+    private static Map<String, String> unlimitedWhereInherited(
+            ClusterBackup backup, StaticRetention own) {
         Map<String, String> settings = StaticRetention.UNLIMITED.settings();
-        if (allTiersSet(TopicConfig.RETENTION_MS, backup)) {
+        if (!mayExpireByDefault(TopicConfig.RETENTION_MS, own.millis(), backup)) {
             settings.remove(StaticRetention.MILLIS_SETTING);
         }
-        if (allTiersSet(TopicConfig.RETENTION_BYTES, backup)) {
+        if (!mayExpireByDefault(TopicConfig.RETENTION_BYTES, own.bytes(), backup)) {
             settings.remove(StaticRetention.BYTES_SETTING);
         }
         return settings;
     }
 
-    private static boolean allTiersSet(TopicConfig config, ClusterBackup backup) {
+    /**
+     * A node whose file has lost its line applies the built-in limit, and for a tier the limit of
+     * any one broker deletes the only copy.
+     */
+    private static boolean mayExpireByDefault(
+            TopicConfig limit, long ownValue, ClusterBackup backup) {
+        boolean limited = ownValue >= 0 || limit.number(Map.of()) >= 0;
         return backup.topics().stream()
-                .filter(BucketSurvey::isTiered)
-                .allMatch(topic -> topic.configs().containsKey(config.key()));
+                .filter(topic -> !topic.internal() && !topic.configs().containsKey(limit.key()))
+                .anyMatch(topic -> limited || BucketSurvey.isTiered(topic));
     }
 
     private static boolean hasLevel(ClusterBackup backup, String feature) {

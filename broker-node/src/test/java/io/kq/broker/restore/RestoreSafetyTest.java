@@ -11,6 +11,7 @@ import io.kq.broker.backup.OwnerHeartbeat;
 import io.kq.broker.restore.RestoreCommand.Options;
 import io.kq.broker.tiering.StoreTakeover;
 import io.kq.log.remote.ObjectStore.Request;
+import io.kq.metadata.image.StaticRetention;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.backup.ClusterBackup;
 import io.kq.protocol.backup.ClusterBackup.BrokerSetting;
@@ -58,6 +59,17 @@ class RestoreSafetyTest {
 
         assertThat(lost.restored().rules().brokerSettings())
                 .contains(new BrokerSetting(BrokerSetting.ALL, "log.retention", "-1"));
+    }
+
+    @Test
+    void nothingExpiresOnTheDisksIfSuchABackupHasNoTieredTopic() throws IOException {
+        ClusterBackup local =
+                BackupEdits.withConfigs(lost.backupAt(6, 12), (topic, configs) -> configs.clear());
+
+        assertThat(RestoredRetention.of(local, 0, new StaticRetention(1_000, 1_000)).defaults())
+                .isEqualTo(StaticRetention.UNLIMITED);
+        assertThat(RestoredRetention.of(local, 0, StaticRetention.BUILT_IN).added())
+                .containsOnlyKeys("log.retention");
     }
 
     @Test
