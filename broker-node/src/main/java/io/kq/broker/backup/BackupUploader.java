@@ -157,7 +157,9 @@ public final class BackupUploader {
         }
         backups.add(backup);
         uploaded = image;
-        groups = backup.groups();
+        // Only queues fall back on earlier offsets, and the others can be many.
+        groups =
+                backup.groups().stream().filter(group -> group.shareOffsets().isPresent()).toList();
         takenAtNanos = OptionalLong.of(nowNanos);
         return true;
     }

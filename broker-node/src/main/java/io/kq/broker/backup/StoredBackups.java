@@ -104,7 +104,7 @@ public record StoredBackups(ObjectStore store) {
         return Optional.empty();
     }
 
-    /** The groups of a cluster's newest intact backup, or else of its origin. */
+    /** The groups of a cluster's newest intact backup or its origin, without committed offsets. */
     List<ClusterBackup.Group> newestGroupsOf(String clusterId) throws ObjectStoreException {
         List<String> keys = new ArrayList<>(keysOf(clusterId));
         keys.add(originOf(clusterId));

@@ -146,9 +146,11 @@ public final class BackupText {
         return parse(text, kind -> true);
     }
 
-    /** The same without the schemas and ACLs, which can be most of a backup. */
+    /** The same without schemas, ACLs and committed offsets, which can be most of a backup. */
     public static ClusterBackup parseOutline(byte[] text) {
-        return parse(text, Predicate.not(List.of(SchemaLines.KIND, "acl", EXTENDED_ACL)::contains));
+        return parse(
+                text,
+                Predicate.not(List.of(SchemaLines.KIND, "acl", EXTENDED_ACL, "offset")::contains));
     }
 
     private static ClusterBackup parse(byte[] text, Predicate<String> kinds) {

@@ -206,7 +206,10 @@ class BackupFileTest {
 
         assertThat(BackupText.chunksOf(large)).allMatch(chunk -> chunk.length < 300_000);
         assertThat(BackupText.parse(text)).isEqualTo(large);
-        assertThat(BackupText.parseOutline(text).groups()).isEqualTo(large.groups());
+        assertThat(BackupText.parseOutline(text).groups())
+                .allMatch(group -> group.offsets().isEmpty())
+                .map(ClusterBackup.Group::shareOffsets)
+                .isEqualTo(large.groups().stream().map(ClusterBackup.Group::shareOffsets).toList());
         assertThat(BackupText.parseOutline(text).schemas()).isEmpty();
         text[text.length / 2]++;
         assertThatThrownBy(() -> BackupText.parseOutline(text)).hasMessageContaining("damaged");
