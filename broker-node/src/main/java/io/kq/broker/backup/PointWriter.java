@@ -10,6 +10,7 @@ import io.kq.metadata.image.MetadataImage;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.runtime.Clock;
+import io.kq.runtime.Invariant;
 import io.kq.runtime.RandomSource;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -174,6 +175,10 @@ public final class PointWriter {
             all.stream().filter(name -> !own.contains(name)).forEach(expired::add);
         }
         for (Name name : expired) {
+            Invariant.check(
+                    !image.brokerConfigs().backsUp() || own.indexOf(name) != 0,
+                    "the newest point %s stays while the backup is on",
+                    name);
             points.store().delete(name.key());
         }
     }

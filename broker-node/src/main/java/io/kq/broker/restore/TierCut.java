@@ -22,6 +22,7 @@ import io.kq.log.segment.StampedBatch;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.record.TransactionMarker;
+import io.kq.runtime.Invariant;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -55,6 +56,10 @@ final class TierCut {
     record Copy(TierEntry source, ByteBuffer markers, ObjectFooter footer, TierEntry entry) {
 
         void write(ObjectStore store, TierKeys keys) throws ObjectStoreException {
+            Invariant.check(
+                    !keys.of(entry).equals(keys.of(source)),
+                    "the copy of %s does not overwrite it",
+                    source);
             long keptBytes = entry.sizeBytes() - markers.capacity();
             byte[] tail = new byte[markers.capacity()];
             markers.get(0, tail);
