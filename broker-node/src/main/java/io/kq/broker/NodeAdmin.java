@@ -3,6 +3,7 @@ package io.kq.broker;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.request.admin.AdminOperations;
 import io.kq.broker.request.admin.ImageWaits;
+import io.kq.broker.request.admin.LeaderOffsets;
 import io.kq.broker.request.admin.LocalReplicas;
 import io.kq.broker.request.admin.MetadataChanges;
 import io.kq.broker.request.admin.QuorumDescriber;
@@ -10,6 +11,7 @@ import io.kq.broker.rpc.admin.PropagationService;
 import io.kq.broker.rpc.forward.Forwarder;
 import io.kq.broker.rpc.forward.GrpcRemoteBrokers;
 import io.kq.broker.rpc.forward.GrpcRemoteController;
+import io.kq.broker.rpc.group.GrpcLogStarts;
 import io.kq.log.LogStore;
 import io.kq.log.disk.DirectoryReport;
 import io.kq.log.disk.DiskHealth;
@@ -51,7 +53,11 @@ final class NodeAdmin {
                         node.born().scans());
         AdminOperations operations =
                 AdminOperations.of(
-                        host, changes, waits, new GrpcRemoteBrokers(forwarder, node.channels()));
+                        host,
+                        changes,
+                        waits,
+                        new GrpcRemoteBrokers(forwarder, node.channels()),
+                        new LeaderOffsets(new GrpcLogStarts(nodeId, node.channels())::findEnds));
         node.born().server().serveNodesEarly(new PropagationService(operations.propagation()));
         return operations;
     }

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -49,6 +50,7 @@ final class BackedUpNode implements AutoCloseable {
     private final Path directory;
     private final List<String> settings;
     private final Map<String, Object> client;
+    private final AtomicLong skippedMillis = new AtomicLong();
     private @Nullable InJvmNode node;
     private int diskCount;
 
@@ -87,7 +89,24 @@ final class BackedUpNode implements AutoCloseable {
     }
 
     void start() {
-        node = InJvmNode.start(disk(), settings);
+        node = new InJvmNode(config(), new SkippingClock());
+    }
+
+    /** Of the running node. No timeout expires by this. */
+    void advanceWallClock(Duration time) {
+        skippedMillis.addAndGet(time.toMillis());
+    }
+
+    private final class SkippingClock implements Clock {
+        @Override
+        public long nanoTime() {
+            return Clock.system().nanoTime();
+        }
+
+        @Override
+        public long epochMillis() {
+            return Clock.system().epochMillis() + skippedMillis.get();
+        }
     }
 
     /**

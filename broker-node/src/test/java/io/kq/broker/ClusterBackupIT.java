@@ -41,6 +41,9 @@ class ClusterBackupIT {
                     "delete.retention.ms",
                     "1");
     private static final TopicPartition INPUT = new TopicPartition("input", 0);
+    private static final ConfigResource CLUSTER =
+            new ConfigResource(ConfigResource.Type.BROKER, "");
+    private static final String STALE = "restore_point_stale";
 
     @TempDir Path directory;
 
@@ -165,7 +168,12 @@ class ClusterBackupIT {
             Files.move(object, directory.resolve("aside"));
             node.start();
             eventually("health names the object", () -> node.health().contains(lost));
+            assertOnlyCopyStays(node, "large");
+            assertThat(node.health()).doesNotContain(STALE);
+            node.advanceWallClock(Duration.ofMinutes(6));
+            eventually("health misses the points", () -> node.health().contains(STALE));
             Files.move(directory.resolve("aside"), object);
+            eventually("points resume", () -> !node.health().contains(STALE));
 
             assertThat(node.read("state")).containsExactly("1 kept=value");
             assertThat(node.read("large").size()).isEqualTo(6);
@@ -174,12 +182,21 @@ class ClusterBackupIT {
         }
     }
 
-    private static void turnOff(BackedUpNode node) throws Exception {
-        ConfigResource cluster = new ConfigResource(ConfigResource.Type.BROKER, "");
+    private static void assertOnlyCopyStays(BackedUpNode node, String topic) {
         try (Admin admin = node.admin()) {
-            assertThatThrownBy(() -> alter(admin, cluster, AlterConfigOp.OpType.DELETE))
+            for (ConfigResource resource :
+                    List.of(CLUSTER, new ConfigResource(ConfigResource.Type.TOPIC, topic))) {
+                assertThatThrownBy(() -> alter(admin, resource, AlterConfigOp.OpType.SET))
+                        .hasMessageContaining("could delete the only copy");
+            }
+        }
+    }
+
+    private static void turnOff(BackedUpNode node) throws Exception {
+        try (Admin admin = node.admin()) {
+            assertThatThrownBy(() -> alter(admin, CLUSTER, AlterConfigOp.OpType.DELETE))
                     .hasMessageContaining("would delete the cluster backup");
-            alter(admin, cluster, AlterConfigOp.OpType.SET);
+            alter(admin, CLUSTER, AlterConfigOp.OpType.SET);
         }
         assertThat(node.points().getBackupEnabled()).isFalse();
     }

@@ -5,7 +5,10 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.kq.broker.config.ConfigSources;
 import io.kq.broker.config.Host;
 import io.kq.broker.config.HostPort;
+import io.kq.runtime.Clock;
 import io.kq.runtime.NodeWatch;
+import io.kq.runtime.RandomSource;
+import io.kq.runtime.heap.MemoryPlan;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,8 +27,9 @@ public final class InJvmNode implements AutoCloseable {
     private final Node node;
     private final ManagedChannel channel;
 
-    private InJvmNode(NodeConfig config) {
-        NodeEnvironment environment = NodeEnvironment.ofProcess(HOST, watch);
+    InJvmNode(NodeConfig config, Clock clock) {
+        NodeEnvironment environment =
+                new NodeEnvironment(clock, RandomSource.secure(), watch, HOST, MemoryPlan.PROCESS);
         try {
             node = Node.start(config, environment, stop);
         } catch (RuntimeException e) {
@@ -44,7 +48,7 @@ public final class InJvmNode implements AutoCloseable {
 
     /** Starts node 0 as a lone node unless {@code more} says otherwise. Blocking. */
     static InJvmNode start(Path directory, String... more) {
-        return new InJvmNode(config(directory, more));
+        return new InJvmNode(config(directory, more), Clock.system());
     }
 
     public static InJvmNode start(Path directory, List<String> more) {

@@ -99,6 +99,7 @@ class UndeleteIT {
 
         assertThat(records("rates")).hasSize(4).isEqualTo(records);
         produce("rates", "a:5");
+        output("configs alter --topic rates --add-config remote.backup.enable=false");
         assertThat(records("rates")).hasSize(5).containsAll(records);
     }
 

@@ -1,7 +1,6 @@
 package io.kq.broker.tiering;
 
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.restore.RestoredCluster;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.tier.TierId;
@@ -37,16 +36,12 @@ public record PointPins(
     }
 
     /**
-     * Whether the ended copy of a topic that still exists must stay. Points may need it, and after
-     * a restore the brokers may not have downloaded it yet.
+     * Whether the ended copy of a topic that still exists must stay. Points may need it, also those
+     * from before a restore.
      */
     boolean keeps(TierId ended, MetadataImage image, long nowMillis) {
-        if (!image.brokerConfigs().hasBackupSetting()) {
+        if (!image.brokerConfigs().hasBackupSetting() || image.topic(ended.topicId()).isEmpty()) {
             return false;
-        }
-        if (image.topic(ended.topicId()).isEmpty()) {
-            return image.topics().values().stream()
-                    .anyMatch(topic -> mayBeUndeleted(topic, nowMillis) && !image.hasTier(topic));
         }
         if (RestoredCluster.firstProducerId(image) > 0
                 && nowMillis - image.cluster().createdAtMillis() < UNDO_PERIOD.toMillis()) {
@@ -58,16 +53,6 @@ public record PointPins(
                         || Stream.of(newest, oldest)
                                 .flatMap(point -> Stream.ofNullable(point.get(first)))
                                 .anyMatch(pin -> pin.generation() == ended.generation()));
-    }
-
-    /**
-     * An undeleted topic's copy has its former id, so its tombstone looks like that of a purge.
-     * Such a topic starts above leader epoch 0. In doubt, a purge waits.
-     */
-    private static boolean mayBeUndeleted(TopicImage topic, long nowMillis) {
-        return !topic.internal()
-                && nowMillis - topic.createdAtMillis() < UNDO_PERIOD.toMillis()
-                && topic.partitions().get(0).leaderEpoch() > 0;
     }
 
     /** The pointer whose predecessors a sweep may delete. */

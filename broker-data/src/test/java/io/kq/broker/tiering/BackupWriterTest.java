@@ -19,14 +19,12 @@ import io.kq.metadata.image.ImageTransition;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.metadata.record.MetadataRecord.ClusterCreated;
-import io.kq.metadata.record.MetadataRecord.PartitionChanged;
 import io.kq.metadata.record.MetadataRecord.TopicConfigChanged;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.PartitionState;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.record.BatchBytes;
-import io.kq.protocol.tier.TierId;
 import io.kq.protocol.tier.TierMode;
 import io.kq.protocol.tier.TierPointer;
 import io.kq.runtime.ManualClock;
@@ -217,21 +215,6 @@ class BackupWriterTest {
         assertThat(image.tiers().tombstones())
                 .singleElement()
                 .matches(ended -> pins.keeps(ended, image, 0));
-    }
-
-    @Test
-    void theCopyOfAnUndeletedTopicOutlastsAnOptOutForADay() {
-        TierId former = new TierId(new UUID(9, 9), 1);
-        PartitionState continued = new PartitionState(List.of(0), List.of(0), List.of(), 0, 3, 1);
-        image =
-                ImageTransition.applyStrictly(
-                                image, List.of(new PartitionChanged(ID.topicId(), 0, continued)))
-                        .after();
-        assertThat(pins.keeps(former, image, 2)).as("a purge").isFalse();
-
-        configure(TierMode.BACKUP_SETTING, "false");
-        assertThat(pins.keeps(former, image, 2)).isTrue();
-        assertThat(pins.keeps(former, image, Duration.ofDays(2).toMillis())).isFalse();
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package io.kq.broker.backup;
 
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.Retries;
+import io.kq.broker.request.admin.LeaderOffsets;
 import io.kq.broker.request.group.GroupLists;
 import io.kq.broker.request.group.GroupRequests;
 import io.kq.broker.request.group.ListedGroup;

@@ -1,6 +1,7 @@
 package io.kq.broker.backup;
 
 import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.admin.LeaderOffsets;
 import io.kq.broker.request.transaction.TransactionRouter;
 import io.kq.metadata.completion.CutStep;
 import io.kq.metadata.image.MetadataImage;

@@ -66,7 +66,7 @@ public final class BackupFindings {
                         + ".",
                 "Clients cannot use them until then.",
                 error.isEmpty()
-                        ? "wait, and leave remote.backup.enable on"
+                        ? "wait for the download"
                         : "check the store and the disk, or put the object back; the topic config"
                                 + " unclean.leader.election.enable=true gives damaged records up");
     }

@@ -206,7 +206,10 @@ final class OperationHandlers {
         public Handler<Integer> onAlterBrokerConfigs(AlterBrokerConfigs operation) {
             return new Handler<>(
                     RequestReplies.BROKER_CONFIGS,
-                    (image, turn) -> ConfigDecisions.alter(operation, image));
+                    (image, turn) -> {
+                        KeptTopicDecisions.protectRestored(operation, image, turn);
+                        return ConfigDecisions.alter(operation, image);
+                    });
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.kq.metadata.decision;
 
+import io.kq.metadata.decision.MetadataOperation.AlterBrokerConfigs;
 import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.metadata.decision.MetadataOperation.DeleteTopic;
 import io.kq.metadata.image.KeptTopics;
@@ -14,9 +15,11 @@ import io.kq.metadata.record.PartitionState;
 import io.kq.metadata.record.TierFact;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.tier.KeptTopic;
 import io.kq.protocol.tier.TierMode;
+import io.kq.protocol.tier.TierPointer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,19 +28,20 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
 /** Keeps the tiers of deleted topics, and restores or purges them. Pure but for new topic ids. */
 public final class KeptTopicDecisions {
 
-    /** Every node has them in its heap. Beyond either limit, the oldest are purged. */
+    /** Every node has them in its heap. At either limit, only empty ones make room. */
     static final int TOPICS_MAX = 10_000;
 
     static final int PARTITIONS_MAX = 50_000;
 
     private static final Duration DEFAULT_KEEP = Duration.ofDays(1);
+
+    /** Longer than a request takes to ask the leaders whether they have their records. */
+    private static final Duration JUST_RESTORED = Duration.ofSeconds(10);
 
     private final TopicDecisions topics;
     private final Optional<Duration> configuredKeep;
@@ -60,12 +64,24 @@ public final class KeptTopicDecisions {
         return configured.orElse(byDefault ? DEFAULT_KEEP : Duration.ZERO);
     }
 
-    /** Deletes a topic, and keeps its tier if it has one. */
+    /**
+     * Deletes a topic, and keeps its tier if it has one.
+     *
+     * @throws RejectedException LIMIT_EXCEEDED: it has uploaded records, and there is no room
+     */
     public Decision<UUID> delete(DeleteTopic operation, MetadataImage image, Turn turn) {
         Decision<UUID> deletion = topics.delete(operation, image);
         TopicImage topic = image.topic(deletion.reply()).orElseThrow();
         Duration keep = keepTime(topic, configuredKeep, image);
-        if (operation.validateOnly() || keep.isZero()) {
+        if (keep.isZero()) {
+            return deletion;
+        }
+        Optional<List<KeptTopic>> evicted =
+                makeRoom(image.tiers().kept(), topic.partitions().size());
+        if (evicted.isEmpty() && hasRecords(image.tiers().pointersOf(topic.id()))) {
+            throw full(topic);
+        }
+        if (operation.validateOnly() || evicted.isEmpty()) {
             return deletion;
         }
         Map<String, String> configs = new HashMap<>(topic.configs());
@@ -85,39 +101,83 @@ public final class KeptTopicDecisions {
                         image.tiers().formerlyCompacted().contains(topic.id()),
                         turn.nowMillis(),
                         keep.toMillis());
-        List<MetadataRecord> records =
-                new ArrayList<>(purges(overLimit(image.tiers().kept(), kept.partitionCount())));
+        List<MetadataRecord> records = new ArrayList<>(purges(evicted.get()));
         records.add(new TierChanged(new TierFact.Kept(kept)));
         records.addAll(deletion.records());
         return Decision.of(records, topic.id());
     }
 
-    /** The topics that must make room for one more: empty ones first, then the oldest. */
-    private static List<KeptTopic> overLimit(KeptTopics kept, int addedPartitions) {
+    /** The oldest empty topics that make room for one more; absent if they cannot. */
+    private static Optional<List<KeptTopic>> makeRoom(KeptTopics kept, int addedPartitions) {
         int topicCount = kept.topics().size() + 1;
         int partitionCount = kept.pointers().size() + addedPartitions;
-        if (topicCount <= TOPICS_MAX && partitionCount <= PARTITIONS_MAX) {
-            return List.of();
-        }
-        Set<UUID> withRecords =
-                kept.pointers().entrySet().stream()
-                        .filter(at -> !at.getValue().isEmpty())
-                        .map(at -> at.getKey().topicId())
-                        .collect(Collectors.toSet());
         Iterator<KeptTopic> byAge =
                 kept.topics().values().stream()
-                        .sorted(
-                                Comparator.<KeptTopic, Boolean>comparing(
-                                                topic -> withRecords.contains(topic.id()))
-                                        .thenComparingLong(KeptTopic::deletedAtMillis))
+                        .filter(topic -> !hasRecords(kept.pointersOf(topic.id())))
+                        .sorted(Comparator.comparingLong(KeptTopic::deletedAtMillis))
                         .iterator();
         List<KeptTopic> oldest = new ArrayList<>();
         while (topicCount - oldest.size() > TOPICS_MAX || partitionCount > PARTITIONS_MAX) {
+            if (!byAge.hasNext()) {
+                return Optional.empty();
+            }
             KeptTopic next = byAge.next();
             oldest.add(next);
             partitionCount -= kept.pointersOf(next.id()).size();
         }
-        return oldest;
+        return Optional.of(oldest);
+    }
+
+    private static boolean hasRecords(Map<TopicIdPartition, TierPointer> pointers) {
+        return pointers.values().stream().anyMatch(pointer -> !pointer.isEmpty());
+    }
+
+    private static RejectedException full(TopicImage topic) {
+        return new RejectedException(
+                ErrorCode.LIMIT_EXCEEDED,
+                "Topic '"
+                        + topic.name()
+                        + "' was not deleted: the deleted topics that can be restored are limited"
+                        + " to "
+                        + TOPICS_MAX
+                        + " topics with "
+                        + PARTITIONS_MAX
+                        + " partitions. Give some up with kq topics purge. A shorter"
+                        + " remote.deleted.topic.retention keeps fewer.");
+    }
+
+    /**
+     * A request that turns the backup off has checked that no topic is still downloading, but a
+     * restore can have overtaken it since.
+     *
+     * @throws RejectedException INVALID_CONFIG
+     */
+    public static void protectRestored(
+            AlterBrokerConfigs operation, MetadataImage image, Turn turn) {
+        boolean staysOn =
+                operation
+                        .changes()
+                        .getOrDefault(TierMode.BACKUP_SETTING, Optional.empty())
+                        .map(Boolean::parseBoolean)
+                        .orElse(true);
+        if (!staysOn
+                && image.topics().values().stream()
+                        .anyMatch(topic -> isJustRestored(topic, image, turn))) {
+            throw new RejectedException(
+                            ErrorCode.INVALID_CONFIG,
+                            "remote.backup.enable=false could delete the only copy of a topic that"
+                                    + " was just restored. Try again in "
+                                    + JUST_RESTORED.toSeconds()
+                                    + " seconds.")
+                    .with("name", TierMode.BACKUP_SETTING);
+        }
+    }
+
+    private static boolean isJustRestored(TopicImage topic, MetadataImage image, Turn turn) {
+        return turn.nowMillis() - topic.createdAtMillis() < JUST_RESTORED.toMillis()
+                && image.tierMode(topic) == TierMode.BACKUP
+                && image.tiers().pointersOf(topic.id()).values().stream()
+                        .anyMatch(pointer -> pointer.origin().isPresent());
     }
 
     /** The topic and its pointers are in one batch, so no leader starts without its tier. */

@@ -3,6 +3,7 @@ package io.kq.metadata.decision;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kq.metadata.decision.MetadataOperation.AlterBrokerConfigs;
 import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.metadata.decision.MetadataOperation.DeleteTopic;
 import io.kq.metadata.image.ImageRecords;
@@ -17,6 +18,7 @@ import io.kq.metadata.record.MetadataRecord.TierChanged;
 import io.kq.metadata.record.RecordSize;
 import io.kq.metadata.record.TierFact;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.tier.KeptTopic;
 import io.kq.protocol.tier.TierId;
 import io.kq.protocol.tier.TierMode;
 import io.kq.protocol.tier.TierPointer;
@@ -153,6 +155,33 @@ class KeptTopicDecisionsTest {
     }
 
     @Test
+    void aRestoreThatOvertakesTurningTheBackupOffKeepsItOn() {
+        KeptTopic kept = new KeptTopic(new UUID(9, 9), "t", 1, 1, 0, Map.of(), false, 0, DAY);
+        image =
+                Images.with(
+                        image,
+                        new BrokerConfigChanged(
+                                BrokerConfigChanged.ALL,
+                                TierMode.BACKUP_SETTING,
+                                Optional.of("true")),
+                        new TierChanged(new TierFact.Kept(kept)),
+                        new TierChanged(
+                                new TierFact.Pointer(
+                                        new TopicIdPartition(kept.id(), 0), UPLOADED)));
+        AlterBrokerConfigs off =
+                new AlterBrokerConfigs(
+                        BrokerConfigChanged.ALL,
+                        Map.of(TierMode.BACKUP_SETTING, Optional.of("false")),
+                        false);
+        restore("t", Optional.empty(), "t");
+
+        assertThatThrownBy(() -> KeptTopicDecisions.protectRestored(off, image, turn()))
+                .hasMessageContaining("just restored");
+        nowMillis += Duration.ofSeconds(10).toMillis();
+        KeptTopicDecisions.protectRestored(off, image, turn());
+    }
+
+    @Test
     void anIdChoosesAmongNamesakesOnly() {
         Optional<UUID> first = Optional.of(createAndDelete("t", 2).topicId());
         createAndDelete("t", 1);
@@ -193,16 +222,42 @@ class KeptTopicDecisionsTest {
     }
 
     @Test
-    void theOldestMakesRoomAndTheLargestTopicFitsOneBatch() {
+    void noRecordIsPurgedToMakeRoomAndTheLargestTopicFitsOneBatch() {
         int size = TopicDecisions.PARTITION_COUNT_MAX;
-        TierId oldest = createAndDelete("oldest", size);
         for (int i = 0; i < KeptTopicDecisions.PARTITIONS_MAX / size; i++) {
-            nowMillis++;
             createAndDelete("t" + i, size);
         }
 
-        assertThat(image.tiers().tombstones()).containsExactly(oldest);
+        assertThatThrownBy(() -> createAndDelete("last", size))
+                .hasMessageContaining("kq topics purge");
+        assertThatThrownBy(() -> decisions.delete(new DeleteTopic("last", true), image, turn()))
+                .hasMessageContaining("kq topics purge");
+
         restore("t0", Optional.empty(), "t0");
+        delete("last");
+        assertThat(image.tiers().tombstones()).isEmpty();
         assertThat(image.tiers().pointers()).hasSize(size - 1);
+    }
+
+    @Test
+    void emptyTopicsMakeRoomAndCanAlwaysBeDeleted() {
+        createAndDelete("empty", 1);
+        List<MetadataRecord> others = new ArrayList<>();
+        for (int i = 1; i < KeptTopicDecisions.TOPICS_MAX; i++) {
+            KeptTopic topic = new KeptTopic(new UUID(9, i), "t", 1, 1, 0, Map.of(), false, 0, DAY);
+            others.add(new TierChanged(new TierFact.Kept(topic)));
+            others.add(
+                    new TierChanged(
+                            new TierFact.Pointer(new TopicIdPartition(topic.id(), 0), UPLOADED)));
+        }
+        image = ImageTransition.applyStrictly(image, others).after();
+
+        createAndDelete("last", 2);
+        createAndDelete("empty", 1);
+
+        assertThat(image.tiers().kept().topics().values())
+                .hasSize(KeptTopicDecisions.TOPICS_MAX)
+                .noneMatch(topic -> topic.name().equals("empty"));
+        assertThatThrownBy(() -> createAndDelete("more", 2)).hasMessageContaining("10000 topics");
     }
 }

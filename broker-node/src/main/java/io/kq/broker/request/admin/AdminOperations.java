@@ -35,7 +35,11 @@ public record AdminOperations(
             Scans scans) {}
 
     public static AdminOperations of(
-            Host host, MetadataChanges changes, ImageWaits waits, RemoteBrokers brokers) {
+            Host host,
+            MetadataChanges changes,
+            ImageWaits waits,
+            RemoteBrokers brokers,
+            LeaderOffsets ends) {
         Propagation propagation = new Propagation(host, waits, brokers);
         TopicCreator creator = new TopicCreator(host.metadata(), changes, host.settings());
         AutoCreation autoCreation =
@@ -53,7 +57,7 @@ public record AdminOperations(
                 creator,
                 new TopicAdmin(host.metadata(), changes, lastUploads, deletionEnabled),
                 new DeletedTopicAdmin(host.metadata(), changes, deletionEnabled),
-                new ConfigAdmin(host, changes, catalog, brokers),
+                new ConfigAdmin(host, changes, catalog, brokers, ends),
                 new PartitionAdmin(host.metadata(), changes),
                 new ClusterAdmin(host, changes, brokers),
                 propagation,

@@ -62,12 +62,14 @@ public final class ConfigAdmin {
     private final TopicCatalog catalog;
     private final RemoteBrokers brokers;
     private final DeadLetterAccess deadLetters;
+    private final BackupOptOut optOut;
 
     ConfigAdmin(
             AdminOperations.Host host,
             MetadataChanges changes,
             TopicCatalog catalog,
-            RemoteBrokers brokers) {
+            RemoteBrokers brokers,
+            LeaderOffsets ends) {
         this.nodeId = host.nodeId();
         this.metadata = host.metadata();
         this.settings = host.settings();
@@ -75,6 +77,7 @@ public final class ConfigAdmin {
         this.changes = changes;
         this.catalog = catalog;
         this.brokers = brokers;
+        this.optOut = new BackupOptOut(metadata, catalog, ends);
         this.deadLetters = new DeadLetterAccess(metadata);
     }
 
@@ -269,10 +272,9 @@ public final class ConfigAdmin {
                     Map<String, Optional<String>> values =
                             values(edits, name -> topicList(name, configs));
                     requireOrderedLags(topic, values);
-                    return changes.submit(
-                                    context,
-                                    requestId,
-                                    new AlterTopicConfigs(topic, values, validateOnly))
+                    AlterTopicConfigs change = new AlterTopicConfigs(topic, values, validateOnly);
+                    return optOut.checkTopic(context, topic, present(values))
+                            .thenCompose(safe -> changes.submit(context, requestId, change))
                             .thenApply(
                                     applied ->
                                             new Applied<>(
@@ -331,8 +333,9 @@ public final class ConfigAdmin {
                 forAll ? requested : LiveChange.forOneBroker(requested, settings.now());
         List<String> warnings =
                 forAll ? List.of() : ConfigWarnings.ofOneBroker(present(values).keySet());
-        return changes.submit(
-                        context, requestId, new AlterBrokerConfigs(brokerId, values, validateOnly))
+        AlterBrokerConfigs change = new AlterBrokerConfigs(brokerId, values, validateOnly);
+        return optOut.checkCluster(context, present(values))
+                .thenCompose(safe -> changes.submit(context, requestId, change))
                 .thenCompose(changes::inEffect)
                 .thenApply(applied -> new Applied<>(warnings, applied.version()));
     }

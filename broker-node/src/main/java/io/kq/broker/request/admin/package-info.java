@@ -6,8 +6,8 @@
  * io.kq.broker.request.admin.MetadataChanges}. A rejection is either thrown or fails the returned
  * future. Any thread; never blocks. May call {@code broker.request}, {@code broker.config}, {@code
  * broker.census}, {@code metadata}, {@code protocol} and {@code runtime}, and reaches other nodes
- * only through {@link io.kq.broker.request.admin.RemoteController} and {@link
- * io.kq.broker.request.admin.RemoteBrokers}.
+ * only through {@link io.kq.broker.request.admin.RemoteController}, {@link
+ * io.kq.broker.request.admin.RemoteBrokers} and {@link io.kq.broker.request.admin.LeaderOffsets}.
  */
 @NullMarked
 package io.kq.broker.request.admin;

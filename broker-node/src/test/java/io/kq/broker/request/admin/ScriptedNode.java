@@ -87,7 +87,8 @@ public final class ScriptedNode implements MetadataSource {
                         new MetadataChanges(
                                 router, controllerProxy(), waits, RandomSource.seeded(1)),
                         waits,
-                        new Brokers());
+                        new Brokers(),
+                        new LeaderOffsets((leader, partitions) -> completedFuture(Map.of())));
     }
 
     private RemoteController controllerProxy() {

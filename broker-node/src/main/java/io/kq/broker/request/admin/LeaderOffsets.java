@@ -1,4 +1,4 @@
-package io.kq.broker.backup;
+package io.kq.broker.request.admin;
 
 import io.kq.broker.request.group.NamedPartition;
 import io.kq.metadata.image.MetadataImage;
@@ -28,7 +28,7 @@ public record LeaderOffsets(Leaders leaders) {
     }
 
     /** Leaves out the partitions whose leaders do not respond. */
-    CompletableFuture<Map<TopicIdPartition, Long>> of(
+    public CompletableFuture<Map<TopicIdPartition, Long>> of(
             List<TopicIdPartition> partitions, MetadataImage image) {
         Map<NamedPartition, TopicIdPartition> ids = new HashMap<>();
         Map<Integer, List<NamedPartition>> byLeader = new HashMap<>();
