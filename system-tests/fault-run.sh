@@ -8,7 +8,8 @@
 #
 # Options: --seed=N (default: a new one), --schedule=NAME, --features=A,B, --operations=A,B, --client=NAME (of the
 # transactions), --distribution=ABSOLUTE_DIRECTORY (of the nodes).
-# Env: NO_BUILD=1 uses what is built, KEEP=1 keeps the files of good runs, KAFKA_VERSION=3.9.2 uses that Java client.
+# Env: NO_BUILD=1 uses what is built, KEEP=1 keeps the files of good runs, KAFKA_VERSION=3.9.2 uses that Java client,
+# FAVOUR_STARTS=1 raises the priority of a node while it starts (root).
 # Exits with 0, 1 if a rule is violated or an operation fails, 2 if it cannot run, or 3 if a run is inconclusive.
 set -uo pipefail
 # shellcheck source=faults/workload.sh

@@ -31,6 +31,13 @@ final class Host {
         return directory;
     }
 
+    /** Precedes the command that starts a node. */
+    static String startPrefix() {
+        return System.getenv().getOrDefault("FAVOUR_STARTS", "").isEmpty()
+                ? ""
+                : "'" + Path.of("faults/favour-start.sh").toAbsolutePath() + "' ";
+    }
+
     /** The standard output of a line that must succeed. */
     static String output(Shell shell, String line) {
         Ran ran = shell.run(line);

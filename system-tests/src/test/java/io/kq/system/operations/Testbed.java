@@ -156,7 +156,8 @@ final class Testbed implements AutoCloseable {
     private void equip(NodeProcess node, Path home) throws IOException {
         node.set("admin.listener", "127.0.0.1:" + FreePorts.next());
         String prefix =
-                (has(Feature.FIREWALL) ? Firewall.commandPrefix(node) : "")
+                Host.startPrefix()
+                        + (has(Feature.FIREWALL) ? Firewall.commandPrefix(node) : "")
                         + (has(Feature.FAKE_CLOCKS)
                                 ? new FakeClock(node, this).commandPrefix()
                                 : "");

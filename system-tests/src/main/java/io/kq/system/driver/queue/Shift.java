@@ -54,11 +54,11 @@ final class Shift {
 
     void accepted(String worker, ShareGroup group, TopicPartition partition) {
         awaited.removeAll(List.of(worker, name(group, partition)));
-progressed(worker, group, partition);
-}
+        progressed(worker, group, partition);
+    }
 
-void progressed(String worker, ShareGroup group, TopicPartition partition) {
-for (String name : List.of(worker, name(group, partition))) {
+    void progressed(String worker, ShareGroup group, TopicPartition partition) {
+        for (String name : List.of(worker, name(group, partition))) {
             progress.computeIfPresent(name, (same, count) -> count + 1);
         }
     }

@@ -124,7 +124,12 @@ final class Worker {
                 polled.stream().filter(one -> one.partition().equals(record.partition())).count()
                         == 1;
         int partition = log.topics().number(record.partition());
-        Job job = new Job(shift.nextNumber(), record, WrittenValue.read(record.value(), partition), count);
+        Job job =
+                new Job(
+                        shift.nextNumber(),
+                        record,
+                        WrittenValue.read(record.value(), partition),
+                        count);
         log.record(
                 t ->
                         new QueueEvent.Delivered(
@@ -151,9 +156,9 @@ final class Worker {
             if (result == Result.OK && answers.get(i) == Answer.ACCEPT) {
                 shift.accepted(id, group, job.record().partition());
             } else if (result == Result.OK && job.count() <= ShareGroup.DELIVERY_LIMIT) {
-// A failing record nears its limit. Endless redeliveries are no progress.
-shift.progressed(id, group, job.record().partition());
-}
+                // A failing record nears its limit. Endless redeliveries are no progress.
+                shift.progressed(id, group, job.record().partition());
+            }
         }
     }
 
