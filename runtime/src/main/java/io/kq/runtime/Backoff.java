@@ -5,6 +5,9 @@ import java.time.Duration;
 /** Exponential backoff: a retry delay that doubles up to a limit. The caller counts failures. */
 public record Backoff(Duration first, Duration max) {
 
+    /** For a client's request to a leader or coordinator that may be moving. */
+    public static final Backoff REQUEST = ofMillis(20, 500);
+
     private static final int JITTER_PERCENT = 20;
 
     public Backoff {

@@ -1,5 +1,6 @@
 package io.kq.broker.access;
 
+import io.kq.runtime.Backoff;
 import java.time.Duration;
 
 /**
@@ -12,10 +13,8 @@ public final class LoginPauses {
     /** Somebody may go on for a while with a token that has just ended. */
     static final int FREE = 10;
 
-    private static final long FIRST_NANOS = Duration.ofMillis(100).toNanos();
-
     /** Others may use the same connection, by way of a proxy: they wait no longer than this. */
-    private static final long MOST_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final Backoff BACKOFF = Backoff.ofMillis(100, 1_000);
 
     /** Since the last one that held. Guarded by this. */
     private int failures;
@@ -28,7 +27,7 @@ public final class LoginPauses {
         if (failures < FREE) {
             return Duration.ZERO;
         }
-        long pause = Math.min(MOST_NANOS, FIRST_NANOS << Math.min(failures - FREE, 10));
+        long pause = BACKOFF.delay(failures - FREE).toNanos();
         return Duration.ofNanos(Math.max(0, failedAtNanos + pause - nowNanos));
     }
 

@@ -7,8 +7,6 @@ import io.kq.runtime.Backoff;
 /** Which of a partition's errors are retried, and after what backoff. On the loop. */
 final class SendRetries {
 
-    private static final Backoff BACKOFF = Backoff.ofMillis(20, 500);
-
     private final boolean idempotent;
     private long notBeforeNanos;
 
@@ -45,7 +43,7 @@ final class SendRetries {
     /** The first redirect to another leader is followed at once: it costs one message. */
     void backOff(RejectedException error, long nowNanos) {
         boolean atOnce = failures == 0 && error.code().retry() == ErrorCode.Retry.REFRESH_METADATA;
-        long backoffNanos = BACKOFF.delay(failures++).toNanos();
+        long backoffNanos = Backoff.REQUEST.delay(failures++).toNanos();
         notBeforeNanos = nowNanos + (atOnce ? 0 : backoffNanos);
     }
 

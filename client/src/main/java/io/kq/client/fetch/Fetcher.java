@@ -33,8 +33,6 @@ final class Fetcher implements ClusterListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(Fetcher.class);
 
-    private static final Backoff BACKOFF = Backoff.ofMillis(20, 500);
-
     /** A subscription that was not refused for this long after others were is a good one. */
     private static final Duration CALM = Duration.ofSeconds(1);
 
@@ -207,7 +205,7 @@ final class Fetcher implements ClusterListener {
 
     private void placeLater(PartitionFetch fetch) {
         loop.schedule(
-                BACKOFF.delay(fetch.failed()),
+                Backoff.REQUEST.delay(fetch.failed()),
                 () -> {
                     if (isCurrent(fetch) && fetch.node() == null) {
                         place(fetch);

@@ -9,8 +9,6 @@ import java.util.List;
 /** Where a member looks for its coordinator, and how long it waits between tries. On the loop. */
 final class CoordinatorSearch {
 
-    static final Backoff BACKOFF = Backoff.ofMillis(20, 500);
-
     private final ClusterView view;
     private final String groupId;
     private int cursor;
@@ -43,6 +41,6 @@ final class CoordinatorSearch {
 
     /** Before the next try; longer each time. */
     Duration pause() {
-        return BACKOFF.delay(failures++);
+        return Backoff.REQUEST.delay(failures++);
     }
 }

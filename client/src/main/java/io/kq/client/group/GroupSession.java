@@ -4,6 +4,7 @@ import io.kq.client.metadata.ClusterView;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
+import io.kq.runtime.Backoff;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import java.time.Duration;
@@ -213,7 +214,7 @@ public final class GroupSession {
         if (search.isKnown() || clock.nanoTime() - sinceNanos >= VIEW_MAX.toNanos()) {
             connect();
         } else {
-            loop.schedule(CoordinatorSearch.BACKOFF.first(), () -> connectWhenKnown(sinceNanos));
+            loop.schedule(Backoff.REQUEST.first(), () -> connectWhenKnown(sinceNanos));
         }
     }
 
@@ -428,7 +429,7 @@ public final class GroupSession {
             if (why.code().isRetriable()) {
                 // Sent again by the next stream, or here a little later.
                 commits.putOff(id, why);
-                loop.schedule(CoordinatorSearch.BACKOFF.max(), () -> sendAgain(id));
+                loop.schedule(Backoff.REQUEST.max(), () -> sendAgain(id));
                 return;
             }
             commits.refused(id, why);

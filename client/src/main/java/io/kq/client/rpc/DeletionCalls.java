@@ -24,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeletionCalls {
 
-    private static final Backoff BACKOFF = Backoff.ofMillis(20, 500);
-
     private final UnaryCalls calls;
 
     public DeletionCalls(UnaryCalls calls) {
@@ -111,7 +109,7 @@ public final class DeletionCalls {
                     again.remove(partition);
                 }
             }
-            long pauseNanos = BACKOFF.delay(rounds++).toNanos();
+            long pauseNanos = Backoff.REQUEST.delay(rounds++).toNanos();
             if (calls.nanoTime() + pauseNanos - deadlineNanos >= 0) {
                 again.clear();
             }

@@ -24,8 +24,6 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class OffsetCalls implements OffsetLookup {
 
-    private static final Backoff BACKOFF = Backoff.ofMillis(20, 500);
-
     /** So often is asked again after what does not exist, within a tenth of a second or two. */
     private static final int UNKNOWN_ROUNDS = 3;
 
@@ -129,7 +127,7 @@ public final class OffsetCalls implements OffsetLookup {
             }
             List<OffsetQuery> again =
                     queries.stream().filter(query -> !found.contains(query.partition())).toList();
-            long pauseNanos = BACKOFF.delay(rounds++).toNanos();
+            long pauseNanos = Backoff.REQUEST.delay(rounds++).toNanos();
             if (again.isEmpty()) {
                 result.complete(null);
             } else if (calls.nanoTime() + pauseNanos - deadlineNanos >= 0) {

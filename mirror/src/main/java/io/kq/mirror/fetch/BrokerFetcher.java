@@ -13,6 +13,7 @@ import io.kq.mirror.work.Worker;
 import io.kq.protocol.MessageLimits;
 import io.kq.protocol.TopicPartition;
 import io.kq.runtime.Clock;
+import io.kq.runtime.heap.HeapLimit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,7 +28,6 @@ import java.util.Set;
 final class BrokerFetcher implements Worker.Loop {
 
     private static final int FETCH_BYTES_MAX = 8 << 20;
-    private static final int HEAP_FRACTION = 64;
     private static final Duration LONG_POLL = Duration.ofMillis(250);
 
     /** While a partition waits for its followers or the rate limit. */
@@ -52,7 +52,9 @@ final class BrokerFetcher implements Worker.Loop {
         this.clock = host.clock();
         this.fetchBytes =
                 rate.limit(
-                        (int) Math.min(FETCH_BYTES_MAX, host.memory().heapBytes() / HEAP_FRACTION));
+                        Math.min(
+                                FETCH_BYTES_MAX,
+                                host.memory().count(HeapLimit.MIRROR_FETCH_BYTES)));
         this.assigned = assigned;
     }
 

@@ -24,6 +24,7 @@ import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.mirror.MirrorPartition;
 import io.kq.protocol.mirror.MirrorTask;
+import io.kq.runtime.heap.HeapLimit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,9 +33,6 @@ import java.util.Optional;
 public final class LeaderComparison {
 
     private static final int READ_BYTES = 1 << 20;
-
-    /** An unmatched key takes about 100 bytes, so they take at most 1/40 of the heap. */
-    private static final int HEAP_BYTES_PER_KEY = 4096;
 
     /** A throttled or tiered source can respond without records. */
     private static final int EMPTY_RESPONSES_MAX = 60;
@@ -100,7 +98,7 @@ public final class LeaderComparison {
                         one.sourceEndOffset(),
                         leader.log().config().compacted(),
                         !topic.mirror().orElseThrow().followsLogStart(),
-                        (int) (host.memory().heapBytes() / HEAP_BYTES_PER_KEY));
+                        host.memory().count(HeapLimit.MIRROR_COMPARED_KEYS));
         return new LogComparison(
                         offset -> readSource(connection, new Position(partition, route, offset)),
                         offset -> readCopy(leader.reads(), offset),

@@ -32,6 +32,9 @@ public enum HeapLimit {
     GRPC_REQUEST_BYTES(4),
     /** In direct memory, which the heap size also bounds. */
     GRPC_INCOMING_BYTES(4),
+    MIRROR_FETCH_BYTES(64),
+    /** An unmatched key takes about 100 bytes. */
+    MIRROR_COMPARED_KEYS(4 << 10),
     HTTP_BYTES(32, 4 << 20);
 
     private final int divisor;
