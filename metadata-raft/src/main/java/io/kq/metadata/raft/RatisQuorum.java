@@ -57,7 +57,6 @@ public final class RatisQuorum implements AutoCloseable {
     private final RaftPeers peers;
     private final ElectionTimeouts timeouts;
     private final LeaderWatch leaders;
-    private final AppendReplies replies = new AppendReplies();
     private final RatisMachines machines;
     private final String clusterId;
     private final ClientId clientId;
@@ -245,7 +244,7 @@ public final class RatisQuorum implements AutoCloseable {
                         clusterId,
                         clientId);
         leaders.attach(quorum.peers);
-        quorum.replies.attach(server);
+        SharedConnection.attach(server);
         try {
             // Before the first dial: in a copied cluster the logs have the original's addresses.
             quorum.peers.locate(member.addresses());
@@ -433,8 +432,6 @@ public final class RatisQuorum implements AutoCloseable {
             server.close();
         } catch (IOException e) {
             LOG.warn("Could not close the metadata log cleanly cause={}", e.toString());
-        } finally {
-            replies.close();
         }
     }
 }
