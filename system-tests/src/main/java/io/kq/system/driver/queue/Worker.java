@@ -104,10 +104,7 @@ final class Worker {
                 return;
             }
             Progress.await(
-                    batchesLeft == slowBatch
-                            ? ShareGroup.LOCK.plus(POLL)
-                            : log.profile().paced(WORK),
-                    shift::isOver);
+                    batchesLeft == slowBatch ? ShareGroup.LOCK.plus(POLL) : WORK, shift::isOver);
             shift.awaitEndOfBreak();
             acknowledge(member, jobs);
         }
