@@ -29,6 +29,8 @@ problem_under() { # problem_under PROFILE LOG: prints nothing if all is well
   if ! MAVEN_OPTS="$jvm ${MAVEN_OPTS-}" mvn -B -ntp -f "$project/pom.xml" "-P$1" "-Dmaven.repo.local=$repository" \
     "-Dkq.version=$version" "-DargLine=$jvm '-Djava.io.tmpdir=$temporary'" test >"$2" 2>&1; then
     echo "the tests failed"
+  elif grep -q KQ_BUG "$2"; then
+    echo "a node reported a bug"
   elif grep -q 'Surefire is going to kill' "$2"; then
     echo "the JVM did not exit by itself"
   elif compgen -G "$temporary/kq-embedded*" >/dev/null; then

@@ -45,7 +45,7 @@ check() { # check TEXT NAME COMMAND...: the output goes to logs/NAME.log
   ) >"$out/logs/$2.log" 2>&1
   status=$?
   set -e
-  if ((status == 0)); then
+  if ((status == 0)) && ! grep -q KQ_BUG "$out/logs/$2.log"; then
     echo "ok   $1"
   else
     echo "FAIL $1: see $out/logs/$2.log"

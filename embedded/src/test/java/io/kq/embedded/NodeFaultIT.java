@@ -34,6 +34,23 @@ class NodeFaultIT {
         }
     }
 
+    @Test
+    void reportedBugFailsTheTestClass() {
+        assertThat(JUnitRun.failures(MeetsABug.class))
+                .extracting(Throwable::getMessage)
+                .containsExactly("KQ_BUG planted");
+    }
+
+    static class MeetsABug {
+        @Test
+        void passesOtherwise() throws ReflectiveOperationException {
+            NodeClasses.shared()
+                    .loadClass("io.kq.runtime.Bugs")
+                    .getMethod("report", String.class, Throwable.class)
+                    .invoke(null, "planted", new NullPointerException());
+        }
+    }
+
     /** As an event loop does after a task has thrown. No request can cause that. */
     private static void reportFault(EmbeddedKq kq, Throwable bug) throws Exception {
         Map<?, ?> running = (Map<?, ?>) field(kq, "running");
