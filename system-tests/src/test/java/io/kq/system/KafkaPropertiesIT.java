@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.kq.broker.NodeInTest;
 import io.kq.cli.KqCommand;
 import io.kq.cli.shell.Clients;
 import io.kq.cli.shell.Interrupts;
@@ -15,6 +14,7 @@ import io.kq.client.ClientProperties;
 import io.kq.client.ConsumerConfig.Reset;
 import io.kq.client.KqGroupConsumer;
 import io.kq.client.group.Subscription;
+import io.kq.embedded.EmbeddedKq;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.tls.PemFile;
 import io.kq.runtime.Clock;
@@ -52,7 +52,7 @@ class KafkaPropertiesIT {
     private record Result(int exitCode, String out, String err) {}
 
     private Path directory;
-    private NodeInTest node;
+    private EmbeddedKq node;
 
     /** With a client certificate in a key store. */
     private Path mutualTls;
@@ -68,13 +68,13 @@ class KafkaPropertiesIT {
                                 .exitCode())
                 .isZero();
         node =
-                new NodeInTest(
-                        directory.resolve("node"),
-                        "tls.ca=" + pem("ca.pem"),
-                        "tls.cert=" + pem("node-0.pem"),
-                        "tls.key=" + pem("node-0.key"),
-                        "tls.client.auth=requested",
-                        "auth.password.enabled=true");
+                EmbeddedKq.builder()
+                        .setting("tls.ca", pem("ca.pem").toString())
+                        .setting("tls.cert", pem("node-0.pem").toString())
+                        .setting("tls.key", pem("node-0.key").toString())
+                        .setting("tls.client.auth", "requested")
+                        .setting("auth.password.enabled", "true")
+                        .start();
         KeyStore trusted = empty("JKS");
         trusted.setCertificateEntry("ca", PemFile.read(pem("ca.pem")).certificates().get(0));
         save(trusted, "trust.jks");
@@ -127,7 +127,7 @@ class KafkaPropertiesIT {
         List<String> all =
                 new ArrayList<>(
                         List.of(
-                                "\ufeffbootstrap.servers=" + node.address(),
+                                "\ufeffbootstrap.servers=" + node.address(0),
                                 "ssl.truststore.location=" + directory.resolve("trust.jks"),
                                 "ssl.truststore.password=changeit",
                                 "acks=all",

@@ -3,12 +3,12 @@ package io.kq.system.release;
 import static io.kq.system.transactions.NativeClients.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kq.broker.NodeInTest;
 import io.kq.client.KqTransactionalProducer;
 import io.kq.client.admin.GroupDescription;
 import io.kq.client.admin.TransactionListing;
 import io.kq.client.group.GroupMetadata;
 import io.kq.client.group.GroupOffset;
+import io.kq.embedded.EmbeddedKq;
 import io.kq.protocol.TopicPartition;
 import io.kq.system.harness.Ran;
 import io.kq.system.harness.Shell;
@@ -39,8 +39,8 @@ class ReleasedClientScenario {
 
     @Test
     void readsEveryRecordAndNoMarker() {
-        try (NodeInTest node = new NodeInTest(directory.resolve("node"));
-                NativeClients clients = new NativeClients(node.address());
+        try (EmbeddedKq node = EmbeddedKq.start();
+                NativeClients clients = new NativeClients(node.address(0));
                 KqTransactionalProducer producer = clients.producer("t")) {
             clients.createTopics("t");
             write(producer, "t", "a", "b");
@@ -64,14 +64,14 @@ class ReleasedClientScenario {
         }
     }
 
-    private List<String> consume(NodeInTest node, String options) {
+    private List<String> consume(EmbeddedKq node, String options) {
         Ran ran =
                 Shell.in(directory)
                         .run(
                                 "'"
                                         + release.resolve("bin/kq")
                                         + "' consume -b "
-                                        + node.address()
+                                        + node.address(0)
                                         + " --topic t --from-beginning --until-end "
                                         + options);
         assertThat(ran.exitCode()).as(ran.err()).isZero();

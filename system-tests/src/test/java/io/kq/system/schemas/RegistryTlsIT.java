@@ -2,7 +2,7 @@ package io.kq.system.schemas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kq.broker.NodeInTest;
+import io.kq.embedded.EmbeddedKq;
 import io.kq.runtime.FreePorts;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -61,24 +61,22 @@ class RegistryTlsIT {
                                                 "certs dev --nodes 1 --client alice --dir "
                                                         + directory.resolve(name)));
         Path own = directory.resolve("own");
-        int port = FreePorts.row(2);
-        try (NodeInTest node =
-                new NodeInTest(
-                        directory.resolve("node"),
-                        "tls.ca=" + own.resolve("ca.pem"),
-                        "tls.cert=" + own.resolve("node-0.pem"),
-                        "tls.key=" + own.resolve("node-0.key"),
-                        "tls.client.auth=required",
-                        "schema.registry.listener=127.0.0.1:" + port,
-                        "admin.listener=127.0.0.1:" + (port + 1))) {
+        int port = FreePorts.next();
+        try (EmbeddedKq node =
+                EmbeddedKq.builder()
+                        .setting("tls.ca", own.resolve("ca.pem").toString())
+                        .setting("tls.cert", own.resolve("node-0.pem").toString())
+                        .setting("tls.key", own.resolve("node-0.key").toString())
+                        .setting("tls.client.auth", "required")
+                        .setting("schema.registry.listener", "127.0.0.1:" + port)
+                        .start()) {
             String url = "https://127.0.0.1:" + port;
-            assertThat(status(url, Optional.of("own")))
-                    .as("the node at " + node.address())
-                    .isEqualTo(200);
+            assertThat(status(url, Optional.of("own"))).isEqualTo(200);
+
             assertThat(status(url, Optional.empty())).isEqualTo(401);
             assertThat(status(url, Optional.of("other"))).isIn(0, 401);
             assertThat(status("http://127.0.0.1:" + port, Optional.empty())).isZero();
-            assertThat(status("http://127.0.0.1:" + (port + 1), Optional.empty())).isEqualTo(401);
+            assertThat(status(node.httpUrl(0), Optional.empty())).isEqualTo(401);
         }
     }
 }

@@ -7,10 +7,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kq.broker.NodeInTest;
 import io.kq.broker.schema.PendingRestore;
 import io.kq.client.ClientConfig;
 import io.kq.client.KqAdmin;
+import io.kq.embedded.EmbeddedKq;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.backup.BackupFile;
 import io.kq.protocol.schema.RegistryRecord;
@@ -18,7 +18,6 @@ import io.kq.protocol.schema.SchemaDefinition;
 import io.kq.protocol.schema.SchemaType;
 import io.kq.protocol.schema.SubjectSummary;
 import io.kq.protocol.schema.SubjectVersion;
-import io.kq.runtime.FreePorts;
 import io.kq.schema.WireFormat;
 import io.kq.serde.Serdes;
 import io.kq.serde.Serializer;
@@ -54,16 +53,15 @@ class SchemaCommandsIT {
             "{'type':'record','name':'Order','fields':[{'name':'id','type':'int'}%s]}";
     private static final String NOTE = ",{'name':'note','type':'string','default':'none'}";
 
-    private final int httpPort = FreePorts.next();
-    private NodeInTest node;
+    private EmbeddedKq node;
     private Kq kq;
     private KqAdmin admin;
 
     @BeforeAll
-    void start(@TempDir Path directory) {
-        node = new NodeInTest(directory, "admin.listener=127.0.0.1:" + httpPort);
-        kq = new Kq(node.address());
-        admin = KqAdmin.open(ClientConfig.of(node.address()));
+    void start() {
+        node = EmbeddedKq.start();
+        kq = new Kq(node.address(0));
+        admin = KqAdmin.open(ClientConfig.of(node.address(0)));
     }
 
     @AfterAll
@@ -263,19 +261,20 @@ class SchemaCommandsIT {
                                                 || config.config().hasRules())
                         .toList();
         Path backup = directory.resolve("backup");
-        String command = "schemas import --from http://127.0.0.1:" + httpPort;
-        try (NodeInTest copy = new NodeInTest(directory.resolve("copy"))) {
-            Kq target = new Kq(copy.address());
+        String command = "schemas import --from " + node.schemaRegistryUrl();
+        try (EmbeddedKq copy = EmbeddedKq.start()) {
+            Kq target = new Kq(copy.address(0));
             assertThat(target.ok(command)).startsWith("Imported ");
             assertThat(target.run(command, "").err()).contains("--force");
             target.ok(command + " --force");
             assertThat(target.ok("cluster backup " + backup)).contains("schemas");
-        }
-        assertThat(BackupFile.read(backup).schemas()).containsAll(source);
-        Path empty = Files.createDirectory(directory.resolve("restored"));
-        new PendingRestore(empty).write(BackupFile.read(backup));
-        try (NodeInTest restored = new NodeInTest(empty)) {
-            Kq target = new Kq(restored.address());
+            assertThat(BackupFile.read(backup).schemas()).containsAll(source);
+
+            copy.stopNode(0);
+            Path data = copy.dataDirectory(0);
+            Files.move(data, data.resolveSibling("lost"));
+            new PendingRestore(Files.createDirectory(data)).write(BackupFile.read(backup));
+            copy.startNodes(0);
             target.ok("topics --create --topic " + RegistryRecord.TOPIC);
             assertThat(target.ok("schemas list --deleted"))
                     .isEqualTo(kq.ok("schemas list --deleted"));

@@ -6,16 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.Gson;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.kq.broker.NodeInTest;
 import io.kq.client.ClientConfig;
 import io.kq.client.KqAdmin;
+import io.kq.embedded.EmbeddedKq;
 import io.kq.protocol.schema.NewSchema;
 import io.kq.protocol.schema.SchemaDefinition;
 import io.kq.protocol.schema.SchemaType;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** {@code kq schemas import} from a source that returns at most two elements of a list. */
 @Tag("rotation")
@@ -38,17 +36,17 @@ class SchemaImportIT {
 
     private final Map<String, Object> responses = new ConcurrentHashMap<>();
     private HttpServer source;
-    private NodeInTest node;
+    private EmbeddedKq node;
     private Kq kq;
     private String command;
 
     @BeforeEach
-    void start(@TempDir Path directory) throws IOException {
+    void start() throws IOException {
         source = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         source.createContext("/", this::respond);
         source.start();
-        node = new NodeInTest(directory);
-        kq = new Kq(node.address());
+        node = EmbeddedKq.start();
+        kq = new Kq(node.address(0));
         command = "schemas import --from http://localhost:" + source.getAddress().getPort();
     }
 
@@ -127,7 +125,7 @@ class SchemaImportIT {
         add("inner", 1, 10, inner);
         add("outer", 1, 11, "['F']", "inner");
         kq.ok("schemas config --mode import");
-        try (KqAdmin admin = KqAdmin.open(ClientConfig.of(node.address()))) {
+        try (KqAdmin admin = KqAdmin.open(ClientConfig.of(node.address(0)))) {
             SchemaDefinition first = SchemaDefinition.of(SchemaType.AVRO, inner.replace('\'', '"'));
             admin.schemas().register(new NewSchema("inner", first, false, 10, 1)).join();
         }

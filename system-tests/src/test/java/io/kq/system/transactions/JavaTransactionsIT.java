@@ -8,7 +8,6 @@ import static io.kq.system.transactions.NativeClients.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kq.broker.NodeInTest;
 import io.kq.client.ConsumerConfig;
 import io.kq.client.KqConsumer;
 import io.kq.client.KqGroupConsumer;
@@ -16,10 +15,10 @@ import io.kq.client.KqTransactionalProducer;
 import io.kq.client.admin.TransactionListing;
 import io.kq.client.group.GroupMetadata;
 import io.kq.client.transaction.TransactionState;
+import io.kq.embedded.EmbeddedKq;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,20 +30,19 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The Java client's transactions on one node. */
 @Tag("rotation")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class JavaTransactionsIT {
 
-    private NodeInTest node;
+    private EmbeddedKq node;
     private NativeClients clients;
 
     @BeforeAll
-    void start(@TempDir Path directory) {
-        node = new NodeInTest(directory);
-        clients = new NativeClients(node.address());
+    void start() {
+        node = EmbeddedKq.builder().setting("coordination.shards", "2").start();
+        clients = new NativeClients(node.address(0));
     }
 
     @AfterAll
@@ -193,8 +191,7 @@ class JavaTransactionsIT {
             write(producer, "kept", "a");
             producer.send(record("deleted", 0, "gone")).join();
             clients.admin().deleteTopic("deleted").join();
-            node.close();
-            node.start();
+            node.restartNode(0);
             producer.send(record("kept", 0, "b")).join();
             producer.commitTransaction();
         }

@@ -8,9 +8,9 @@ import com.google.protobuf.ByteString;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
-import io.kq.broker.NodeInTest;
 import io.kq.client.admin.TransactionListing;
 import io.kq.client.group.GroupOffset;
+import io.kq.embedded.EmbeddedKq;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.rpc.RejectionCodec;
@@ -29,7 +29,6 @@ import io.kq.v1.SendTransactionOffsetsRequest;
 import io.kq.v1.TransactionOutcome;
 import io.kq.v1.TransactionServiceGrpc;
 import io.kq.v1.TransactionalProducer;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,27 +39,27 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Transactions through plain gRPC stubs and the command line, on one node. */
 @Tag("rotation")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TransactionToolsIT {
 
-    private NodeInTest node;
+    private EmbeddedKq node;
     private NativeClients clients;
     private ManagedChannel channel;
     private TransactionServiceGrpc.TransactionServiceBlockingStub stub;
     private EmbeddedCli cli;
 
     @BeforeAll
-    void start(@TempDir Path directory) {
-        node = new NodeInTest(directory);
-        clients = new NativeClients(node.address());
+    void start() {
+        node = EmbeddedKq.builder().setting("coordination.shards", "2").start();
+        clients = new NativeClients(node.address(0));
         channel =
-                Grpc.newChannelBuilder(node.address(), InsecureChannelCredentials.create()).build();
+                Grpc.newChannelBuilder(node.address(0), InsecureChannelCredentials.create())
+                        .build();
         stub = TransactionServiceGrpc.newBlockingStub(channel);
-        cli = EmbeddedCli.against(node.address());
+        cli = EmbeddedCli.against(node.address(0));
     }
 
     @AfterAll

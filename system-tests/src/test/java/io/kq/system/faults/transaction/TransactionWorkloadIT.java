@@ -3,7 +3,7 @@ package io.kq.system.faults.transaction;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kq.broker.NodeInTest;
+import io.kq.embedded.EmbeddedKq;
 import io.kq.system.check.HistoryCheck;
 import io.kq.system.check.Verdict;
 import io.kq.system.driver.transaction.TransactionWorkload;
@@ -28,15 +28,13 @@ class TransactionWorkloadIT {
     @ParameterizedTest
     @ValueSource(strings = {"kafka-consumer", "grpc"})
     void theHistoryIsValid(String client) throws Exception {
-        String[] settings =
-                Scenario.NODE_SETTINGS.entrySet().stream()
-                        .map(setting -> setting.getKey() + "=" + setting.getValue())
-                        .toArray(String[]::new);
+        EmbeddedKq.Builder builder = EmbeddedKq.builder().setting("coordination.shards", "2");
+        Scenario.NODE_SETTINGS.forEach(builder::setting);
         Path history = directory.resolve("history.jsonl");
-        try (NodeInTest node = new NodeInTest(directory.resolve("data"), settings);
+        try (EmbeddedKq node = builder.start();
                 TransactionWorkload workload =
                         new TransactionWorkload(
-                                List.of(node.address()),
+                                List.of(node.address(0)),
                                 TransactionClient.named(client),
                                 history,
                                 1)) {
