@@ -33,7 +33,9 @@ record ClusterSpec(
         /** On a further node, which clients of the brokers are not told of. */
         HIDDEN,
         /** On a further node, to which admin clients send their changes. */
-        VISIBLE
+        VISIBLE,
+        /** The same, but the node hosts no replicas. */
+        DEDICATED
     }
 
     private static final Map<String, String> RENAMED =
@@ -58,8 +60,8 @@ record ClusterSpec(
     /** Kafka's tests give their separate controllers ids from this one on. */
     static final int FIRST_CONTROLLER_ID = 3000;
 
-    static ClusterSpec of(Class<?> testClass, ClusterConfig config) {
-        Controller controller = controller(testClass);
+    static ClusterSpec of(Class<?> testClass, String method, ClusterConfig config) {
+        Controller controller = controller(testClass, method);
         return new ClusterSpec(
                 IntStream.range(0, config.numBrokers())
                         .mapToObj(id -> translate(config, id, controller))
@@ -70,7 +72,11 @@ record ClusterSpec(
                 translate(config, FIRST_CONTROLLER_ID, controller));
     }
 
-    private static Controller controller(Class<?> testClass) {
+    private static Controller controller(Class<?> testClass, String method) {
+        // It restarts all brokers, and expects the quorum to outlive them. See the README.
+        if (method.equals("testClassicSubscribeWhenTopicUnavailable")) {
+            return Controller.DEDICATED;
+        }
         return switch (testClass.getSimpleName()) {
             // Its tests stop all brokers, and then use the first that is back.
             case "ClientRebootstrapTest" -> Controller.HIDDEN;
@@ -89,6 +95,9 @@ record ClusterSpec(
             requested.putAll(
                     config.perServerOverrideProperties()
                             .getOrDefault(FIRST_CONTROLLER_ID, Map.of()));
+        }
+        if (controller == Controller.DEDICATED) {
+            requested.put("process.roles", nodeId == FIRST_CONTROLLER_ID ? "controller" : "broker");
         }
         if (config.features().getOrDefault(Feature.GROUP_VERSION, (short) 1) == 0) {
             requested.put("group.consumer.enabled", "false");

@@ -108,7 +108,11 @@ final class KqCluster implements ClusterInstance {
 
     @Override
     public void waitForReadyBrokers() {
-        int controllers = nodes.spec().controller() == ClusterSpec.Controller.VISIBLE ? 1 : 0;
+        int controllers =
+                switch (nodes.spec().controller()) {
+                    case COMBINED, HIDDEN -> 0;
+                    case VISIBLE, DEDICATED -> 1;
+                };
         try (Admin admin = admin()) {
             eventually(
                     "all brokers are up",

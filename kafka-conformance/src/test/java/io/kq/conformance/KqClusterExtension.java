@@ -56,7 +56,8 @@ public final class KqClusterExtension implements TestTemplateInvocationContextPr
         Map<ClusterSpec, TestTemplateInvocationContext> invocations = new LinkedHashMap<>();
         for (var original : kafka.provideTestTemplateInvocationContexts(context).toList()) {
             ClusterConfig config = config(original);
-            ClusterSpec spec = ClusterSpec.of(context.getRequiredTestClass(), config);
+            String method = context.getRequiredTestMethod().getName();
+            ClusterSpec spec = ClusterSpec.of(context.getRequiredTestClass(), method, config);
             invocations.putIfAbsent(spec, new Invocation(config, spec, pool));
         }
         return invocations.values().stream();
