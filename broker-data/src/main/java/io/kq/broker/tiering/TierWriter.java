@@ -41,6 +41,8 @@ final class TierWriter {
     /** Tiering may be turned off and on before the image has shown an accepted commit. */
     private static final Duration RESEND_AFTER = Duration.ofSeconds(10);
 
+    private static final Duration COMMIT_BACKOFF_MAX = Duration.ofSeconds(2);
+
     private final LedLog log;
     private final TierServices services;
     private final StoreOwnership ownership;
@@ -135,7 +137,7 @@ final class TierWriter {
         long localStart = log.localStartOffset();
         MetadataImage image = services.image().get();
         Optional<TopicImage> topic = image.topic(log.id().topicId()).filter(image::hasTier);
-        if (topic.isEmpty() || !log.isLeading() || !backoff.isOver(now)) {
+        if (topic.isEmpty() || !log.isLeading() || isBackingOff(now)) {
             return;
         }
         Optional<TierPointer> pointer = image.tiers().pointer(log.id());
@@ -162,6 +164,15 @@ final class TierWriter {
             }
             backoff.failed(e, now);
         }
+    }
+
+    /**
+     * The long backoffs are for the store. A commit must follow soon after a controller returns.
+     */
+    private boolean isBackingOff(Moment now) {
+        Pending sent = pending;
+        return !backoff.isOver(now)
+                && (sent == null || !now.isAtLeast(COMMIT_BACKOFF_MAX, sent.sentAt()));
     }
 
     /** Whether no commit is pending any more. */

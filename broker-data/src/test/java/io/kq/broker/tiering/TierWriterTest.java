@@ -222,7 +222,7 @@ class TierWriterTest {
         assertThat(writer.commitAge(clock.nanoTime())).map(WorkAge::age).contains(INTERVAL);
 
         losesCommits = false;
-        run(INTERVAL);
+        run(STEP);
         assertThat(writer.commitAge(clock.nanoTime())).isEmpty();
     }
 }

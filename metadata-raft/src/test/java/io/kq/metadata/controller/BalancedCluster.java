@@ -28,6 +28,7 @@ import io.kq.protocol.balance.BalanceCommand.Action;
 import io.kq.protocol.balance.BalanceStatus;
 import io.kq.runtime.ManualEventLoop;
 import io.kq.runtime.RandomSource;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -280,7 +281,7 @@ final class BalancedCluster {
     private CompletableFuture<BrokerUsage> usage(int brokerId, boolean withSizes) {
         MetadataImage image = image();
         if (!image.isUp(brokerId) || silent.contains(brokerId)) {
-            return failedFuture(new IllegalStateException("unreachable"));
+            return failedFuture(new IOException("unreachable"));
         }
         List<BrokerUsage.TopicSizes> led = new ArrayList<>();
         if (withSizes) {

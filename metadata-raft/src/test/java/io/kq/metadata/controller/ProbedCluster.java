@@ -16,6 +16,7 @@ import io.kq.runtime.ManualClock;
 import io.kq.runtime.ManualEventLoop;
 import io.kq.runtime.RandomSource;
 import io.kq.runtime.heap.StoreHeap;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -182,7 +183,7 @@ final class ProbedCluster {
         @Override
         public CompletableFuture<Boolean> reachesFrom(int witnessId, int nodeId, Duration timeout) {
             return old.contains(witnessId) || !ProbedCluster.this.reaches(self, witnessId)
-                    ? CompletableFuture.failedFuture(new IllegalStateException("no answer"))
+                    ? CompletableFuture.failedFuture(new IOException("no answer"))
                     : call(witnessId, nodeId, timeout);
         }
 

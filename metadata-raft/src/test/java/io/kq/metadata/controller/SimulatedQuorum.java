@@ -13,6 +13,7 @@ import io.kq.runtime.ManualEventLoop;
 import io.kq.runtime.RandomSource;
 import io.kq.runtime.heap.MemoryPlan;
 import io.kq.runtime.heap.StoreHeap;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -102,8 +103,7 @@ final class SimulatedQuorum {
 
     /** What brokers say of their logs: nothing, unless a test says so. */
     ReportingProbe replicaProbe =
-            (broker, replicas) ->
-                    CompletableFuture.failedFuture(new IllegalStateException("unreachable"));
+            (broker, replicas) -> CompletableFuture.failedFuture(new IOException("unreachable"));
 
     final List<Integer> probed = new ArrayList<>();
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kq.runtime.ManualClock;
 import io.kq.runtime.heap.MemoryPlan;
 import io.kq.runtime.heap.StoreHeap;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -42,7 +43,7 @@ class RegistryCapacityTest {
 
         clock.advance(RegistryCapacity.INTERVAL);
         CompletableFuture<?> second = capacity.refresh();
-        asked.values().forEach(down -> down.completeExceptionally(new IllegalStateException()));
+        asked.values().forEach(down -> down.completeExceptionally(new IOException()));
         assertThat(second).isCompleted();
         assertThat(capacity.limitBytes()).isEqualTo(500);
 
