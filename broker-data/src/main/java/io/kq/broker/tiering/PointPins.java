@@ -40,11 +40,18 @@ public record PointPins(
      * from before a restore.
      */
     boolean keeps(TierId ended, MetadataImage image, long nowMillis) {
-        if (!image.brokerConfigs().hasBackupSetting() || image.topic(ended.topicId()).isEmpty()) {
+        if (!image.brokerConfigs().hasBackupSetting()) {
             return false;
         }
-        if (RestoredCluster.firstProducerId(image) > 0
-                && nowMillis - image.cluster().createdAtMillis() < UNDO_PERIOD.toMillis()) {
+        boolean justRestored =
+                RestoredCluster.firstProducerId(image) > 0
+                        && nowMillis - image.cluster().createdAtMillis() < UNDO_PERIOD.toMillis();
+        if (image.topic(ended.topicId()).isEmpty()) {
+            // Only the points tell a purge from the copy of an undeleted topic, which has its
+            // former id.
+            return equals(UNKNOWN) ? justRestored : hasUndeleted(ended, image);
+        }
+        if (justRestored) {
             return true;
         }
         TopicIdPartition first = new TopicIdPartition(ended.topicId(), 0);
@@ -53,6 +60,13 @@ public record PointPins(
                         || Stream.of(newest, oldest)
                                 .flatMap(point -> Stream.ofNullable(point.get(first)))
                                 .anyMatch(pin -> pin.generation() == ended.generation()));
+    }
+
+    private boolean hasUndeleted(TierId ended, MetadataImage image) {
+        return Stream.of(newest, oldest)
+                .flatMap(point -> point.entrySet().stream())
+                .filter(pin -> pin.getValue().tier(pin.getKey().topicId()).equals(ended))
+                .anyMatch(pin -> image.topic(pin.getKey().topicId()).isPresent());
     }
 
     /** The pointer whose predecessors a sweep may delete. */

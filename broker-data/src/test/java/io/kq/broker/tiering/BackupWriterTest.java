@@ -25,6 +25,7 @@ import io.kq.metadata.record.PartitionState;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.record.BatchBytes;
+import io.kq.protocol.tier.TierId;
 import io.kq.protocol.tier.TierMode;
 import io.kq.protocol.tier.TierPointer;
 import io.kq.runtime.ManualClock;
@@ -215,6 +216,20 @@ class BackupWriterTest {
         assertThat(image.tiers().tombstones())
                 .singleElement()
                 .matches(ended -> pins.keeps(ended, image, 0));
+    }
+
+    @Test
+    void aPointKeepsTheCopyOfAnUndeletedTopicButNotOfAPurgedOne() {
+        TierId former = new TierId(new UUID(9, 9), 1);
+        TierPointer pointer = TierPointer.initial(1, 0);
+        Map<TopicIdPartition, TierPointer> beforeDeletion =
+                Map.of(new TopicIdPartition(former.topicId(), 0), pointer);
+        Map<TopicIdPartition, TierPointer> undeleted = Map.of(ID, pointer.in(former, ID.topicId()));
+
+        assertThat(new PointPins(Map.of(), beforeDeletion, Map.of(), false).keeps(former, image, 0))
+                .isFalse();
+        assertThat(new PointPins(Map.of(), undeleted, Map.of(), false).keeps(former, image, 0))
+                .isTrue();
     }
 
     @ParameterizedTest

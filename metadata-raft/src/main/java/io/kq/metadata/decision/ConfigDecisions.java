@@ -17,6 +17,7 @@ import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.tier.TierMode;
 import io.kq.runtime.heap.StoreHeap;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -219,8 +220,15 @@ public final class ConfigDecisions {
         }
     }
 
+    /**
+     * In the order of their records, which apply one by one. An opt-out of the backup comes last,
+     * or it would end a copy that the same change turns into a tier.
+     */
     private static Map<String, Optional<String>> normalized(Map<String, Optional<String>> changes) {
-        Map<String, Optional<String>> normalized = new TreeMap<>();
+        Map<String, Optional<String>> normalized =
+                new TreeMap<>(
+                        Comparator.<String, Boolean>comparing(TierMode.BACKUP_SETTING::equals)
+                                .thenComparing(Comparator.naturalOrder()));
         changes.forEach(
                 (key, value) -> {
                     TopicConfig config = TopicConfig.require(key);

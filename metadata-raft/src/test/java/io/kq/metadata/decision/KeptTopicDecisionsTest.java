@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.metadata.decision.MetadataOperation.AlterBrokerConfigs;
+import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
 import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.metadata.decision.MetadataOperation.DeleteTopic;
 import io.kq.metadata.image.ImageRecords;
@@ -23,6 +24,7 @@ import io.kq.protocol.tier.TierId;
 import io.kq.protocol.tier.TierMode;
 import io.kq.protocol.tier.TierPointer;
 import io.kq.runtime.RandomSource;
+import io.kq.runtime.heap.StoreHeap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -154,8 +156,7 @@ class KeptTopicDecisionsTest {
         assertThat(image.tiers().tombstones()).containsExactly(tier);
     }
 
-    @Test
-    void aRestoreThatOvertakesTurningTheBackupOffKeepsItOn() {
+    private UUID restoreFromBackup() {
         KeptTopic kept = new KeptTopic(new UUID(9, 9), "t", 1, 1, 0, Map.of(), false, 0, DAY);
         image =
                 Images.with(
@@ -168,12 +169,38 @@ class KeptTopicDecisionsTest {
                         new TierChanged(
                                 new TierFact.Pointer(
                                         new TopicIdPartition(kept.id(), 0), UPLOADED)));
+        return restore("t", Optional.empty(), "t");
+    }
+
+    @Test
+    void aBackupGoesOnAsATierIfOneChangeTiersTheTopicAndOptsItOut() {
+        UUID id = restoreFromBackup();
+        AlterTopicConfigs both =
+                new AlterTopicConfigs(
+                        "t",
+                        Map.of(
+                                TierMode.BACKUP_SETTING,
+                                Optional.of("false"),
+                                "remote.storage.enable",
+                                Optional.of("true")),
+                        false);
+
+        apply(
+                ConfigDecisions.alter(
+                        both, image, StoreHeap.UNLIMITED, new TierConfigs(true, "delete")));
+
+        assertThat(image.tiers().pointersOf(id)).hasSize(1);
+        assertThat(image.tiers().tombstones()).isEmpty();
+    }
+
+    @Test
+    void aRestoreThatOvertakesTurningTheBackupOffKeepsItOn() {
         AlterBrokerConfigs off =
                 new AlterBrokerConfigs(
                         BrokerConfigChanged.ALL,
                         Map.of(TierMode.BACKUP_SETTING, Optional.of("false")),
                         false);
-        restore("t", Optional.empty(), "t");
+        restoreFromBackup();
 
         assertThatThrownBy(() -> KeptTopicDecisions.protectRestored(off, image, turn()))
                 .hasMessageContaining("just restored");
