@@ -43,6 +43,15 @@ public record OidcConfig(TokenRules idTokens, Optional<String> clientSecret, Str
                     "console.oidc.issuer must not have a query, a fragment or /.well-known/",
                     next);
         }
+        if (settings.find(AccessKeys.AUTH_JWT_ISSUER).equals(Optional.of(issuer))
+                && settings.find(AccessKeys.AUTH_JWT_AUDIENCE)
+                        .equals(Optional.of(required(settings, OidcKeys.CLIENT_ID)))) {
+            throw StartRefusedException.config(
+                    "INVALID_CONFIG",
+                    "console.oidc.client.id equals auth.jwt.audience, so every listener would"
+                            + " accept the console's ID tokens, even after a sign-out",
+                    "register a separate client for the console");
+        }
         TokenRules idTokens =
                 new TokenRules(
                         url,

@@ -123,4 +123,15 @@ class AccessConfigTest {
         assertRefused(
                 "must not have", issuer + "https://example.org/.well-known/openid-configuration");
     }
+
+    @Test
+    void noListenerAcceptsTheConsolesIdTokens() {
+        assertRefused(
+                "equals auth.jwt.audience",
+                TOKENS,
+                "auth.jwt.issuer=https://example.org",
+                "auth.jwt.audience=kq",
+                "console.oidc.issuer=https://example.org",
+                "console.oidc.client.id=kq");
+    }
 }

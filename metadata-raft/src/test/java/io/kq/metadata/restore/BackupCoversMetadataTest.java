@@ -60,7 +60,7 @@ class BackupCoversMetadataTest {
 
     /**
      * The restored cluster has its own: an id, nodes that tell of themselves, fresh ids, and a new
-     * secret for the salts of unknown users.
+     * secret for the salts of unknown users. Sign-outs last only as long as a token.
      */
     private static final Set<RecordCase> OWN =
             EnumSet.of(
@@ -72,6 +72,7 @@ class BackupCoversMetadataTest {
                     RecordCase.PRODUCER_IDS,
                     RecordCase.BALANCER_RUN,
                     RecordCase.DECOY_SECRET,
+                    RecordCase.SIGN_OUT_CHANGED,
                     RecordCase.TIER_STORE_CLAIMED,
                     RecordCase.REQUEST_RESULT);
 
