@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
+from tempfile import mkdtemp
 
 from engine import Container, Engine, eventually, run
 from sources import Port, Spec, compose
@@ -61,15 +62,22 @@ def kafka_files_with_two_listeners_serve_both(engine: Engine) -> None:
 
 @contextmanager
 def zookeeper(engine: Engine) -> Iterator[None]:
-    command = ["java", "-Dzookeeper.admin.enableServer=false", "-cp", "/usr/share/java/zookeeper.jar"]
-    command += ["org.apache.zookeeper.server.ZooKeeperServerMain", "2181", str(engine.directory / "zookeeper")]
+    """Starts empty, like a service without a volume."""
+    command = ["java", "-XX:TieredStopAtLevel=1", "-Dzookeeper.admin.enableServer=false", "-cp", "/usr/share/java/zookeeper.jar"]
+    command += ["org.apache.zookeeper.server.ZooKeeperServerMain", "2181", mkdtemp(dir=engine.directory)]
     with (engine.directory / "zookeeper.log").open("w") as log, subprocess.Popen(command, stdout=log, stderr=log) as server:
         engine.host_aliases.append("zookeeper")
+        engine.write_hosts()
         try:
             yield
         finally:
             engine.host_aliases.clear()
             server.kill()
+
+
+def is_refused_as_second(broker: Container) -> None:
+    assert broker.wait() == 2 and "would form a second cluster" in broker.log(), broker.log()[-2000:]
+    broker.remove()
 
 
 def kafka_brokers_of_one_zookeeper_never_form_two_clusters(engine: Engine) -> None:
@@ -78,12 +86,17 @@ def kafka_brokers_of_one_zookeeper_never_form_two_clusters(engine: Engine) -> No
         node.beside("kcat", "-b", "kafka:9092", "-P", "-t", "orders", text="first\n")
         node.stop()
         node.remove()
-        for variables in ({}, {"KAFKA_BROKER_ID": "1"}):
-            second = engine.start(replace(node.spec, environment=node.spec.environment | variables, volumes={"second": "/bitnami"}))
-            assert second.wait() == 2 and "would form a second cluster" in second.log(), second.log()
-            second.remove()
-    [node] = up(engine, "zookeeper-minimal")
-    assert node.beside("kcat", "-b", "kafka:9092", "-C", "-t", "orders", "-e").split() == ["first"]
+        copy = replace(node.spec, name="second", ports=[], volumes={"second": "/bitnami"})
+        is_refused_as_second(engine.start(copy))
+    with zookeeper(engine):
+        [node] = up(engine, "zookeeper-minimal")
+        assert node.beside("kcat", "-b", "kafka:9092", "-C", "-t", "orders", "-e").split() == ["first"]
+        # To this broker 1, ZooKeeper's name appears only after its start.
+        early = engine.start(replace(copy, environment={"KAFKA_BROKER_ID": "1", "KAFKA_CFG_ZOOKEEPER_CONNECT": "late:2181"}))
+        await_ready(early)
+        engine.host_aliases.append("late")
+        engine.write_hosts()
+        is_refused_as_second(early)
 
 
 def kafka_file_of_three_nodes_forms_one_cluster(engine: Engine) -> None:

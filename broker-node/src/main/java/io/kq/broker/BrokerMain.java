@@ -11,6 +11,7 @@ import io.kq.broker.config.Settings;
 import io.kq.broker.config.Settings.Origin;
 import io.kq.broker.config.SettingsFile;
 import io.kq.broker.config.StartRefusedException;
+import io.kq.broker.config.translation.ZooKeeperBroker;
 import io.kq.broker.health.UserFindings;
 import io.kq.broker.logging.Logging;
 import io.kq.broker.logging.LoggingConfig;
@@ -158,16 +159,25 @@ public final class BrokerMain {
         } else if (arguments.mode() == Arguments.Mode.START) {
             NativeCheck.requireDirectory(config.dataDirectories());
             FileCheck.requireFiles(config, ambiguities(err));
-            if (config.dataDirectories().stream().noneMatch(FileCheck::belongsToANode)) {
-                file.zooKeeperBroker()
-                        .ifPresent(
-                                broker ->
-                                        new SingleBrokerClaim(broker, Clock.system())
-                                                .require(note -> err.println("note: " + note)));
-            }
+            file.zooKeeperBroker().ifPresent(broker -> requireSingleBroker(broker, config, err));
             start(config, settings, host, out, err);
         } else {
             new RecoveryCommands(config, host, out, err).run(arguments);
+        }
+    }
+
+    private static void requireSingleBroker(
+            ZooKeeperBroker broker, NodeConfig config, PrintStream err) {
+        err.println("note: asking ZooKeeper whether this is its only broker");
+        SingleBrokerClaim claim =
+                new SingleBrokerClaim(broker, config.dataDirectories().get(0), Clock.system());
+        if (!claim.acquire()) {
+            err.println("note: ZooKeeper's host does not exist, so this broker starts alone");
+            claim.acquireLater(
+                    refused -> {
+                        err.println(refused.forPeople());
+                        System.exit(refused.exitCode());
+                    });
         }
     }
 

@@ -74,7 +74,7 @@ final class FileCheck {
     }
 
     /** Earlier versions started beside Kafka's files once its {@code meta.properties} was gone. */
-    static boolean belongsToANode(Path directory) {
+    private static boolean belongsToANode(Path directory) {
         try {
             return new IdentityFile(directory).written().isPresent();
         } catch (StartRefusedException | UncheckedIOException kafkas) {

@@ -2,7 +2,6 @@ package io.kq.broker.config;
 
 import io.kq.broker.config.translation.ImageTranslation;
 import io.kq.broker.config.translation.SettingsSource;
-import io.kq.runtime.RandomSource;
 import io.kq.runtime.text.Property;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,12 +79,9 @@ public final class ContainerSettings {
                     translation.problems().stream().map(ContainerSettings::unresolved).toList());
         }
         translation.notes().forEach(notes);
-        String hostName =
-                environment.getOrDefault("HOSTNAME", RandomSource.secure().nextUuid().toString());
+
         return SettingsFile.of(
-                translation.settings(),
-                SettingsSource.CONTAINER,
-                translation.zooKeeperBroker(hostName));
+                translation.settings(), SettingsSource.CONTAINER, translation.zooKeeperBroker());
     }
 
     private static StartRefusedException unresolved(String problem) {

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  *
  * @param warnings one for each value that a later line overrides with another
  * @param asKafkaReads the same bytes as {@link Properties} reads them
- * @param zooKeeperBroker present if the node has to ask ZooKeeper before it bootstraps a cluster
+ * @param zooKeeperBroker present if the node has to ask ZooKeeper before it starts
  */
 public record SettingsFile(
         List<Property> properties,

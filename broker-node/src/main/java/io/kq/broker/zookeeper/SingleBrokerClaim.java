@@ -5,9 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.kq.broker.config.StartRefusedException;
 import io.kq.broker.config.translation.ZooKeeperBroker;
 import io.kq.runtime.Clock;
+import io.kq.runtime.RandomSource;
+import io.kq.runtime.Threads;
+import io.kq.runtime.io.FileProblem;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -18,9 +24,13 @@ import java.util.regex.Pattern;
 /**
  * Lets one broker of a ZooKeeper bootstrap a single-node cluster. Settings cannot decide that: a
  * single broker and each of three can have the same. The claim is persistent, so that a second
- * broker is also refused while the first is down.
+ * broker is also refused while the first is down, and every start repeats it, because ZooKeeper
+ * often has no volume.
  */
-public record SingleBrokerClaim(ZooKeeperBroker broker, Clock clock) {
+public final class SingleBrokerClaim {
+    /** Names the claim's owner. Ids, addresses and host names can repeat or change. */
+    private static final String OWNER_FILE = "zookeeper-claim";
+
     private static final Pattern CONNECT =
             Pattern.compile("(?:\\w+://)?([\\w.-]+|\\[[\\w:.%]+])(?::(\\d{1,5}))?((?:/[^/]+)*)/?");
     private static final int PORT_DEFAULT = 2181;
@@ -34,48 +44,97 @@ public record SingleBrokerClaim(ZooKeeperBroker broker, Clock clock) {
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(250);
 
-    /**
-     * Returns once this broker has the claim. Blocking.
-     *
-     * @throws StartRefusedException there is another broker, or ZooKeeper cannot tell
-     */
-    public void require(Consumer<String> notes) {
+    private final ZooKeeperBroker broker;
+    private final Clock clock;
+    private final String host;
+    private final int port;
+    private final String chroot;
+    private final String owner;
+
+    /** Creates the owner's file in the data directory if it is missing. */
+    public SingleBrokerClaim(ZooKeeperBroker broker, Path dataDirectory, Clock clock) {
+        this.broker = broker;
+        this.clock = clock;
         Matcher connect = CONNECT.matcher(broker.connect().value().strip());
         if (!connect.matches() || port(connect) > PORT_MAX) {
-            throw refused("it is not HOST:PORT");
+            throw refused(broker, "it is not HOST:PORT");
         }
-        notes.accept(
-                broker.connect().place() + ": asking ZooKeeper whether this is its only broker");
-        long start = clock.nanoTime();
-        while (true) {
-            long waited = clock.nanoTime() - start;
-            InetSocketAddress server = new InetSocketAddress(connect.group(1), port(connect));
-            if (server.isUnresolved() && broker.isFirst() && waited > LOOKUP_TIMEOUT.toNanos()) {
-                notes.accept(
-                        "there is no host "
-                                + connect.group(1)
-                                + ", so broker "
-                                + broker.name()
-                                + " starts alone");
-                return;
-            }
-            Optional<String> obstacle = tryClaim(server, connect.group(3));
-            if (obstacle.isEmpty()) {
-                return;
-            }
-            if (waited > TIMEOUT.toNanos()) {
-                throw refused(obstacle.get());
-            }
-            LockSupport.parkNanos(RETRY_DELAY.toNanos());
-        }
+        host = connect.group(1);
+        port = port(connect);
+        chroot = connect.group(3);
+        owner = owner(dataDirectory);
     }
 
     private static int port(Matcher connect) {
         return connect.group(2) == null ? PORT_DEFAULT : Integer.parseInt(connect.group(2));
     }
 
+    private static String owner(Path directory) {
+        Path file = directory.resolve(OWNER_FILE);
+        try {
+            if (Files.notExists(file) || Files.size(file) == 0) {
+                Files.createDirectories(directory);
+                Files.writeString(
+                        file,
+                        RandomSource.secure().nextUuid().toString(),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.SYNC);
+            }
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw StartRefusedException.failed(
+                    "DATA_DIRECTORY_UNUSABLE",
+                    "cannot use " + file + ": " + FileProblem.of(e),
+                    "let the container's user write to the data directory");
+        }
+    }
+
+    /**
+     * Blocking.
+     *
+     * @return false if the ZooKeeper service seems to have been removed, and this broker may start
+     *     without the claim
+     * @throws StartRefusedException there is another broker, or ZooKeeper cannot tell
+     */
+    public boolean acquire() {
+        long start = clock.nanoTime();
+        while (true) {
+            long waited = clock.nanoTime() - start;
+            InetSocketAddress server = new InetSocketAddress(host, port);
+            if (server.isUnresolved() && waited > LOOKUP_TIMEOUT.toNanos()) {
+                if (broker.isFirst()) {
+                    return false;
+                }
+                throw refused(broker, "there is no host " + host + " to ask for other brokers");
+            }
+            Optional<String> obstacle = tryClaim(server);
+            if (obstacle.isEmpty()) {
+                return true;
+            }
+            if (waited > TIMEOUT.toNanos()) {
+                throw refused(broker, obstacle.get());
+            }
+            LockSupport.parkNanos(RETRY_DELAY.toNanos());
+        }
+    }
+
+    /** Keeps trying in case ZooKeeper is only late. {@code lost} has to stop the node. */
+    public void acquireLater(Consumer<StartRefusedException> lost) {
+        Runnable retry =
+                () -> {
+                    try {
+                        while (tryClaim(new InetSocketAddress(host, port)).isPresent()) {
+                            LockSupport.parkNanos(RETRY_DELAY.toNanos());
+                        }
+                    } catch (StartRefusedException refused) {
+                        lost.accept(refused);
+                    }
+                };
+        Threads.named("kq-zookeeper").newThread(retry).start();
+    }
+
     /** Empty on success; otherwise an obstacle that may pass. */
-    private Optional<String> tryClaim(InetSocketAddress server, String chroot) {
+    private Optional<String> tryClaim(InetSocketAddress server) {
         try (ZooKeeperSession session = new ZooKeeperSession()) {
             session.connect(server);
             if (session.childCount(chroot + "/brokers/ids") > 0) {
@@ -84,12 +143,10 @@ public record SingleBrokerClaim(ZooKeeperBroker broker, Clock clock) {
             }
             // Beside the chroot, which may not exist.
             String path = "/kq-single-broker" + URLEncoder.encode(chroot, UTF_8);
-            String owner = session.createIfAbsent(path, broker.name());
-            if (!owner.equals(broker.name())) {
+            if (!session.createIfAbsent(path, owner).equals(owner)) {
                 throw refused(
-                        "broker "
-                                + owner
-                                + " already started alone (znode "
+                        broker,
+                        "a broker with another data directory has started alone (znode "
                                 + path
                                 + "), so this one would form a second cluster");
             }
@@ -99,7 +156,7 @@ public record SingleBrokerClaim(ZooKeeperBroker broker, Clock clock) {
         }
     }
 
-    private StartRefusedException refused(String why) {
+    private static StartRefusedException refused(ZooKeeperBroker broker, String why) {
         return StartRefusedException.config(
                 "UNRESOLVED_CONFIG",
                 broker.connect() + ": " + why,

@@ -42,7 +42,7 @@ class ContainerSettingsTest {
 
     private final List<String> notes = new ArrayList<>();
 
-    private Optional<String> zooKeeperName = Optional.empty();
+    private Optional<ZooKeeperBroker> zooKeeperBroker = Optional.empty();
     @TempDir private Path root;
 
     @BeforeEach
@@ -64,7 +64,7 @@ class ContainerSettingsTest {
                 .forEach(parts -> environment.put(parts[0], parts[1]));
         SettingsFile file =
                 ContainerSettings.read(environment, new ContainerFiles(root), notes::add);
-        zooKeeperName = file.zooKeeperBroker().map(ZooKeeperBroker::name);
+        zooKeeperBroker = file.zooKeeperBroker();
         List<Property> lines = file.properties();
         var unused =
                 NodeConfig.from(
@@ -159,25 +159,22 @@ class ContainerSettingsTest {
         assertThatThrownBy(() -> settings(variables))
                 .hasMessageContaining("KAFKA_ZOOKEEPER_CONNECT");
         assertThat(settings(variables + "KQ_CONF_METADATA_PEERS=1@a:9194")).contains("node.id=2");
-        assertThat(zooKeeperName).isEmpty();
+        assertThat(zooKeeperBroker).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({
-        "ALLOW_PLAINTEXT_LISTENER=yes, PLAINTEXT://c0ffee:9092",
-        "KAFKA_BROKER_ID=-1, PLAINTEXT://c0ffee:9092",
-        "KAFKA_BROKER_ID=0, 0",
-        "KAFKA_CFG_BROKER_ID=1001, 1001",
-        "KAFKA_CFG_NODE_ID=2, 2",
-        "KAFKA_CFG_ADVERTISED_LISTENERS=PLAINTEXT://localhost:29092, PLAINTEXT://localhost:29092"
+        "ALLOW_PLAINTEXT_LISTENER=yes, false",
+        "KAFKA_BROKER_ID=-1, false",
+        "KAFKA_BROKER_ID=0, false",
+        "KAFKA_BROKER_ID=1, true",
+        "KAFKA_CFG_BROKER_ID=1001, false",
+        "KAFKA_CFG_NODE_ID=2, false"
     })
-    void anyZooKeeperBrokerMayAskToStartAlone(String variable, String name) {
-        assertThat(
-                        settings(
-                                "HOSTNAME=c0ffee\nKAFKA_CFG_ZOOKEEPER_CONNECT=zookeeper:2181\n"
-                                        + variable))
+    void anyZooKeeperBrokerMayAskToStartAlone(String variable, boolean isFirst) {
+        assertThat(settings("KAFKA_CFG_ZOOKEEPER_CONNECT=zookeeper:2181\n" + variable))
                 .noneMatch(line -> line.startsWith("metadata.peers"));
-        assertThat(zooKeeperName).contains(name);
+        assertThat(zooKeeperBroker.map(ZooKeeperBroker::isFirst)).contains(isFirst);
     }
 
     @Test

@@ -7,12 +7,16 @@ import io.kq.broker.config.translation.ZooKeeperBroker;
 import io.kq.runtime.Clock;
 import io.kq.runtime.FreePorts;
 import io.kq.runtime.text.Property;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Without ZooKeeper's consent no broker starts. A real one runs in the container checks. */
 class SingleBrokerClaimIT {
-    private static void claim(String connect) {
+    @TempDir private Path directory;
+
+    private void claim(String connect) {
         Clock fast =
                 new Clock() {
                     @Override
@@ -26,8 +30,10 @@ class SingleBrokerClaimIT {
                     }
                 };
         new SingleBrokerClaim(
-                        new ZooKeeperBroker(Property.of("zookeeper.connect", connect), "1"), fast)
-                .require(note -> {});
+                        new ZooKeeperBroker(Property.of("zookeeper.connect", connect), true),
+                        directory,
+                        fast)
+                .acquire();
     }
 
     @ParameterizedTest

@@ -216,8 +216,7 @@ public final class ImageTranslation {
     }
 
     /** Present if only ZooKeeper can tell whether this is a single node. */
-    public Optional<ZooKeeperBroker> zooKeeperBroker(String hostName) {
-        return QuorumTranslation.zooKeeper(file)
-                .map(line -> ZooKeeperBroker.of(line, file, hostName));
+    public Optional<ZooKeeperBroker> zooKeeperBroker() {
+        return QuorumTranslation.zooKeeperBroker(file);
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 final class QuorumTranslation {
 
-    static final String FIRST_CONTAINER = "1";
+    private static final String FIRST_CONTAINER = "1";
 
     private static final String PEERS = "metadata.peers";
     private static final String VOTERS = "controller.quorum.voters";
@@ -187,15 +187,16 @@ final class QuorumTranslation {
                 : Optional.of("the default of " + OFFSETS_REPLICAS + " needs three brokers");
     }
 
-    static String brokerId(KafkaFile file) {
+    private static String brokerId(KafkaFile file) {
         return file.value("broker.id").isEmpty() ? file.value("node.id") : file.value("broker.id");
     }
 
-    /** The line {@code zookeeper.connect}, unless another decides the membership. */
-    static Optional<Property> zooKeeper(KafkaFile file) {
+    /** Present if {@code zookeeper.connect} decides the membership. */
+    static Optional<ZooKeeperBroker> zooKeeperBroker(KafkaFile file) {
         return membershipLines(file).stream()
                 .findFirst()
-                .filter(line -> line.key().equals(ZOOKEEPER));
+                .filter(line -> line.key().equals(ZOOKEEPER))
+                .map(line -> new ZooKeeperBroker(line, brokerId(file).equals(FIRST_CONTAINER)));
     }
 
     /** The first overrides the others. */
