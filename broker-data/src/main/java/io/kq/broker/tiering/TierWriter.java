@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -141,6 +142,7 @@ final class TierWriter {
             return;
         }
         Optional<TierPointer> pointer = image.tiers().pointer(log.id());
+        TierPointer listedBefore = listed;
         try {
             if (!settle(pointer, now)) {
                 return;
@@ -153,7 +155,10 @@ final class TierWriter {
                             && retain(topic.get(), pointer.get(), localStart, now))) {
                 maintain(topic.get(), pointer.get(), localStart, now);
             }
-            backoff.succeeded();
+            // A check of the store or a commit in flight does not end a failure of the uploads.
+            if (pending == null && Objects.equals(listed, listedBefore)) {
+                backoff.succeeded();
+            }
         } catch (IOException
                 | StorageFaultException
                 | RejectedException
@@ -179,6 +184,9 @@ final class TierWriter {
     private boolean settle(Optional<TierPointer> pointer, Moment now) {
         Pending sent = pending;
         if (sent == null || sent.isSettled(pointer)) {
+            if (sent != null && sent.commit() instanceof TierCommit.Publish) {
+                backoff.succeeded();
+            }
             pending = null;
             return true;
         }

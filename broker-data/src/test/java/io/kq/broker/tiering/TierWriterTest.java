@@ -225,4 +225,22 @@ class TierWriterTest {
         run(STEP);
         assertThat(writer.commitAge(clock.nanoTime())).isEmpty();
     }
+
+    @Test
+    void anErrorIsReportedUntilAnUploadIsCommitted() {
+        upload(1);
+        writer = newWriter();
+        store.faults((request, key) -> MemoryObjectStore.Fault.FAIL);
+        upload(1);
+        assertThat(writer.lastError()).isPresent();
+
+        store.faults((request, key) -> MemoryObjectStore.Fault.NONE);
+        for (int i = 0; i < 10 && writer.lastError().isPresent(); i++) {
+            run(STEP);
+        }
+
+        assertThat(writer.lastError()).isEmpty();
+        assertThat(image.tiers().pointer(TierWorld.PARTITION).orElseThrow().endOffset())
+                .isEqualTo(2);
+    }
 }

@@ -133,6 +133,7 @@ final class Workloads implements AutoCloseable {
         if (schedule.has(Feature.TIERS)) {
             TierLoad tiers = new TierLoad(load, topics);
             start("tiers", tiers);
+            watch.pollOnRecovery(tiers::askUploads);
             if (schedule.has(Feature.S3)) {
                 tiers.awaitRemoteOnlyRecords();
             }

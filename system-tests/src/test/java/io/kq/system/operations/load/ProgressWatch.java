@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /** Samples the workloads' counters and each node's health, for {@link Liveness}. */
@@ -29,6 +30,8 @@ public final class ProgressWatch implements Companion {
     private final List<KqAdmin> nodes;
     private final Map<String, Supplier<Map<String, Long>>> workloads = new ConcurrentHashMap<>();
 
+    private final List<Runnable> polls = new CopyOnWriteArrayList<>();
+    private final Map<KqAdmin, List<String>> lastProblems = new ConcurrentHashMap<>();
     private final Repeater repeater = new Repeater();
     private final long beganNanos = System.nanoTime();
 
@@ -54,6 +57,13 @@ public final class ProgressWatch implements Companion {
         workloads.put(workload, counters);
     }
 
+    /**
+     * For counters that are polled: a recovery must not be judged by their values from before it.
+     */
+    public void pollOnRecovery(Runnable poll) {
+        polls.add(poll);
+    }
+
     @Override
     public void start() {
         nodes.forEach(node -> repeater.every(HEALTH_INTERVAL, "health", () -> askHealth(node)));
@@ -66,15 +76,25 @@ public final class ProgressWatch implements Companion {
                 .thenApply(Optional::of)
                 .exceptionally(error -> Optional.empty())
                 .join()
-                .ifPresent(report -> onHealth(asked, report));
+                .ifPresent(
+                        report -> {
+                            List<String> problems = problems(report);
+                            if (!problems.equals(lastProblems.put(node, problems))
+                                    && problems.isEmpty()) {
+                                polls.forEach(Runnable::run);
+                            }
+                            onHealth(asked, problems);
+                        });
     }
 
-    private synchronized void onHealth(Duration asked, HealthReport report) {
-        List<String> problems =
-                report.findings().stream()
-                        .filter(one -> one.severity() != HealthReport.Severity.NOTE)
-                        .map(HealthReport.Finding::code)
-                        .toList();
+    private static List<String> problems(HealthReport report) {
+        return report.findings().stream()
+                .filter(one -> one.severity() != HealthReport.Severity.NOTE)
+                .map(HealthReport.Finding::code)
+                .toList();
+    }
+
+    private synchronized void onHealth(Duration asked, List<String> problems) {
         responses.add(new Liveness.Health(asked, problems));
         // Into clients.log, where it shows what health reported during a stall.
         System.err.println(Instant.now() + " health " + problems);

@@ -77,9 +77,9 @@ public final class TierLoad implements Companion {
         return tier.remoteBytes() > 0 && tier.local().orElseThrow().startOffset() > 0;
     }
 
-    private void askUploads() {
+    public void askUploads() {
         for (TierDescription tier : load.admin().describeTiers(load.plan().topic()).join()) {
-            uploaded.put("uploads of " + tier.partition(), tier.remoteEndOffset());
+            uploaded.merge("uploads of " + tier.partition(), tier.remoteEndOffset(), Math::max);
         }
     }
 
