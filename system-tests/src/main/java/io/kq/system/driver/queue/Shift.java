@@ -15,7 +15,7 @@ final class Shift {
 
     private final AtomicInteger numbers = new AtomicInteger();
     private final Set<String> awaited = ConcurrentHashMap.newKeySet();
-    private final Map<String, Long> progress = new ConcurrentHashMap<>();
+    private final Map<String, Long> accepts = new ConcurrentHashMap<>();
     private volatile boolean over;
     private volatile boolean onBreak;
 
@@ -49,23 +49,19 @@ final class Shift {
         for (ShareGroup group : groups) {
             partitions.forEach(partition -> awaited.add(name(group, partition)));
         }
-        awaited.forEach(name -> progress.putIfAbsent(name, 0L));
+        awaited.forEach(name -> accepts.putIfAbsent(name, 0L));
     }
 
     void accepted(String worker, ShareGroup group, TopicPartition partition) {
-        awaited.removeAll(List.of(worker, name(group, partition)));
-        progressed(worker, group, partition);
-    }
-
-    void progressed(String worker, ShareGroup group, TopicPartition partition) {
         for (String name : List.of(worker, name(group, partition))) {
-            progress.computeIfPresent(name, (same, count) -> count + 1);
+            awaited.remove(name);
+            accepts.computeIfPresent(name, (same, count) -> count + 1);
         }
     }
 
-    /** The progress of all that were ever awaited; none while the workers rest. */
+    /** The confirmed accepts of all that were ever awaited; none while the workers rest. */
     Map<String, Long> counters() {
-        return over || onBreak ? Map.of() : Map.copyOf(progress);
+        return over || onBreak ? Map.of() : Map.copyOf(accepts);
     }
 
     Set<String> awaited() {

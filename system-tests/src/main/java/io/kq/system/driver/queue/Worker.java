@@ -38,7 +38,7 @@ final class Worker {
     /** Multiples of this kill the workers of {@link ShareGroup#ORDERED}. */
     private static final int DEADLY = 293;
 
-    private record Job(int delivery, Delivered record, long value, int count) {}
+    private record Job(int delivery, Delivered record, long value) {}
 
     private final TransactionWorkload log;
     private final Shift shift;
@@ -121,12 +121,7 @@ final class Worker {
                 polled.stream().filter(one -> one.partition().equals(record.partition())).count()
                         == 1;
         int partition = log.topics().number(record.partition());
-        Job job =
-                new Job(
-                        shift.nextNumber(),
-                        record,
-                        WrittenValue.read(record.value(), partition),
-                        count);
+        Job job = new Job(shift.nextNumber(), record, WrittenValue.read(record.value(), partition));
         log.record(
                 t ->
                         new QueueEvent.Delivered(
@@ -152,9 +147,6 @@ final class Worker {
             log.record(t -> new QueueEvent.Acknowledged(t, job.delivery(), result));
             if (result == Result.OK && answers.get(i) == Answer.ACCEPT) {
                 shift.accepted(id, group, job.record().partition());
-            } else if (result == Result.OK && job.count() <= ShareGroup.DELIVERY_LIMIT) {
-                // A failing record nears its limit. Endless redeliveries are no progress.
-                shift.progressed(id, group, job.record().partition());
             }
         }
     }

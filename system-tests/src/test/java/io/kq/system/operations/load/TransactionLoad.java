@@ -103,7 +103,7 @@ public final class TransactionLoad implements Companion {
         Map<String, Long> counters = new HashMap<>(workload.counters());
         queues.map(QueueWorkload::counters)
                 .orElse(Map.of())
-                .forEach((name, count) -> counters.put("acknowledgements of " + name, count));
+                .forEach((name, count) -> counters.put("accepts of " + name, count));
         return counters;
     }
 
