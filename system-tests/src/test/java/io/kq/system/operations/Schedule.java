@@ -133,7 +133,7 @@ record Schedule(
                 "short",
                 new Schedule(
                         seed,
-                        Set.of(Feature.QUEUES, Feature.TIERS),
+                        Set.of(Feature.TRANSACTIONS, Feature.TIERS),
                         kafka,
                         select(Operations.ALL, "kill-controller")));
         named.put("processes", new Schedule(seed, all, kafka, Operations.PROCESSES));
