@@ -62,15 +62,13 @@ final class Acquisition {
 
     /** Acquires from an unfinished range, and puts what remains of it into {@code target}. */
     private void redeliver(Range range, Rewrite target) {
-        if (range.state() != Range.State.AVAILABLE
-                || full
-                || !allowance.admits(rules.suspicion(range))) {
+        if (range.state() != Range.State.AVAILABLE || full || !allowance.admits(range, rules)) {
             target.add(range);
             return;
         }
         long isolatedCount = rules.isolatedCount(range);
         boolean isolated = isolatedCount > 0;
-        if (isolated && (count > 0 || (rules.isFair() && !request.first()))) {
+        if (isolated && count > 0) {
             full = true;
             target.add(range);
             return;

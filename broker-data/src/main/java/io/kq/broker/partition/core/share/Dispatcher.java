@@ -41,7 +41,7 @@ final class Dispatcher {
         long even = Math.max(1, parallelMax / members);
         long keysMax = rules.deferral().byKey() ? even : Long.MAX_VALUE;
         if (!rules.isFair()) {
-            return new Allowance(keysMax, Suspicion.ON_TRIAL);
+            return new Allowance(keysMax, Suspicion.ON_TRIAL, true);
         }
         Workload workload = request.workload();
         Suspicion highest = request.first() ? workload.admits() : Suspicion.NONE;
@@ -61,7 +61,7 @@ final class Dispatcher {
                             recordsMax,
                             workload.portion(ready / members, even, request.taken(), nowMillis));
         }
-        return new Allowance(recordsMax, highest);
+        return new Allowance(recordsMax, highest, request.first());
     }
 
     private int onAsked(String memberId, long nowMillis) {

@@ -103,6 +103,34 @@ class FairDeliverySimulationTest {
     }
 
     @Test
+    void aRecordThatNeedsAResponseToItselfHoldsBackNoOther() {
+        ShareRules rules =
+                new ShareRules(
+                        30_000,
+                        5,
+                        2_000,
+                        true,
+                        true,
+                        Backoff.OFF,
+                        Fairness.ONE_BROKER,
+                        true,
+                        Deferral.NONE);
+        Range failing = new Range(0, 1, Range.State.AVAILABLE, 4, 0, "", 0);
+        ShareQueue queue =
+                new ShareQueue(
+                        new ShareSnapshot(1, 0, List.of(failing), ShareTotals.ZERO),
+                        RandomSource.seeded(1));
+        List<LogBatch> log = List.of(new LogBatch(0, 5, LogBatch.Content.RECORDS));
+        AcquireRequest empty = new AcquireRequest("a", 500, false, true);
+
+        assertThat(queue.nextFetchOffset(empty.after(1), rules, 100, 0)).isOne();
+        assertThat(queue.acquire(empty.after(1), 0, log, rules, 100, 0))
+                .containsExactly(new AcquiredRange(1, 4, 1));
+        assertThat(queue.acquire(empty, 0, log, rules, 100, 0))
+                .containsExactly(new AcquiredRange(0, 0, 5));
+    }
+
+    @Test
     void restartsCostNoJob() {
         List<Job> jobs = jobs(300, i -> new Job(100, i % 10 == 0 ? 1 : 0, false));
         assertThat(new WorkerSimulation(0, jobs, 1, 1, 5, false).run(1, 6).dead()).isNotEmpty();
