@@ -13,6 +13,8 @@ import io.grpc.Channel;
 import io.kq.protocol.DeadLetterHeaders;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.runtime.Eventually;
+import io.kq.v1.AcknowledgeRequest;
+import io.kq.v1.AcknowledgeType;
 import io.kq.v1.AlterConfigsRequest;
 import io.kq.v1.AlterShareOffsetsRequest;
 import io.kq.v1.ConfigResourceType;
@@ -20,6 +22,7 @@ import io.kq.v1.ConfigServiceGrpc;
 import io.kq.v1.ListDeadLettersRequest;
 import io.kq.v1.LogServiceGrpc;
 import io.kq.v1.ProduceOnceRequest;
+import io.kq.v1.ReceiveRequest;
 import io.kq.v1.Record;
 import io.kq.v1.RedriveDeadLettersRequest;
 import io.kq.v1.ShareGroupServiceGrpc;
@@ -114,6 +117,61 @@ class DeadLetterAccessIT {
             node.add(List.of(GuardedNode.allows("worker", READ, TOPIC, "jobs")));
             nameTopic(node.as("worker"), "dlq.mine");
         }
+    }
+
+    @Test
+    void aTopicThatTheGroupGainsLaterIsCopiedOnlyIfTheSameUserMayReadIt(@TempDir Path directory) {
+        try (GuardedNode node =
+                new GuardedNode(
+                        directory, "errors.deadletterqueue.auto.create.topics.enable=true")) {
+            node.add(
+                    List.of(
+                            GuardedNode.allows("worker", ALTER_CONFIGS, GROUP, "workers"),
+                            GuardedNode.allows("worker", WRITE, TOPIC, "dlq.jobs"),
+                            GuardedNode.allows("worker", READ, TOPIC, "shared")));
+            node.add(rights("reader"));
+            nameTopic(node.as("worker"), "dlq.jobs");
+
+            rejectOneJob(node, "secret");
+            rejectOneJob(node, "shared");
+
+            // This user can read neither source, and so sees only copies.
+            var reader = stub(node, "reader");
+            Eventually.eventually(
+                    "both letters", () -> reader.listDeadLetters(LIST).getDeadLettersCount() == 2);
+            assertThat(reader.listDeadLetters(LIST).getDeadLettersList())
+                    .map(letter -> letter.getOriginal().getValue().toStringUtf8())
+                    .containsExactlyInAnyOrder("", "shared");
+        }
+    }
+
+    private static void rejectOneJob(GuardedNode node, String topic) {
+        var root = stub(node, GuardedNode.ROOT);
+        node.createTopic(topic);
+        produce(
+                node.as(GuardedNode.ROOT),
+                topic,
+                Record.newBuilder().setValue(ByteString.copyFromUtf8(topic)));
+        var start = AlterShareOffsetsRequest.newBuilder().setGroup("workers");
+        start.addOffsetsBuilder().setTopic(topic);
+        Eventually.eventually(
+                "the start offset", () -> root.alterShareOffsets(start.build()).isInitialized());
+        var receive =
+                ReceiveRequest.newBuilder()
+                        .setGroup("workers")
+                        .setMemberId("m")
+                        .addTopics(topic)
+                        .setMaxRecords(1)
+                        .setMaxWaitMs(500)
+                        .build();
+        Eventually.eventually("the job", () -> root.receive(receive).getDeliveriesCount() == 1);
+        var reject =
+                AcknowledgeRequest.newBuilder()
+                        .setGroup("workers")
+                        .setMemberId("m")
+                        .setTopic(topic);
+        reject.addAcknowledgementsBuilder().setType(AcknowledgeType.ACKNOWLEDGE_TYPE_REJECT);
+        var unused = root.acknowledge(reject.build());
     }
 
     private static ShareGroupServiceBlockingStub stub(GuardedNode node, String user) {

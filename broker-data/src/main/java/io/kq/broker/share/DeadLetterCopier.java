@@ -8,9 +8,9 @@ import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.core.share.Range;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.log.compaction.BatchLook;
-import io.kq.log.slice.LogSlice;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.acl.AclClient;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.runtime.Clock;
 import java.io.IOException;
@@ -50,18 +50,35 @@ record DeadLetterCopier(
                                                 "The group has no dead-letter topic."));
         DeadLetterBatch batch =
                 new DeadLetterBatch(key, leader.partition().topic(), records, clock.epochMillis());
-        while (target.copyRecord() && batch.hasRoom()) {
+        boolean copies = target.copyRecord() && mayCopy(target);
+        while (copies && batch.hasRoom()) {
             copyNextBatch(batch);
         }
         batch.addWithoutCopiesBefore(Long.MAX_VALUE);
         long end = batch.offset();
         CompletableFuture<Void> written = append(target, batch.build());
         // After the failure of a batch with several letters, they are tried one by one.
-        if (target.copyRecord() && batch.isSingle()) {
+        if (copies && batch.isSingle()) {
             written = ifTooLarge(written, () -> append(target, batch.buildCompressed()));
             written = ifTooLarge(written, () -> append(target, withoutCopy(records, end)));
         }
         return written.thenApply(done -> end);
+    }
+
+    /** The group may have gained this topic after its dead-letter topic was set. */
+    private boolean mayCopy(ShareGroupConfig.DeadLetters target) {
+        AclClient author = target.setBy().orElse(null);
+        if (author == null || group.mayRead(author, leader.partition().topic())) {
+            return true;
+        }
+        LOG.warn(
+                "Failed to copy records into their dead letters, because the user who set the"
+                        + " dead-letter topic may not read them; a redrive will read the source"
+                        + " group={} partition={} user={}",
+                key.groupId(),
+                leader.partition(),
+                author.principal());
+        return false;
     }
 
     private CompletableFuture<Void> append(ShareGroupConfig.DeadLetters target, ByteBuffer batch) {
@@ -99,7 +116,12 @@ record DeadLetterCopier(
             batch.addWithoutCopiesBefore(logStart);
             return;
         }
-        ByteBuffer source = read(offset);
+        try (BatchCopy source = read(offset)) {
+            copy(source.bytes(), batch);
+        }
+    }
+
+    private static void copy(ByteBuffer source, DeadLetterBatch batch) {
         try {
             boolean unused = BatchLook.into(source, batch::copyFrom);
         } catch (RejectedException rejection) {
@@ -110,7 +132,7 @@ record DeadLetterCopier(
         batch.addWithoutCopiesBefore(RecordBatchHeader.read(source, 0).nextOffset());
     }
 
-    private ByteBuffer read(long offset) {
+    private BatchCopy read(long offset) {
         try (BatchScan scan =
                 BatchScan.read(leader.readReplica(), offset, Isolation.READ_UNCOMMITTED, 1)) {
             if (scan.headers().isEmpty()) {
@@ -120,11 +142,7 @@ record DeadLetterCopier(
                                 ? "The record is being downloaded from remote storage."
                                 : "The leader does not know its high watermark yet.");
             }
-            try (LogSlice slice = scan.take(0, Long.MAX_VALUE)) {
-                ByteBuffer bytes = ByteBuffer.allocate(slice.sizeBytes());
-                slice.read(0, bytes);
-                return bytes.clear();
-            }
+            return BatchCopy.of(scan);
         } catch (IOException e) {
             throw new RejectedException(
                     ErrorCode.STORAGE_FAULT,

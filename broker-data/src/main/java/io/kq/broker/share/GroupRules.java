@@ -9,6 +9,9 @@ import io.kq.broker.partition.core.share.ShareRules;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.record.FeatureLevel;
+import io.kq.protocol.acl.AclClient;
+import io.kq.protocol.acl.AclOperation;
+import io.kq.protocol.acl.ResourceType;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -50,6 +53,13 @@ public final class GroupRules {
 
     public ShareGroupConfig config() {
         return current.get();
+    }
+
+    boolean mayRead(AclClient client, String topic) {
+        return metadata.get()
+                .acls()
+                .grants(client, ResourceType.TOPIC)
+                .allows(AclOperation.READ, topic);
     }
 
     Isolation isolation() {

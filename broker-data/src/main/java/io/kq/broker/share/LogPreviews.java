@@ -7,7 +7,6 @@ import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.core.share.Preview;
 import io.kq.broker.share.codec.DeferredCodec;
 import io.kq.log.compaction.BatchLook;
-import io.kq.log.slice.LogSlice;
 import io.kq.protocol.DeliveryTime;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -59,23 +58,21 @@ record LogPreviews(PartitionLeader leader, GroupRules group, Executor disk) impl
             if (scan.headers().isEmpty()) {
                 return new Preview(start, end, entries);
             }
-            ByteBuffer bytes = ByteBuffer.allocate(scan.sizeBytes());
-            try (LogSlice slice = scan.take(0, Long.MAX_VALUE)) {
-                slice.read(0, bytes);
-            }
-            int position = 0;
-            for (RecordBatchHeader header : scan.headers()) {
-                if (!header.isControl() && header.recordCount() > 0) {
-                    ByteBuffer batch = bytes.clear().slice(position, header.sizeBytes());
-                    entries.addAll(
-                            decode(batch, header, end, request.entriesMax() - entries.size()));
+            try (BatchCopy copy = BatchCopy.of(scan)) {
+                int position = 0;
+                for (RecordBatchHeader header : scan.headers()) {
+                    if (!header.isControl() && header.recordCount() > 0) {
+                        ByteBuffer batch = copy.bytes().slice(position, header.sizeBytes());
+                        entries.addAll(
+                                decode(batch, header, end, request.entriesMax() - entries.size()));
+                    }
+                    if (entries.size() == request.entriesMax()) {
+                        return new Preview(
+                                start, entries.get(entries.size() - 1).offset() + 1, entries);
+                    }
+                    position += header.sizeBytes();
+                    end = header.nextOffset();
                 }
-                if (entries.size() == request.entriesMax()) {
-                    return new Preview(
-                            start, entries.get(entries.size() - 1).offset() + 1, entries);
-                }
-                position += header.sizeBytes();
-                end = header.nextOffset();
             }
             return new Preview(start, end, entries);
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.kq.broker.share;
 
+import io.kq.protocol.acl.AclClient;
 import java.util.Optional;
 
 /**
@@ -45,7 +46,12 @@ public record ShareGroupConfig(
      * @param copyRecord whether a dead letter has the record's key, value and headers
      * @param autoCreate whether a missing topic is created
      * @param requiredPrefix what this node requires the topic's name to start with
+     * @param setBy only what this client may read is copied; empty: everything
      */
     public record DeadLetters(
-            String topic, boolean copyRecord, boolean autoCreate, String requiredPrefix) {}
+            String topic,
+            boolean copyRecord,
+            boolean autoCreate,
+            String requiredPrefix,
+            Optional<AclClient> setBy) {}
 }

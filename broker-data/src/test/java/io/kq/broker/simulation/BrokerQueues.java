@@ -106,7 +106,7 @@ final class BrokerQueues {
                 new ShareGroupConfig.Backoff(ShareGroupConfig.Backoff.Mode.EXPONENTIAL, 50, 400),
                 Optional.of(
                         new ShareGroupConfig.DeadLetters(
-                                Topic.DEAD_LETTERS.name(), true, false, "")),
+                                Topic.DEAD_LETTERS.name(), true, false, "", Optional.empty())),
                 cluster.deferredJobs ? DELAY_MILLIS : -1,
                 cluster.deferredJobs);
     }

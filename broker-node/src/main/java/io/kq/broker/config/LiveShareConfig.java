@@ -18,6 +18,7 @@ import io.kq.broker.share.OffsetReset;
 import io.kq.broker.share.ShareGroupConfig;
 import io.kq.broker.share.ShareGroupConfig.Backoff;
 import io.kq.broker.share.ShareGroupConfig.DeadLetters;
+import io.kq.broker.share.codec.DeadLetterAuthor;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -96,6 +97,7 @@ public final class LiveShareConfig implements Supplier<ShareGroupConfig> {
                         topic,
                         Boolean.parseBoolean(DEAD_LETTER_COPY.text(configs, node)),
                         node.get(ShareGroupKeys.DEAD_LETTER_AUTO_CREATE),
-                        ShareGroupKeys.deadLetterPrefix(node)));
+                        ShareGroupKeys.deadLetterPrefix(node),
+                        DeadLetterAuthor.of(configs)));
     }
 }

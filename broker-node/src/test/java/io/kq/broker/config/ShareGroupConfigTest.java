@@ -63,7 +63,8 @@ class ShareGroupConfigTest {
         assertThat(config.offsetReset().age()).hasHours(1);
         assertThat(config.backoff())
                 .isEqualTo(new Backoff(Backoff.Mode.FIXED, 86_400_000, 86_400_000));
-        assertThat(config.deadLetters()).contains(new DeadLetters("dlq.jobs", true, false, "dlq."));
+        assertThat(config.deadLetters())
+                .contains(new DeadLetters("dlq.jobs", true, false, "dlq.", Optional.empty()));
     }
 
     @Test

@@ -382,6 +382,7 @@ public final class ConfigAdmin {
         // The controller checks this too, but one of version 0.1.0 would not name the cause.
         GroupConfigDecisions.requireSupported(image);
         Map<String, Optional<String>> values = scalarValues(edits);
+        Map<String, Optional<String>> forwarded = DeadLetterAccess.takeAuthor(context, values);
         values.replaceAll((name, value) -> value.map(GroupConfig.require(name)::normalize));
         present(values)
                 .forEach(
@@ -399,10 +400,13 @@ public final class ConfigAdmin {
         after.keySet().removeAll(values.keySet());
         after.putAll(present(values));
         GroupConfig.requireConsistent(after, settings.now());
-        AlterGroupConfigs change = new AlterGroupConfigs(groupId, values, validateOnly);
+        values.putAll(forwarded);
+
         return deadLetters
                 .authorize(context, groupId, after, settings.now())
-                .thenCompose(allowed -> changes.submit(context, requestId, change))
+                .thenAccept(values::putAll)
+                .thenApply(allowed -> new AlterGroupConfigs(groupId, values, validateOnly))
+                .thenCompose(change -> changes.submit(context, requestId, change))
                 .thenApply(applied -> new Applied<>(List.of(), applied.version()));
     }
 

@@ -1,5 +1,6 @@
 package io.kq.broker.request.admin;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.kq.broker.config.LiveShareConfig;
@@ -8,9 +9,14 @@ import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.Resource;
 import io.kq.broker.share.ShareGroupConfig.DeadLetters;
+import io.kq.broker.share.codec.DeadLetterAuthor;
 import io.kq.metadata.MetadataSource;
+import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.acl.AclClient;
+import io.kq.protocol.acl.AclOperation;
+import io.kq.protocol.acl.ResourceType;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -38,15 +44,23 @@ public final class DeadLetterAccess {
         sources = lookup;
     }
 
-    /** Authorizes the change of a group's configs to {@code configs}. */
-    CompletableFuture<Void> authorize(
+    /**
+     * Authorizes the change of a group's configs to {@code configs}.
+     *
+     * @return the change of its {@link DeadLetterAuthor}, which covers the topics that the group
+     *     gains later
+     */
+    CompletableFuture<Map<String, Optional<String>>> authorize(
             RequestContext context,
             String groupId,
             Map<String, String> configs,
             Settings settings) {
         DeadLetters target = LiveShareConfig.parse(configs, settings).deadLetters().orElse(null);
         if (target == null) {
-            return completedFuture(null);
+            return completedFuture(
+                    configs.containsKey(DeadLetterAuthor.KEY)
+                            ? authorChange(Optional.empty())
+                            : Map.of());
         }
         Optional<DeadLetters> sameTopic =
                 LiveShareConfig.parse(metadata.image().groupConfigs().of(groupId), settings)
@@ -55,18 +69,46 @@ public final class DeadLetterAccess {
         if (sameTopic.isEmpty()) {
             context.require(Operation.PRODUCE, Resource.topic(target.topic()));
         }
-        if (!target.copyRecord()
-                || sameTopic.filter(DeadLetters::copyRecord).isPresent()
-                || mayRead(context, metadata.image().topics().keySet())) {
-            return completedFuture(null);
+        if (context.isTrusted()
+                || sameTopic.filter(old -> old.copyRecord() || !target.copyRecord()).isPresent()) {
+            return completedFuture(Map.of());
+        }
+        Map<String, Optional<String>> author =
+                authorChange(context.aclClient().filter(client -> !mayReadEveryTopic(client)));
+        if (!target.copyRecord() || mayRead(context, metadata.image().topics().keySet())) {
+            return completedFuture(author);
         }
         return sources.apply(groupId)
-                .thenAccept(
+                .thenApply(
                         topics -> {
                             if (!mayRead(context, topics)) {
                                 throw denied(groupId);
                             }
+                            return author;
                         });
+    }
+
+    /** Removes and returns what {@link #authorize} has added on a node that forwards the change. */
+    static Map<String, Optional<String>> takeAuthor(
+            RequestContext context, Map<String, Optional<String>> changes) {
+        return context.isTrusted() && changes.containsKey(DeadLetterAuthor.KEY)
+                ? Map.of(DeadLetterAuthor.KEY, requireNonNull(changes.remove(DeadLetterAuthor.KEY)))
+                : Map.of();
+    }
+
+    private Map<String, Optional<String>> authorChange(Optional<AclClient> author) {
+        return metadata.image().cluster().metadataVersion() < FeatureLevel.METADATA_0_4
+                ? Map.of()
+                : Map.of(DeadLetterAuthor.KEY, author.map(DeadLetterAuthor::format));
+    }
+
+    /** Permission that comes from the absence of ACLs ends with a topic's first one. */
+    private boolean mayReadEveryTopic(AclClient client) {
+        return !client.allowedIfNoAcl()
+                && metadata.image()
+                        .acls()
+                        .grants(client, ResourceType.TOPIC)
+                        .allowsEach(AclOperation.READ, "");
     }
 
     private static boolean mayRead(RequestContext context, Set<String> topics) {
