@@ -41,6 +41,12 @@ final class NodeShares {
                                 topic -> create(topic, admin, node.environment().clock()),
                                 change -> configure(change, admin, node.environment().clock()),
                                 groups.share().starts(),
+                                groupId ->
+                                        groups.share()
+                                                .membership()
+                                                .memberIds(
+                                                        asNode(node.environment().clock()),
+                                                        groupId),
                                 nodeId -> new GrpcShareNode(node.channels(), nodeId),
                                 node.settings()::now,
                                 node.born().stores(),

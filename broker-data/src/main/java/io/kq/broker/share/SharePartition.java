@@ -29,9 +29,9 @@ import io.kq.runtime.heap.HeapCost;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -45,15 +45,6 @@ public final class SharePartition {
 
     /** A share partition may have this many unfinished records even if the node has no room. */
     static final int RECORDS_GUARANTEED = 32;
-
-    /**
-     * With key order, a new owner delivers nothing for this long. Members may still start the
-     * second of work that they have fetched, and the previous owner may deliver until its lease
-     * ends.
-     */
-    private static final Duration HANDOVER = StateWriter.LEASE.plusSeconds(1);
-
-    private static final long CLOCK_STEP_MILLIS = 250;
 
     /**
      * The result of a claim.
@@ -72,6 +63,7 @@ public final class SharePartition {
 
     private final ShareEnvironment environment;
     private final Clock clock;
+    private final QueueTime time;
     private final Supplier<ShareRules> rules;
     private final int leaderEpoch;
     private final int ownerId;
@@ -82,20 +74,17 @@ public final class SharePartition {
     private final ShareTotals totalsAtStart;
     private final List<PartitionWatcher> watchers = new CopyOnWriteArrayList<>();
 
-    // The queue's time follows the monotonic clock from here on.
-    private final long startNanos;
-    private final long startMillis;
-
     /** The end of the previous owner's lease. */
     private final long confirmsFromNanos;
-
-    private final long ordersFromNanos;
 
     // Guarded by this.
     private final ShareQueue queue;
     private long chargedRecords;
     private long usedNanos;
     private long trimOffset;
+
+    /** As of its end, with the locks that the next owner inherits. */
+    private StateWriter.@Nullable Revision last;
 
     /** One fetch reads at a time, or all would read the same records. */
     private boolean reading;
@@ -121,12 +110,9 @@ public final class SharePartition {
         this.ownerId = Receipt.ownerId(claim.owner());
         this.queue = new ShareQueue(claim.snapshot(), claim.pages(), environment.random());
         this.totalsAtStart = claim.snapshot().totals();
-        // In this order, so that a pause between them makes no record early.
-        this.startMillis = clock.epochMillis();
-        this.startNanos = clock.nanoTime();
-        this.usedNanos = startNanos;
-        this.confirmsFromNanos = startNanos + (claim.inherited() ? StateWriter.LEASE.toNanos() : 0);
-        this.ordersFromNanos = startNanos + (claim.inherited() ? HANDOVER.toNanos() : 0);
+        this.time = QueueTime.start(clock);
+        this.usedNanos = time.startNanos();
+        this.confirmsFromNanos = usedNanos + (claim.inherited() ? StateWriter.LEASE.toNanos() : 0);
         this.alarm = new Alarm(environment.timers(), this::advance);
         this.writer =
                 new StateWriter(
@@ -163,6 +149,24 @@ public final class SharePartition {
         change((now, millis) -> queue.trim(logStartOffset));
     }
 
+    /** Call it once for each fetch, before it acquires. */
+    void onFetch(AcquireRequest request) {
+        synchronized (this) {
+            if (!deferral.byKey() || !queue.onFetch(request)) {
+                return;
+            }
+        }
+        advance();
+    }
+
+    synchronized Set<String> inheritedHolders() {
+        return queue.inheritedHolders();
+    }
+
+    void dropInheritedLocks(String memberId) {
+        change((now, millis) -> queue.dropInheritedLocks(memberId));
+    }
+
     /** Where a fetch would read now, below {@code logEnd}; -1: it must wait for a wake-up. */
     public synchronized long nextOffset(AcquireRequest request, long logEnd) {
         usedNanos = clock.nanoTime();
@@ -170,8 +174,12 @@ public final class SharePartition {
         if (reading || ended != null) {
             return -1;
         }
+        if (queue.hasAbandonedLocks(request)) {
+            environment.timers().submit(() -> dropInheritedLocks(request.memberId()));
+            return -1;
+        }
         ShareRules now = rules.get();
-        long offset = queue.nextFetchOffset(request, now, room(), nowMillis());
+        long offset = queue.nextFetchOffset(request, now, room(), time.millis());
         if (!now.deferral().equals(deferral)
                 || (offset < 0 && request.workload().reservation().isPaused())) {
             alarm.arm(usedNanos + MemberReservation.RECHECK.toNanos(), usedNanos);
@@ -206,7 +214,7 @@ public final class SharePartition {
                 long room = room();
                 // Or two fetches of a member could each take a record on trial.
                 synchronized (request.workload()) {
-                    acquired = queue.acquire(request, offset, batches, now, room, nowMillis());
+                    acquired = queue.acquire(request, offset, batches, now, room, time.millis());
                 }
             }
             wakes |= queue.unfinished() < before;
@@ -217,11 +225,6 @@ public final class SharePartition {
     }
 
     synchronized Preview.@Nullable Request wantedPreview() {
-        long nowNanos = clock.nanoTime();
-        if (ended == null && deferral.byKey() && ordersFromNanos - nowNanos > 0) {
-            alarm.arm(ordersFromNanos, nowNanos);
-            return null;
-        }
         return ended == null ? queue.wantedPreview(rules.get(), spareBytes()) : null;
     }
 
@@ -244,16 +247,22 @@ public final class SharePartition {
     /**
      * Completes when it is known that no other leader had confirmed an acknowledgement at {@code
      * sinceNanos}. A fetch that acquired then must wait for this before it sends older records.
+     * With key order, its locks are stored then.
      */
     public CompletableFuture<Void> confirmOwner(long sinceNanos) {
-        return writer.await(0, sinceNanos);
+        long revision;
+        synchronized (this) {
+            revision = last != null ? last.number() : queue.revision();
+        }
+        return writer.await(deferral.byKey() ? revision : 0, sinceNanos);
     }
 
     /** Applies all of the acknowledgements or none, and completes when they are stored. */
     public CompletableFuture<Void> acknowledge(
             String memberId, List<Acknowledgement> acknowledgements) {
         for (Acknowledgement one : acknowledgements) {
-            if (!Receipt.admitsOwner(one.receipt(), ownerId)) {
+            if (!Receipt.admitsOwner(one.receipt(), ownerId)
+                    && !inheritedHolders().contains(memberId)) {
                 return failedFuture(ShareQueue.notHeld(one.firstOffset()));
             }
         }
@@ -318,7 +327,7 @@ public final class SharePartition {
 
     /** Returns the revision after the step; -1 if the share partition has ended. */
     private long change(Step step) {
-        if (deferral.delays() && hasClockStepped()) {
+        if (deferral.delays() && time.hasClockStepped()) {
             end(new RejectedException(ErrorCode.NOT_READY, "The node's clock was changed."));
         }
         Effects effects;
@@ -328,7 +337,7 @@ public final class SharePartition {
                 return -1;
             }
             ShareRules now = rules.get();
-            long millis = nowMillis();
+            long millis = time.millis();
             queue.advance(now, millis);
             try {
                 step.run(now, millis);
@@ -346,7 +355,7 @@ public final class SharePartition {
 
     private Effects effects() {
         ShareRules now = rules.get();
-        long millis = nowMillis();
+        long millis = time.millis();
         deferral = now.deferral();
         boolean moved = ended == null && queue.arrange(now, room(), spareBytes(), millis);
         charge(ended == null ? queue.unfinished() + queue.heapBytes() / HeapCost.SHARE_RECORD : 0);
@@ -357,11 +366,15 @@ public final class SharePartition {
                 moved);
     }
 
-    /** Pages leave a quarter of the node's budget to deliveries, and keys another to pages. */
+    /**
+     * Pages leave a quarter of the node's budget to deliveries, and a large ordered queue another
+     * eighth.
+     */
     private long spareBytes() {
         StoreBudget budget = environment.records();
-        return (budget.room() - budget.usage().limit() / (deferral.byKey() ? 2 : 4))
-                * HeapCost.SHARE_RECORD;
+        long limit = budget.usage().limit();
+        boolean large = deferral.byKey() && chargedRecords > limit / 64;
+        return (budget.room() - limit / 4 - (large ? limit / 8 : 0)) * HeapCost.SHARE_RECORD;
     }
 
     private void charge(long records) {
@@ -372,10 +385,7 @@ public final class SharePartition {
     private void apply(Effects effects, boolean wakes) {
         writer.store(effects.revision());
         if (effects.deadlineMillis() != Long.MAX_VALUE && ended == null) {
-            // A time in a later century would overflow.
-            long dueMillis = Math.min(effects.deadlineMillis(), nowMillis() + Integer.MAX_VALUE);
-            long dueNanos = startNanos + TimeUnit.MILLISECONDS.toNanos(dueMillis - startMillis);
-            alarm.arm(dueNanos, clock.nanoTime());
+            alarm.arm(time.alarmNanos(effects.deadlineMillis()), clock.nanoTime());
         }
         if (effects.archiving()) {
             deadLetters.start();
@@ -385,22 +395,11 @@ public final class SharePartition {
         }
     }
 
-    /**
-     * Delivery times are by the wall clock, which the queue's time takes up only when it is loaded.
-     */
-    private boolean hasClockStepped() {
-        long before = nowMillis();
-        long wall = clock.epochMillis();
-        return wall < before - CLOCK_STEP_MILLIS || wall > nowMillis() + CLOCK_STEP_MILLIS;
-    }
-
-    private long nowMillis() {
-        return startMillis + TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - startNanos);
-    }
-
     private synchronized StateWriter.Revision revision() {
-        return new StateWriter.Revision(
-                queue.revision(), queue.snapshot(leaderEpoch), queue.unstoredPages());
+        return last != null
+                ? last
+                : new StateWriter.Revision(
+                        queue.revision(), queue.snapshot(leaderEpoch), queue.unstoredPages());
     }
 
     private void onStored(long revision) {
@@ -443,7 +442,7 @@ public final class SharePartition {
 
     /** Its figures, if a limit has kept it from delivering for a while. */
     synchronized Optional<ShareStatus> stalled() {
-        return queue.isStalled(rules.get(), room(), nowMillis())
+        return queue.isStalled(rules.get(), room(), time.millis())
                 ? Optional.of(queue.status())
                 : Optional.empty();
     }
@@ -459,8 +458,8 @@ public final class SharePartition {
     }
 
     /** Whether ending it would lose nothing, and no fetch has used it for this long. */
-    synchronized boolean isIdleFor(Duration time) {
-        return clock.nanoTime() - usedNanos >= time.toNanos()
+    synchronized boolean isIdleFor(Duration period) {
+        return clock.nanoTime() - usedNanos >= period.toNanos()
                 && watchers.isEmpty()
                 && queue.heapBytes() == 0
                 && !looksAhead()
@@ -483,6 +482,7 @@ public final class SharePartition {
                 return;
             }
             ended = reason;
+            last = revision();
             queue.dropLocks();
             charge(0);
         }

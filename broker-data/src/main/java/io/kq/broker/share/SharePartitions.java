@@ -314,6 +314,31 @@ public final class SharePartitions {
                 });
     }
 
+    /**
+     * Ends the inherited locks of those who have left their groups: they have no session here whose
+     * end would.
+     *
+     * @param members asks a group's coordinator
+     */
+    public void releaseDeparted(Function<String, CompletableFuture<Set<String>>> members) {
+        for (Slot slot :
+                slots.values().stream().flatMap(group -> group.values().stream()).toList()) {
+            LedShare share = slot.loaded();
+            if (share != null && !share.partition().inheritedHolders().isEmpty()) {
+                var unused =
+                        completedFuture(slot.key().groupId())
+                                .thenCompose(members)
+                                .thenAccept(current -> releaseOthers(share.partition(), current));
+            }
+        }
+    }
+
+    private static void releaseOthers(SharePartition partition, Set<String> members) {
+        partition.inheritedHolders().stream()
+                .filter(holder -> !members.contains(holder))
+                .forEach(partition::dropInheritedLocks);
+    }
+
     private static boolean isUnused(Slot slot) {
         LedShare share = slot.loaded();
         return slot.isOver() || (share != null && share.partition().isIdleFor(IDLE_MAX));

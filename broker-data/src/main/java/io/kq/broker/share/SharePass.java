@@ -81,6 +81,9 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
         for (int i = 0; i < logEnds.length; i++) {
             LedShare share = sources.get(i).loaded();
             logEnds[i] = share == null ? Long.MAX_VALUE : share.logEndOffset();
+            if (share != null) {
+                share.partition().onFetch(wanted);
+            }
         }
     }
 

@@ -6,6 +6,7 @@ import io.kq.broker.partition.core.share.AcknowledgeType;
 import io.kq.broker.partition.core.share.Acknowledgement;
 import io.kq.broker.partition.core.share.Deferral;
 import io.kq.broker.partition.core.share.Preview;
+import io.kq.broker.partition.core.share.RecordKey;
 import io.kq.broker.partition.core.share.ShareRules;
 import io.kq.broker.partition.core.share.ShareTotals;
 import io.kq.protocol.DeliveryTime;
@@ -23,6 +24,8 @@ final class DeliveryHistory {
 
     private record Release(long sentMillis, long confirmedMillis, long dueMillis) {}
 
+    private record Run(String member, long offset, long acquiredMillis) {}
+
     private final Clock clock;
     private final ShareRules rules;
     private final SimulatedLog log;
@@ -36,6 +39,8 @@ final class DeliveryHistory {
     private final Map<Long, Release> releases = new HashMap<>();
     private final Map<Long, Integer> releaseCounts = new HashMap<>();
 
+    private final Map<RecordKey, Run> runs = new HashMap<>();
+    private final Map<String, Long> interruptedMillis = new HashMap<>();
     private final Set<Long> deadLetters = new HashSet<>();
 
     /** Offsets that a leader has taken an accept for, or a reject. */
@@ -124,6 +129,39 @@ final class DeliveryHistory {
                         || release.dueMillis() <= clock.epochMillis(),
                 "is delivered during its backoff",
                 offset);
+    }
+
+    /**
+     * With key order, no leader delivers the key of a job that a member is running within its lock.
+     */
+    void started(String member, long offset, long acquiredMillis) {
+        Preview.Entry record = log.records().get(offset);
+        if (rules.deferral().byKey()
+                && record != null
+                && record.key() != null
+                && acquiredMillis > interruptedMillis.getOrDefault(member, -1L)) {
+            Run other = runs.put(record.key(), new Run(member, offset, acquiredMillis));
+            check(
+                    other == null
+                            || !log.records().containsKey(other.offset())
+                            || Math.abs(acquiredMillis - other.acquiredMillis())
+                                    >= rules.lockMillis(),
+                    "runs beside " + other,
+                    offset);
+        }
+    }
+
+    /** Without a receipt, an acknowledgement also ends a delivery that is still on its way. */
+    void stopped(String member, List<Long> offsets) {
+        interruptedMillis.put(member, clock.epochMillis());
+        runs.values()
+                .removeIf(run -> run.member().equals(member) && offsets.contains(run.offset()));
+    }
+
+    /** The member gives up all its jobs, also those that are on their way to it. */
+    void interrupted(String member) {
+        interruptedMillis.put(member, clock.epochMillis());
+        runs.values().removeIf(run -> run.member().equals(member));
     }
 
     void refused(int leaderEpoch, String member, List<Acknowledgement> outcomes) {

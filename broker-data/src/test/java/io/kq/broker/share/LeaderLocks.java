@@ -4,6 +4,7 @@ import static io.kq.broker.share.DeliveryHistory.check;
 
 import io.kq.broker.partition.core.share.AcknowledgeType;
 import io.kq.broker.partition.core.share.Fairness;
+import io.kq.broker.partition.core.share.Range;
 import io.kq.broker.partition.core.share.ShareRules;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,6 +38,25 @@ final class LeaderLocks {
     LeaderLocks(ShareRules rules, Map<Long, Set<Attempts>> everReached) {
         this.rules = rules;
         this.everReached = everReached;
+    }
+
+    /** Takes over a stored lock. */
+    void inherit(Range range) {
+        for (long offset = range.start(); offset < range.end(); offset++) {
+            acquired(
+                    range.holder(),
+                    offset,
+                    range.deliveryCount(),
+                    1,
+                    range.deadlineMillis() - rules.lockMillis());
+        }
+        // What it held beside them is not known.
+        deliveredTogether.merge(range.holder(), 1, Integer::sum);
+    }
+
+    /** The member's deliveries do not count. */
+    void withdrawn(String member) {
+        held.values().removeIf(lock -> lock.member().equals(member));
     }
 
     void acquired(String member, long offset, int deliveryCount, int fetchSize, long nowMillis) {

@@ -18,6 +18,7 @@ import io.kq.broker.partition.core.share.Fairness;
 import io.kq.broker.partition.core.share.LogBatch;
 import io.kq.broker.partition.core.share.ParkedPage;
 import io.kq.broker.partition.core.share.Preview;
+import io.kq.broker.partition.core.share.Receipt;
 import io.kq.broker.partition.core.share.RecordKey;
 import io.kq.broker.partition.core.share.ShareRules;
 import io.kq.broker.partition.core.share.ShareSnapshot;
@@ -39,6 +40,7 @@ import io.kq.runtime.ManualClock;
 import io.kq.runtime.ManualEventLoop;
 import io.kq.runtime.RandomSource;
 import io.kq.runtime.Seeds;
+import io.kq.runtime.heap.HeapLimit;
 import io.kq.runtime.heap.StoreHeap;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -65,7 +67,11 @@ class ParkedRecordsTest implements StatePartition.Log, Previews {
     private final ManualClock clock = new ManualClock();
     private final ManualEventLoop loop = new ManualEventLoop(clock);
     private final StoreBudget records =
-            new StoreBudget(Store.SHARE_RECORDS, (16 << 20) / 64, StoreHeap.UNLIMITED, clock);
+            new StoreBudget(
+                    Store.SHARE_RECORDS,
+                    HeapLimit.SHARE_RECORD_BYTES.of(512 << 20) / 64,
+                    StoreHeap.UNLIMITED,
+                    clock);
     private final StoreBudget memory =
             new StoreBudget(Store.SHARE_STATES, 16 << 20, StoreHeap.UNLIMITED, clock);
     private final Map<String, byte[]> compacted = new HashMap<>();
@@ -185,8 +191,17 @@ class ParkedRecordsTest implements StatePartition.Log, Previews {
     }
 
     private List<AcquiredRange> fetch(int count) {
+        return fetch(new AcquireRequest("a", count, true, false));
+    }
+
+    private List<AcquiredRange> fetchAsKafka(String member) {
+        return fetch(new AcquireRequest(member, 1, true, true));
+    }
+
+    private List<AcquiredRange> fetch(AcquireRequest request) {
+        partition.onFetch(request);
+        partition.nextOffset(request, logEnd);
         loop.runDue();
-        AcquireRequest request = new AcquireRequest("a", count, true, false);
         long offset = partition.beginRead(request, logEnd);
         return offset < 0
                 ? List.of()
@@ -310,25 +325,93 @@ class ParkedRecordsTest implements StatePartition.Log, Previews {
     }
 
     @Test
-    void aKeyBlocksOthersOnlyWhenItFillsTheLookAhead() {
-        deferral = new Deferral(Deferral.NO_DELAYS, -1, true);
-        keys = offset -> offset >= 15_000 && offset < 16_000 ? offset : 0;
-        logEnd = 16_000;
-        pass(0);
+    void aMillionRecordsBehindOneKeyBlockNoOther() {
+        order(1_001_000, offset -> offset < 1_000_000 ? 0 : offset);
+        assertThat(partition.status().endOffset()).as("without a member").isLessThan(30_000);
         assertThat(work(500, offset -> offset == 0)).isEqualTo(1_001);
-        failOver();
-        pass(10_000);
-        assertThat(partition.status().deferred().mostBlocked())
-                .containsExactly(new Deferred.Key(new RecordKey("", 0), 0, 14_999));
-        assertThat(partition.stalled()).isEmpty();
 
-        logEnd = 25_000;
+        logEnd += 1_000;
+        failOver();
+        largestWrite = 0;
+        assertThat(work(10, offset -> false)).isEqualTo(1_000);
+        assertThat(largestWrite).isLessThan(1_000);
+        assertThat(partition.status().deferred().mostBlocked())
+                .containsExactly(new Deferred.Key(new RecordKey("", 0), 0, 999_999));
+
+        partition.trim(990_000);
+        assertThat(work(500, offset -> offset == 995_000)).isEqualTo(5_001);
+        deferral = Deferral.NONE;
+        partition.endBackoffs().join();
+        assertThat(work(500, offset -> false)).isEqualTo(5_000);
+        assertThat(records.usage().used()).isZero();
+    }
+
+    private void order(long recordCount, LongUnaryOperator keyOf) {
+        deferral = new Deferral(0, -1, true);
+        keys = keyOf;
+        logEnd = recordCount;
         pass(0);
+    }
+
+    @Test
+    void aMillionScheduledKeysBlockOnlyThemselves() {
+        long first = clock.epochMillis() + HOUR;
+        deliverAt = offset -> offset < 1_000_000 ? first + offset * 7_919 % 100_000 * 1_000 : 0;
+        order(1_000_000, offset -> offset % 1_005_000);
+        logEnd = 1_005_100;
+        failOver();
+
+        assertThat(work(500, offset -> false)).isEqualTo(5_000);
+        assertThat(partition.status().deferred().blockedKeys()).isEqualTo(100);
+        pass(HOUR);
+        assertThat(work(500, offset -> false))
+                .as("ten are due, and one has a successor")
+                .isEqualTo(11);
+    }
+
+    @Test
+    void keysThatFillTheMemoryAreReportedAndDrain() {
+        records.add(records.usage().limit() * 3 / 4 - 100);
+        order(10_000, offset -> offset % 7);
+        assertThat(work(500, offset -> true)).isEqualTo(7);
         pass(10_000);
         assertThat(partition.stalled()).isPresent();
+
         partition.endBackoffs().join();
-        assertThat(work(500, offset -> false)).isEqualTo(24_000);
-        assertThat(records.usage().used()).isZero();
+        assertThat(work(500, offset -> false)).isEqualTo(10_000);
+    }
+
+    @Test
+    void aRunningJobKeepsItsKeyAcrossFailovers() {
+        order(4, offset -> offset / 2);
+        assertThat(fetch(new AcquireRequest("slow", 1, true, false))).hasSize(1);
+        long receipt = Receipt.of(partition.ownerId(), 1);
+        failOver();
+        assertThat(work(500, offset -> false)).as("the other key").isEqualTo(2);
+
+        for (AcknowledgeType type : List.of(AcknowledgeType.RENEW, AcknowledgeType.ACCEPT)) {
+            failOver();
+            pass(29_000);
+            assertThat(fetch(1)).isEmpty();
+            partition.acknowledge("slow", List.of(new Acknowledgement(0, 0, type, receipt))).join();
+        }
+        assertThat(fetch(1)).containsExactly(new AcquiredRange(1, 1, 1));
+    }
+
+    @Test
+    void aKafkaClientFreesItsKeyByFetchingUnlessItPrefetches() {
+        backoff = Backoff.OFF;
+        order(4, offset -> offset / 2);
+        assertThat(fetchAsKafka("serial")).hasSize(1);
+        assertThat(fetchAsKafka("prefetching")).hasSize(1);
+        assertThat(fetchAsKafka("prefetching")).isEmpty();
+        failOver();
+        pass(29_000);
+
+        assertThat(fetchAsKafka("prefetching")).isEmpty();
+        assertThat(fetchAsKafka("serial")).containsExactly(new AcquiredRange(0, 0, 1));
+        pass(1_000);
+        assertThat(fetch(9)).containsExactly(new AcquiredRange(2, 2, 2));
     }
 
     @Test

@@ -116,8 +116,8 @@ final class ShareSimulation {
     /** Throws {@link AssertionError} if a guarantee is violated. */
     void run() {
         elect();
-        // With key order a new leader pauses, so it must last longer to deliver anything.
-        for (int i = 0; i < (rules.deferral().byKey() ? 2_000 : 1_000); i++) {
+
+        for (int i = 0; i < 1_000; i++) {
             act(random.nextInt(1_000));
             tick();
         }
@@ -163,10 +163,6 @@ final class ShareSimulation {
     private void act(int choice) {
         leaders.removeIf(leader -> leader.partition().ended() != null);
         Leader leader = leaders.isEmpty() ? null : leaders.get(random.nextInt(leaders.size()));
-        if (rules.deferral().byKey() && choice >= 50 && choice < 157) {
-            // A third of the records and elections.
-            return;
-        }
         if (choice < 150) {
             produce();
         } else if (choice < 160) {
@@ -183,11 +179,28 @@ final class ShareSimulation {
                     .releaseAll(
                             bug == PlantedBug.CLOSE_RELEASES_ANOTHER_MEMBER ? member() : member);
             history.at(leader.epoch()).releasedAll(member);
+            history.interrupted(member);
         } else if (choice < 197 && leader != null) {
             history.backoffsEnded();
             var unused = leader.partition().endBackoffs();
+        } else if (choice < 230 && leader != null && rules.deferral().byKey()) {
+            abandon(leader, member());
         } else if (choice < 550 && leader != null) {
             fetch(leader);
+        }
+    }
+
+    /**
+     * As by the first fetch of a Kafka client. The simulated fetches with key order are those of
+     * gRPC.
+     */
+    private void abandon(Leader leader, String member) {
+        leader.partition().advance();
+        if (!leader.workloads().containsKey(member)
+                && leader.partition().inheritedHolders().contains(member)) {
+            leader.partition().dropInheritedLocks(member);
+            history.at(leader.epoch()).withdrawn(member);
+            history.interrupted(member);
         }
     }
 
@@ -245,6 +258,10 @@ final class ShareSimulation {
                                     this::writeDeadLetters,
                                     log);
                     leaders.add(new Leader(epoch, partition, new HashMap<>()));
+                    snapshot.ranges().stream()
+                            .filter(ShareSimulation::isHeld)
+                            .forEach(history.at(epoch)::inherit);
+                    history.at(epoch).expire(clock.epochMillis());
                     partition.advance();
                     reloadIfFenced(epoch, states, partition);
                 },
@@ -286,6 +303,22 @@ final class ShareSimulation {
                 rules.deferral());
     }
 
+    private static boolean isHeld(Range range) {
+        return range.state() == Range.State.ACQUIRED;
+    }
+
+    private static Range unlocked(Range one) {
+        return new Range(
+                one.start(),
+                one.end(),
+                Range.State.AVAILABLE,
+                one.deliveryCount() - 1,
+                0,
+                "",
+                0,
+                one.losses());
+    }
+
     private static Range dueNow(Range one) {
         return new Range(
                 one.start(), one.end(), one.state(), one.deliveryCount(), 0, "", 0, one.losses());
@@ -295,8 +328,10 @@ final class ShareSimulation {
         List<Range> ranges = new ArrayList<>(snapshot.ranges());
         if (bug == PlantedBug.NEW_LEADER_SKIPS_AVAILABLE_RECORDS) {
             ranges.removeIf(range -> range.deliveryCount() == 0);
+        } else if (bug == PlantedBug.NEW_LEADER_FORGETS_LOCKS) {
+            ranges.replaceAll(one -> isHeld(one) ? unlocked(one) : one);
         } else if (bug == PlantedBug.NEW_LEADER_FORGETS_BACKOFFS) {
-            ranges.replaceAll(one -> one.deliveryCount() > 0 ? dueNow(one) : one);
+            ranges.replaceAll(one -> one.deliveryCount() > 0 && !isHeld(one) ? dueNow(one) : one);
         } else if (bug == PlantedBug.NEW_LEADER_FORGETS_DELIVERY_TIMES) {
             ranges.replaceAll(one -> one.deliveryCount() == 0 ? dueNow(one) : one);
         } else if (bug == PlantedBug.NEW_LEADER_TAKES_LOSSES_AS_FAILURES) {
@@ -309,7 +344,8 @@ final class ShareSimulation {
                 snapshot.totals(),
                 snapshot.parked(),
                 snapshot.retryRound() + (bug == PlantedBug.NEW_LEADER_TAKES_PAGES_AS_DUE ? 1 : 0),
-                snapshot.chosenDelays());
+                snapshot.chosenDelays(),
+                snapshot.concurrentHolders());
     }
 
     private void fetch(Leader leader) {
@@ -321,7 +357,7 @@ final class ShareSimulation {
                                 member,
                                 1 + random.nextInt(10),
                                 random.nextInt(2) == 0,
-                                random.nextInt(2) == 0)
+                                random.nextInt(2) == 0 && !rules.deferral().byKey())
                         .pacedBy(leader.workloads().computeIfAbsent(member, id -> new Workload()));
         long offset = partition.beginRead(request, log.end());
         if (offset < 0) {
@@ -363,12 +399,17 @@ final class ShareSimulation {
 
     private void deliver(Leader leader, String member, List<Long> offsets, long acquiredMillis) {
         offsets.forEach(offset -> history.delivered(offset, acquiredMillis));
+        offsets.forEach(offset -> history.started(member, offset, acquiredMillis));
         int fate = faulty ? random.nextInt(20) : -1;
         // The response is lost, the member is too slow, or another member acknowledges.
         if (!offsets.isEmpty() && fate != 0 && !(faulty && random.nextInt(100) < lostPercent)) {
             after(
                     random.nextInt(fate == 1 ? 900 : 30),
-                    () -> acknowledge(leader, fate == 2 ? member() : member, offsets));
+                    () ->
+                            acknowledge(
+                                    rules.deferral().byKey() ? current().orElse(leader) : leader,
+                                    fate == 2 ? member() : member,
+                                    offsets));
         }
     }
 
@@ -382,6 +423,7 @@ final class ShareSimulation {
                             : Acknowledgement.GROUP_BACKOFF;
             outcomes.add(new Acknowledgement(offset, offset, type, Receipt.NONE, delay));
         }
+        history.stopped(member, offsets);
         boolean serving = leader.partition().ended() == null;
         CompletableFuture<Void> stored = leader.partition().acknowledge(member, outcomes);
         if (serving && stored.isCompletedExceptionally()) {

@@ -15,6 +15,8 @@ public enum HeapLimit {
     FETCH_STREAMS(128 << 10),
     OFFSET_BYTES(4),
     SHARE_STORE_BYTES(32),
+    /** Enough for a million ordered records that wait. */
+    SHARE_RECORD_BYTES(8),
     /** One record at a time, which is in the heap up to four times. */
     DEAD_LETTER_COPY_BYTES(32, 4 << 20),
     SCHEMA_REGISTRY_BYTES(16),

@@ -15,6 +15,7 @@ import io.kq.client.ProducerRecord;
 import io.kq.client.RecordHeader;
 import io.kq.client.admin.DeadLetter;
 import io.kq.client.admin.ShareGroupDescription.Partition;
+import io.kq.client.share.ShareConfig;
 import io.kq.protocol.TopicPartition;
 import io.kq.runtime.Clock;
 import io.kq.system.harness.Cluster;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -96,17 +98,18 @@ class JobOrderAndTimeIT {
     }
 
     private static KafkaShareConsumer<String, String> kafkaWorker(Queue queue) {
+        return kafkaWorker(queue, Map.of());
+    }
+
+    private static KafkaShareConsumer<String, String> kafkaWorker(
+            Queue queue, Map<String, String> overrides) {
+        Map<String, Object> configs = new HashMap<>(overrides);
+        configs.put("bootstrap.servers", cluster.bootstrap());
+        configs.putIfAbsent("group.id", queue.name());
+        configs.put("share.acknowledgement.mode", "explicit");
         var worker =
                 new KafkaShareConsumer<>(
-                        Map.<String, Object>of(
-                                "bootstrap.servers",
-                                cluster.bootstrap(),
-                                "group.id",
-                                queue.name(),
-                                "share.acknowledgement.mode",
-                                "explicit"),
-                        new StringDeserializer(),
-                        new StringDeserializer());
+                        configs, new StringDeserializer(), new StringDeserializer());
         worker.subscribe(List.of(queue.name()));
         return worker;
     }
@@ -206,10 +209,28 @@ class JobOrderAndTimeIT {
     }
 
     @Test
+    void noJobWaitsForAWorkerThatIsBusyWithALongOne() {
+        Queue queue = queue("busy", 4, Map.of("share.record.lock.duration.ms", "43200000"));
+        queue.produce(1);
+        try (var busy = queue.consumer();
+                var idle = kafkaWorker(queue)) {
+            assertThat(take(busy, 1)).hasSize(1);
+            queue.produce(40);
+            eventually(
+                    "the short jobs",
+                    () -> {
+                        idle.poll(POLL).forEach(idle::acknowledge);
+                        return queue.total(Partition::backlog) == 1;
+                    });
+        }
+    }
+
+    @Test
     @Order(Integer.MAX_VALUE)
     void kafkasConsumerGetsJobsInOrderAndNotEarlyAcrossAKill() {
         Queue queue =
                 queue("kill", 1, Map.of("share.delivery.delay.ms", "0", "share.ordering", "key"));
+        queue.configure(Map.of("share.record.lock.duration.ms", "15000"));
         Instant due = Instant.ofEpochMilli(Clock.system().epochMillis() + 4_000);
         send(
                 queue,
@@ -222,7 +243,7 @@ class JobOrderAndTimeIT {
         var worker = kafkaWorker(queue);
         try {
             eventually("the first jobs", () -> work(worker, runs, due) >= 50);
-            cluster.node(admin.describeTopic("kill").join().partitions().get(0).leader()).kill();
+            killLeaderBesideRunningJobs(queue);
             eventually("all jobs", () -> work(worker, runs, due) == 200);
         } finally {
             worker.close(Duration.ofSeconds(1));
@@ -230,6 +251,50 @@ class JobOrderAndTimeIT {
         assertThat(runs.stream().collect(Collectors.groupingBy(ConsumerRecord::key)).values())
                 .hasSize(10)
                 .allSatisfy(ofKey -> assertThat(ofKey).map(ConsumerRecord::offset).isSorted());
+    }
+
+    /** In a second group, two workers keep their jobs' keys across the kill. */
+    private static void killLeaderBesideRunningJobs(Queue queue) {
+        new Queue(queue.client(), admin, "slow", 1)
+                .configure(
+                        Map.of(
+                                "share.auto.offset.reset",
+                                "earliest",
+                                "share.ordering",
+                                "key",
+                                "share.record.lock.duration.ms",
+                                "50000"));
+        ShareConfig config = ShareConfig.of("slow", queue.name());
+        var kafka = kafkaWorker(queue, Map.of("group.id", "slow"));
+        try (var grpc = KqShareConsumer.open(queue.client(), config);
+                var other = KqShareConsumer.open(queue.client(), config)) {
+            Delivery first = take(grpc, 1).get(0);
+            ConsumerRecord<String, String> second =
+                    kafka.poll(Duration.ofMinutes(1)).iterator().next();
+
+            cluster.node(admin.describeTopic(queue.name()).join().partitions().get(0).leader())
+                    .kill();
+
+            for (int i = 0; i < 20; i++) {
+                Delivery job = take(other, 1).get(0);
+                assertThat(job.record().offset() % 10).isNotIn(0L, 1L);
+                job.accept();
+            }
+            first.accept();
+            assertThat(take(other, 1).get(0).record().offset()).isEqualTo(10);
+            kafka.acknowledge(second);
+            List<Long> offsets = new ArrayList<>();
+            eventually(
+                    "the next job of the Kafka consumer's key",
+                    () -> {
+                        var jobs = kafka.poll(POLL);
+                        jobs.forEach(kafka::acknowledge);
+                        jobs.forEach(job -> offsets.add(job.offset()));
+                        return offsets.contains(11L);
+                    });
+        } finally {
+            kafka.close(Duration.ZERO);
+        }
     }
 
     /** Every seventh job fails once. Returns how many different jobs have run. */

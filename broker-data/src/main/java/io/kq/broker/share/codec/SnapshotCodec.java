@@ -8,12 +8,16 @@ import io.kq.broker.partition.core.share.ShareQueue;
 import io.kq.broker.partition.core.share.ShareSnapshot;
 import io.kq.broker.partition.core.share.ShareTotals;
 import io.kq.internal.v1.ShareRecordTotals;
+import io.kq.internal.v1.StoredShareLock;
 import io.kq.internal.v1.StoredShareSnapshot;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
-import io.kq.runtime.Invariant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** A snapshot as a {@code StoredShareSnapshot}. */
 public final class SnapshotCodec {
@@ -27,9 +31,12 @@ public final class SnapshotCodec {
                     State.EXHAUSTED,
                     State.MALFORMED_TIME,
                     State.BEYOND_RETENTION,
-                    State.UNDECODABLE);
+                    State.UNDECODABLE,
+                    State.ACQUIRED);
 
     private static final int NUMBERS_PER_RANGE = 5;
+
+    private record Lock(String memberId, long deadlineMillis) {}
 
     private SnapshotCodec() {}
 
@@ -43,15 +50,27 @@ public final class SnapshotCodec {
                         .setRetryRound(snapshot.retryRound())
                         .setChosenDelays(snapshot.chosenDelays())
                         .setTotals(toProto(snapshot.totals()));
+        Map<Lock, Integer> locks = new LinkedHashMap<>();
         long previousEnd = 0;
         for (Range range : snapshot.ranges()) {
-            Invariant.check(range.state() != State.ACQUIRED, "a snapshot has a lock");
+            long last =
+                    range.state() == State.ACQUIRED
+                            ? locks.computeIfAbsent(
+                                    new Lock(range.holder(), range.deadlineMillis()),
+                                    added -> locks.size())
+                            : range.deadlineMillis();
             proto.addRanges(range.start() - previousEnd)
                     .addRanges(range.count())
                     .addRanges(STATES.indexOf(range.state()))
                     .addRanges(range.deliveryCount())
-                    .addRanges(range.deadlineMillis());
+                    .addRanges(last);
             previousEnd = range.end();
+        }
+        for (Lock lock : locks.keySet()) {
+            proto.addLocksBuilder()
+                    .setMemberId(lock.memberId())
+                    .setDeadlineMs(lock.deadlineMillis())
+                    .setConcurrent(snapshot.concurrentHolders().contains(lock.memberId()));
         }
         if (snapshot.ranges().stream().anyMatch(range -> range.losses().count() > 0)) {
             snapshot.ranges()
@@ -102,16 +121,20 @@ public final class SnapshotCodec {
                             state.followsDelivery() ? 1 : 0,
                             Short.MAX_VALUE,
                             "delivery count");
-            long due =
-                    within(
-                            proto.getRanges(i + 4),
-                            0,
-                            state == State.WAITING ? Long.MAX_VALUE : 0,
-                            "due time");
+            Lock lock = lock(proto, state, proto.getRanges(i + 4));
             end = start + count;
             room -= count;
             Losses losses = losses(proto, ranges.size(), deliveries);
-            ranges.add(new Range(start, end, state, (int) deliveries, 0, "", due, losses));
+            ranges.add(
+                    new Range(
+                            start,
+                            end,
+                            state,
+                            (int) deliveries,
+                            0,
+                            lock.memberId(),
+                            lock.deadlineMillis(),
+                            losses));
         }
         return new ShareSnapshot(
                 endOffset,
@@ -120,7 +143,31 @@ public final class SnapshotCodec {
                 fromProto(proto.getTotals()),
                 within(proto.getParked(), 0, endOffset, "count of parked records"),
                 within(proto.getRetryRound(), 0, Long.MAX_VALUE, "retry round"),
-                proto.getChosenDelays());
+                proto.getChosenDelays(),
+                concurrentHolders(proto));
+    }
+
+    /** Without a member, unless the state is acquired. */
+    private static Lock lock(StoredShareSnapshot proto, State state, long number) {
+        if (state != State.ACQUIRED) {
+            return new Lock(
+                    "", within(number, 0, state == State.WAITING ? Long.MAX_VALUE : 0, "due time"));
+        }
+        StoredShareLock lock =
+                proto.getLocks((int) within(number, 0, proto.getLocksCount() - 1, "lock"));
+        if (lock.getMemberId().isEmpty()) {
+            throw damaged("lock holder");
+        }
+        return new Lock(
+                lock.getMemberId(),
+                within(lock.getDeadlineMs(), 0, Long.MAX_VALUE, "lock deadline"));
+    }
+
+    private static Set<String> concurrentHolders(StoredShareSnapshot proto) {
+        return proto.getLocksList().stream()
+                .filter(StoredShareLock::getConcurrent)
+                .map(StoredShareLock::getMemberId)
+                .collect(Collectors.toSet());
     }
 
     private static Losses losses(StoredShareSnapshot proto, int index, long deliveries) {

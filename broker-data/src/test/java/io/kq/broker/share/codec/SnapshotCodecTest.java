@@ -24,6 +24,7 @@ class SnapshotCodecTest {
     private static final List<Range.State> STORED =
             List.of(
                     Range.State.AVAILABLE,
+                    Range.State.ACQUIRED,
                     Range.State.WAITING,
                     Range.State.REJECTED,
                     Range.State.EXHAUSTED);
@@ -35,11 +36,15 @@ class SnapshotCodecTest {
             long start = end + (random.nextLong() >>> (24 + random.nextInt(40)));
             end = start + 1 + random.nextInt(lengthMax);
             Range.State state = STORED.get(random.nextInt(STORED.size()));
-            long due = state == Range.State.WAITING ? random.nextLong() >>> 22 : 0;
+            String holder = state == Range.State.ACQUIRED ? "member-" + random.nextInt(3) : "";
+            long due =
+                    !holder.isEmpty()
+                            ? random.nextInt(3)
+                            : state == Range.State.WAITING ? random.nextLong() >>> 22 : 0;
             int deliveries = 1 + random.nextInt(25);
             int lost = random.nextInt(deliveries);
             Losses losses = new Losses(lost, random.nextInt(lost + 1));
-            ranges.add(new Range(start, end, state, deliveries, 0, "", due, losses));
+            ranges.add(new Range(start, end, state, deliveries, 0, holder, due, losses));
         }
         ShareTotals totals = new ShareTotals(random.nextInt(1 << 30), 1, 2, 3, random.nextInt(9));
         return new ShareSnapshot(end + random.nextInt(3), random.nextInt(99), ranges, totals);

@@ -94,6 +94,12 @@ public final class ShareGroupMembership {
                 .thenApply(group -> described(context, group));
     }
 
+    /** Fails with GROUP_NOT_FOUND. */
+    public CompletableFuture<Set<String>> memberIds(RequestContext internal, String groupId) {
+        return router.call(internal, groupId, coordinator -> coordinator.read(groupId))
+                .thenApply(group -> group.members().keySet());
+    }
+
     /** The topics that the group consumes or has offsets of; none if it is no share group. */
     public CompletableFuture<Set<String>> topics(RequestContext internal, String groupId) {
         return router.call(internal, groupId, coordinator -> coordinator.read(groupId))

@@ -74,7 +74,11 @@ final class LocalShares implements ShareNode, AutoCloseable {
     /** Registers a store, whose limit is also bounded by the heap. */
     StoreBudget budget(Store store, long limit) {
         StoreHeap heap = host.stores().sharedHeap();
-        long fitting = heap.plan().limit(HeapLimit.SHARE_STORE_BYTES) / store.heapBytesEach();
+        HeapLimit bytes =
+                store == Store.SHARE_RECORDS
+                        ? HeapLimit.SHARE_RECORD_BYTES
+                        : HeapLimit.SHARE_STORE_BYTES;
+        long fitting = heap.plan().limit(bytes) / store.heapBytesEach();
         StoreBudget budget = new StoreBudget(store, Math.min(limit, fitting), heap, host.clock());
         host.stores().register(store, budget::usage);
         return budget;
@@ -171,6 +175,7 @@ final class LocalShares implements ShareNode, AutoCloseable {
     void cleanUp() {
         states.dropResigned();
         observed.expire();
+        partitions.releaseDeparted(host.members());
         partitions.cleanUp(
                 (groupId, ids) ->
                         completedFuture(ids)

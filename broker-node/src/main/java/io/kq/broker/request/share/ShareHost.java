@@ -22,6 +22,7 @@ import io.kq.protocol.TopicIdPartition;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.RandomSource;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param topicCreator creates a topic with the node's identity, unless it exists
  * @param topicConfigurer changes a topic's configs with the node's identity
+ * @param members asks a group's coordinator for their ids
  * @param nodes another node, by its id
  * @param random for any thread
  */
@@ -45,6 +47,7 @@ public record ShareHost(
         Function<CreateTopic, CompletableFuture<?>> topicCreator,
         Function<AlterTopicConfigs, CompletableFuture<?>> topicConfigurer,
         ShareStarts starts,
+        Function<String, CompletableFuture<Set<String>>> members,
         IntFunction<ShareNode> nodes,
         Supplier<Settings> settings,
         Stores stores,

@@ -160,15 +160,24 @@ public final class ShareRequests implements AutoCloseable {
 
     private CompletableFuture<Void> acknowledge(
             RequestContext context, ShareKey key, String memberId, List<Acknowledgement> ranges) {
-        PartitionLeader unused = host.leader(context, key.partition());
+        PartitionLeader leader = host.leader(context, key.partition());
         if (ranges.isEmpty()) {
             return completedFuture(null);
         }
         Acknowledgement.requireOrdered(ranges);
-        return local.partitions()
-                .find(key)
-                .orElseThrow(() -> ShareQueue.notHeld(ranges.get(0).firstOffset()))
-                .acknowledge(memberId, ranges);
+        SharePartition loaded = local.partitions().find(key).orElse(null);
+        if (loaded != null) {
+            return loaded.acknowledge(memberId, ranges);
+        }
+        if (!host.group(key.groupId()).config().orderedByKey()) {
+            throw ShareQueue.notHeld(ranges.get(0).firstOffset());
+        }
+        // The stored state may have the member's locks.
+        return host.starts()
+                .find(key.groupId(), Set.of(key.partition()))
+                .thenCompose(
+                        starts -> local.partitions().open(key, leader, startOf(key, starts), -1))
+                .thenCompose(share -> share.partition().acknowledge(memberId, ranges));
     }
 
     /**

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The request layer of node 1 over real logs, with a test's metadata and coordinator. */
@@ -82,6 +83,7 @@ final class LoneShareNode implements AutoCloseable {
                                 topic -> completedFuture(metadata.internalTopic(topic.name(), 1)),
                                 change -> completedFuture(null),
                                 (groupId, ids) -> completedFuture(Map.copyOf(starts)),
+                                groupId -> completedFuture(Set.of()),
                                 nodeId -> self(),
                                 () -> settings,
                                 stores,

@@ -189,6 +189,21 @@ class ShareRequestsTest {
     }
 
     @Test
+    void withKeyOrderALockOutlivesItsLeaderUntilItsMemberHasLeft() {
+        metadata.metadataVersion(FeatureLevel.METADATA_0_4);
+        metadata.groupConfig(GROUP, "share.ordering", "key");
+        produce(3);
+        assertAcquired(startFetch("a"), 0, 1, 1);
+        metadata.lead("jobs", 0, 1, List.of(1));
+        eventually("the next leader", () -> node.leader("jobs").leaderEpoch() == 1);
+
+        assertThat(acknowledge("a", 0, 0, ACCEPT)).isEmpty();
+        assertThat(backlog().acquired()).isOne();
+        shares.cleanUp();
+        assertAcquired(startFetch("b"), 1, 1, 1);
+    }
+
+    @Test
     void anExpiredLockWakesAWaitingFetch() {
         metadata.groupConfig(GROUP, "share.record.lock.duration.ms", "1000");
         produce(1);

@@ -41,6 +41,11 @@ public record AcquireRequest(
                 records);
     }
 
+    /** Kafka's clients acknowledge a record only to the leader that delivered it. */
+    boolean isFromKafkaClient() {
+        return acquiresMarkers;
+    }
+
     boolean first() {
         return taken == 0;
     }

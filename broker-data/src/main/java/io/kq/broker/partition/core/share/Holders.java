@@ -8,6 +8,9 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The members that hold records of one queue, or held them until their locks expired. */
 final class Holders {
@@ -15,8 +18,16 @@ final class Holders {
     private static final int EXPIRED_MAX = 256;
 
     private static final class Holder {
-        private final Workload workload;
+        private Workload workload;
         private long count;
+
+        /** Whether it has held records ever since an earlier leader. */
+        private boolean inherited;
+
+        /**
+         * Whether it may fetch while it works, so that a fetch does not show its jobs to be over.
+         */
+        private boolean concurrent;
 
         Holder(Workload workload) {
             this.workload = workload;
@@ -33,7 +44,62 @@ final class Holders {
     }
 
     boolean isOnlyRecord(Range held) {
-        return requireNonNull(byMember.get(held.holder())).workload.hasSingleRecord();
+        Holder holder = requireNonNull(byMember.get(held.holder()));
+        return !holder.inherited && holder.workload.hasSingleRecord();
+    }
+
+    /** Takes over the stored locks. */
+    void inherit(ShareSnapshot stored) {
+        for (Range range : stored.ranges()) {
+            if (range.state() == Range.State.ACQUIRED) {
+                onAcquired(range, new Workload(), 0);
+            }
+        }
+        byMember.values().forEach(holder -> holder.inherited = true);
+        stored.concurrentHolders().forEach(this::markConcurrent);
+    }
+
+    /** Counts a member's inherited locks in its workload, which is known only from a fetch. */
+    void adopt(AcquireRequest request, Ranges ranges, long nowMillis) {
+        Holder holder = byMember.get(request.memberId());
+        if (holder != null && holder.inherited && !holder.workload.equals(request.workload())) {
+            for (Range range : ranges.list()) {
+                if (range.isHeldBy(request.memberId())) {
+                    request.workload().onAcquired(range, nowMillis);
+                }
+            }
+            holder.workload = request.workload();
+        }
+    }
+
+    /** Returns whether that is news. */
+    boolean markConcurrent(String memberId) {
+        Holder holder = byMember.get(memberId);
+        if (holder == null || holder.concurrent) {
+            return false;
+        }
+        holder.concurrent = true;
+        return true;
+    }
+
+    boolean isInheritedAndSerial(String memberId) {
+        Holder holder = byMember.get(memberId);
+        return holder != null && holder.inherited && !holder.concurrent;
+    }
+
+    Set<String> inherited() {
+        return members(holder -> holder.inherited);
+    }
+
+    Set<String> concurrent() {
+        return members(holder -> holder.concurrent);
+    }
+
+    private Set<String> members(Predicate<Holder> condition) {
+        return byMember.entrySet().stream()
+                .filter(one -> condition.test(one.getValue()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     void onAcquired(Range held, Workload workload, long nowMillis) {

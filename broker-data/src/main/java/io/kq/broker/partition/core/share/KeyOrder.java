@@ -1,166 +1,142 @@
 package io.kq.broker.partition.core.share;
 
-import io.kq.runtime.Invariant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableSet;
-import java.util.TreeSet;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unfinished records of each key, in log order. Only a key's first record, its head, may be
- * delivered. A record leaves once its end is stored, because until then the next leader would
- * deliver it again, after its successor.
+ * Keeps all available records in pages, as blocked, except the first of each key. The keys are not
+ * stored, so a new leader previews its unfinished records, and each is blocked until its key is
+ * known.
  */
 final class KeyOrder {
+    private static final int FREED_BYTES = 24;
 
-    private static final int RECORD_BYTES = 96;
-    private static final int KEY_BYTES = 256;
-    private static final int KEYS_REPORTED = 5;
+    private final KeyChains chains;
+    private final ParkedPages parked;
 
-    /** The records of one key. A record without a key has a chain to itself. */
-    private static final class Chain {
-        private final @Nullable RecordKey key;
-        private final Deque<Long> offsets = new ArrayDeque<>(1);
+    /** They wait for no other record any more, but may still be parked as blocked. */
+    private final Deque<Long> freed = new ArrayDeque<>();
 
-        Chain(@Nullable RecordKey key) {
-            this.key = key;
-        }
-    }
-
-    private record Finished(long start, long end, long revision) {}
-
-    private final Map<RecordKey, Chain> byKey = new HashMap<>();
-    private final Map<Long, Chain> byOffset = new HashMap<>();
-    private final NavigableSet<Long> heads = new TreeSet<>();
-    private final Deque<Finished> unstored = new ArrayDeque<>();
-
-    /** Every unfinished record below it is in a chain. */
+    /** The key of every unfinished record below it is known. */
     private long knownEnd;
 
-    /** As of the last {@link #follow}. */
-    private Ranges followed = Ranges.EMPTY;
+    /** The records from there on; null after one of them has been finished. */
+    private @Nullable OffsetMerge unknown;
 
-    long knownEnd() {
-        return knownEnd;
+    KeyOrder(ParkedPages parked, long salt) {
+        this.parked = parked;
+        this.chains = new KeyChains(salt);
     }
 
-    void add(long offset, @Nullable RecordKey key) {
-        Invariant.check(offset >= knownEnd, "a key's records are out of order");
+    /** Where keys must still be read; {@link Long#MAX_VALUE}: nowhere. */
+    long firstUnknown(Ranges ranges) {
+        return unknown(ranges).position();
+    }
+
+    private OffsetMerge unknown(Ranges ranges) {
+        if (unknown == null) {
+            unknown = new OffsetMerge(ranges, parked.all(), knownEnd);
+        }
+        return unknown;
+    }
+
+    /** The preview starts at {@link #firstUnknown} or before. */
+    void learn(Preview preview, Ranges ranges) {
+        List<Preview.Entry> entries = preview.entries();
+        int index = 0;
+        for (Range range : unknown(ranges).takeBefore(preview.end())) {
+            for (long at = range.start(); at < range.end(); at++) {
+                while (index < entries.size() && entries.get(index).offset() < at) {
+                    index++;
+                }
+                boolean found = index < entries.size() && entries.get(index).offset() == at;
+                if (add(at, found ? entries.get(index).key() : null)) {
+                    onFreed(at);
+                }
+            }
+        }
+    }
+
+    /** Returns whether the record waits for no other. */
+    boolean add(long offset, @Nullable RecordKey key) {
         knownEnd = offset + 1;
-        Chain chain = key == null ? new Chain(null) : byKey.computeIfAbsent(key, Chain::new);
-        Long boxed = offset;
-        if (chain.offsets.isEmpty()) {
-            heads.add(boxed);
-        }
-        chain.offsets.add(boxed);
-        byOffset.put(boxed, chain);
+        return key == null || chains.add(offset, key);
     }
 
-    /** Notes the records that have been finished since the last call, in this revision. */
-    void follow(Ranges current, long revision) {
-        Iterator<Range> remaining = current.list().iterator();
-        long keptStart = 0;
-        long keptEnd = 0;
-        for (Range range : followed.list()) {
-            for (long at = range.start(); at < range.end(); ) {
-                if (keptEnd <= at) {
-                    Range kept = remaining.hasNext() ? remaining.next() : null;
-                    keptStart = kept == null ? Long.MAX_VALUE : kept.start();
-                    keptEnd = kept == null ? Long.MAX_VALUE : kept.end();
-                    continue;
-                }
-                if (at < keptStart) {
-                    unstored.add(new Finished(at, Math.min(keptStart, range.end()), revision));
-                }
-                at = keptEnd;
+    void onFinished(List<Range> finished) {
+        for (Range range : finished) {
+            chains.finish(range.start(), range.end(), this::onFreed);
+            if (range.end() > knownEnd) {
+                unknown = null;
             }
         }
-        followed = current;
     }
 
-    /** Returns whether any record has left. */
-    boolean onStored(long revision) {
-        int before = size();
-        while (!unstored.isEmpty() && unstored.getFirst().revision() <= revision) {
-            Finished stored = unstored.removeFirst();
-            LongStream.range(stored.start(), stored.end()).forEach(this::remove);
-        }
-        return size() < before;
-    }
-
-    private void remove(long offset) {
-        Chain chain = byOffset.remove(offset);
-        if (chain == null) {
-            return;
-        }
-        heads.remove(offset);
-        chain.offsets.removeFirstOccurrence(offset);
-        if (!chain.offsets.isEmpty()) {
-            heads.add(chain.offsets.getFirst());
-        } else if (chain.key != null) {
-            byKey.remove(chain.key);
+    private void onFreed(long offset) {
+        if (parked.mayBeBlocked(offset)) {
+            freed.add(offset);
         }
     }
 
-    boolean isHead(long offset) {
-        return heads.contains(offset);
-    }
-
-    /** The heads among the available records. */
-    Ranges deliverable(Ranges ranges) {
-        List<Range> found = new ArrayList<>();
-        Iterator<Long> ascending = heads.iterator();
-        long head = -1;
+    /** Parks the available records that must not be delivered, and returns the other ranges. */
+    Ranges block(Ranges ranges, long revision) {
+        List<Range> blocked = new ArrayList<>();
         for (Range range : ranges.list()) {
-            while (head < range.end()) {
-                long start = head;
-                long end;
-                do {
-                    end = head + 1;
-                    head = ascending.hasNext() ? ascending.next() : Long.MAX_VALUE;
-                } while (head == end && start >= range.start() && head < range.end());
-                if (start >= range.start() && range.state() == Range.State.AVAILABLE) {
-                    found.add(range.over(start, end));
-                }
+            if (range.state() == Range.State.AVAILABLE) {
+                chains.forEachBlocked(
+                        range.start(), range.end(), at -> blocked.add(range.over(at, at + 1)));
+                range.addPartTo(blocked, knownEnd, Long.MAX_VALUE);
             }
         }
-        return Ranges.of(found);
+        if (blocked.isEmpty()) {
+            return ranges;
+        }
+        Ranges merged = Ranges.of(blocked);
+        parked.block(merged.list(), revision);
+        return Ranges.of(ranges.without(merged));
+    }
+
+    /** Brings back up to {@code room} records that are no longer blocked. */
+    Ranges unblock(Ranges ranges, long room, long revision) {
+        List<Range> found = new ArrayList<>();
+        for (long left = room; left > 0 && !freed.isEmpty() && parked.isChangeable(); ) {
+            long start = freed.removeFirst();
+            long end = start + 1;
+            while (end - start < left && !freed.isEmpty() && freed.getFirst() == end) {
+                end = freed.removeFirst() + 1;
+            }
+            List<Range> taken = parked.unblock(start, end, revision);
+            left -= Parking.count(taken);
+            found.addAll(taken);
+        }
+        return ranges.with(found);
+    }
+
+    /** Whether records wait for room in the ranges. */
+    boolean hasFreed() {
+        return !freed.isEmpty();
     }
 
     int size() {
-        return byOffset.size();
+        return chains.size();
+    }
+
+    long blockedCount() {
+        return parked.blockedCount();
     }
 
     long heapBytes() {
-        return (long) size() * RECORD_BYTES + (long) heads.size() * KEY_BYTES;
+        return chains.heapBytes() + (long) freed.size() * FREED_BYTES;
     }
 
-    Deferred figures(long scheduled, long blockedCount) {
-        List<Deferred.Key> blocked = new ArrayList<>();
-        byKey.forEach(
-                (key, chain) -> {
-                    if (chain.offsets.size() > 1) {
-                        blocked.add(
-                                new Deferred.Key(
-                                        key, chain.offsets.getFirst(), chain.offsets.size() - 1L));
-                    }
-                });
-        blocked.sort(
-                Comparator.comparingLong(Deferred.Key::blocked)
-                        .reversed()
-                        .thenComparingLong(Deferred.Key::offset));
+    Deferred figures(long scheduled) {
         return new Deferred(
                 scheduled,
-                blockedCount,
-                blocked.size(),
-                blocked.stream().limit(KEYS_REPORTED).toList());
+                blockedCount(),
+                chains.blocked().count(),
+                chains.blocked().mostBlocked());
     }
 }

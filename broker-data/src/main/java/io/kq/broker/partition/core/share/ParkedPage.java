@@ -15,12 +15,15 @@ import org.jspecify.annotations.Nullable;
  * <p>The bytes are unsigned varints: the retry round and the earliest due time, and then for each
  * range, in ascending order, its distance from the previous one, its length, its due time after the
  * earliest, and twice its delivery count. If that last number is odd, its two loss counts follow. A
- * page has either backoffs, or scheduled records, whose delivery count is 0.
+ * page has either backoffs, or scheduled records, whose delivery count is 0, or records that wait
+ * for their keys and are {@link #NEVER} due.
  */
 public final class ParkedPage {
 
     /** Keeps the write for one acknowledgement well below a kilobyte. */
     static final int RANGES_MAX = 64;
+
+    static final long NEVER = Long.MAX_VALUE;
 
     /** Of this object and its places in {@link ParkedPages}. */
     private static final int OVERHEAD_BYTES = 176;
@@ -37,6 +40,7 @@ public final class ParkedPage {
 
     /** The ranges are waiting, ascending, and at least one. */
     ParkedPage(int id, long round, List<Range> ranges) {
+        Invariant.check(ranges.size() <= RANGES_MAX, "a page has too many ranges");
         this.id = id;
         this.round = round;
         this.scheduled = ranges.get(0).isScheduled();
@@ -106,7 +110,8 @@ public final class ParkedPage {
         } while (in.position < bytes.length && ranges.size() < RANGES_MAX);
         boolean scheduled = ranges.get(0).isScheduled();
         if (in.position < bytes.length
-                || ranges.stream().anyMatch(one -> one.isScheduled() != scheduled)) {
+                || (firstDue != NEVER
+                        && ranges.stream().anyMatch(one -> one.isScheduled() != scheduled))) {
             throw damaged();
         }
         return ranges;
@@ -154,6 +159,10 @@ public final class ParkedPage {
 
     long startOffset() {
         return startOffset;
+    }
+
+    boolean isBlocked() {
+        return firstDueMillis == NEVER;
     }
 
     boolean isScheduled() {

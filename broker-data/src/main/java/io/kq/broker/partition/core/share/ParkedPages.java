@@ -2,10 +2,12 @@ package io.kq.broker.partition.core.share;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -41,6 +43,9 @@ final class ParkedPages {
                     Comparator.comparingLong(ParkedPage::startOffset)
                             .thenComparingInt(ParkedPage::id));
 
+    /** By start offset. These pages do not overlap, so that one record is quickly found. */
+    private final NavigableMap<Long, ParkedPage> blocked = new TreeMap<>();
+
     /** For each changed page, the queue's revision that has the change. */
     private final Map<Integer, Long> unstored = new HashMap<>();
 
@@ -48,6 +53,7 @@ final class ParkedPages {
     private long round;
 
     private long recordCount;
+    private long blockedCount;
     private long heapBytes;
 
     ParkedPages(List<ParkedPage> stored, long round) {
@@ -67,6 +73,7 @@ final class ParkedPages {
         List<Range> ranges = open == null ? new ArrayList<>() : open.ranges();
         if (open == null
                 || open.isScheduled() != schedules
+                || open.isBlocked()
                 || isEnded(open)
                 || ranges.size() == ParkedPage.RANGES_MAX) {
             kind.openId = usedIds.nextClearBit(0);
@@ -112,8 +119,8 @@ final class ParkedPages {
         for (Range range : page.ranges()) {
             boolean due = isEnded(page) || range.deadlineMillis() <= nowMillis;
             long count = due ? Math.min(left, range.count()) : 0;
-            addPart(taken, range, range.start(), range.start() + count);
-            addPart(rest, range, range.start() + count, range.end());
+            range.addPartTo(taken, range.start(), range.start() + count);
+            range.addPartTo(rest, range.start() + count, range.end());
             left -= count;
         }
         replace(page.id(), page.round(), rest, revision);
@@ -129,27 +136,107 @@ final class ParkedPages {
                         .toList();
         List<Range> taken = new ArrayList<>();
         for (int i = 0; i < candidates.size() && isChangeable(); i++) {
-            ParkedPage page = candidates.get(i);
-            int before = taken.size();
-            List<Range> rest = new ArrayList<>();
-            for (Range range : page.ranges()) {
-                addPart(rest, range, 0, start);
-                addPart(taken, isEnded(page) ? range.lockedUntil(0) : range, start, end);
-                addPart(rest, range, end, Long.MAX_VALUE);
-            }
-            if (taken.size() > before) {
-                replace(page.id(), page.round(), rest, revision);
-            }
+            taken.addAll(takeFrom(candidates.get(i), start, end, revision));
         }
         return taken;
     }
 
-    private static void addPart(List<Range> target, Range range, long from, long to) {
-        long start = Math.max(from, range.start());
-        long end = Math.min(to, range.end());
-        if (start < end) {
-            target.add(range.over(start, end));
+    private List<Range> takeFrom(ParkedPage page, long start, long end, long revision) {
+        List<Range> taken = new ArrayList<>();
+        List<Range> rest = new ArrayList<>();
+        for (Range range : page.ranges()) {
+            range.addPartTo(rest, 0, start);
+            range.addPartTo(taken, start, end);
+            range.addPartTo(rest, end, Long.MAX_VALUE);
         }
+        if (rest.size() > ParkedPage.RANGES_MAX) {
+            // A range was cut in two.
+            int half = rest.size() / 2;
+            replace(page.id(), page.round(), rest.subList(0, half), revision);
+            replace(
+                    usedIds.nextClearBit(0),
+                    page.round(),
+                    rest.subList(half, rest.size()),
+                    revision);
+        } else if (!taken.isEmpty()) {
+            replace(page.id(), page.round(), rest, revision);
+        }
+        if (page.isBlocked()) {
+            taken.replaceAll(range -> range.in(Range.State.AVAILABLE, 0));
+        } else if (isEnded(page)) {
+            taken.replaceAll(range -> range.lockedUntil(0));
+        }
+        return taken;
+    }
+
+    /**
+     * Parks available records, ascending, until {@link #unblock}. It does not wait for {@link
+     * #isChangeable}.
+     */
+    void block(List<Range> records, long revision) {
+        for (int i = 0; i < records.size(); ) {
+            long start = records.get(i).start();
+            var floor = blocked.floorEntry(start);
+            var target = floor == null ? blocked.firstEntry() : floor;
+            Long nextPage = target == null ? null : blocked.higherKey(target.getKey());
+            List<Range> all = new ArrayList<>();
+            if (target != null) {
+                all.addAll(target.getValue().ranges());
+                replace(target.getValue().id(), 0, List.of(), revision);
+            }
+            while (i < records.size() && (nextPage == null || records.get(i).start() < nextPage)) {
+                all.add(
+                        records.get(i++)
+                                .in(Range.State.WAITING, ParkedPage.NEVER)
+                                .withFirstFetchCount(0));
+            }
+            addBlockedPages(all, nextPage == null, revision);
+        }
+    }
+
+    /** Only the last page grows at its end, so the others are split evenly. */
+    private void addBlockedPages(List<Range> ranges, boolean last, long revision) {
+        List<Range> merged = new ArrayList<>();
+        ranges.sort(Comparator.comparingLong(Range::start));
+        ranges.forEach(range -> append(merged, range));
+        int pageCount = (merged.size() - 1) / ParkedPage.RANGES_MAX + 1;
+        int each = last ? ParkedPage.RANGES_MAX : (merged.size() - 1) / pageCount + 1;
+        for (int i = 0; i < merged.size(); i += each) {
+            replace(
+                    usedIds.nextClearBit(0),
+                    0,
+                    merged.subList(i, Math.min(merged.size(), i + each)),
+                    revision);
+        }
+    }
+
+    /** Removes the blocked records in {@code [start, end)}. They are available again. */
+    List<Range> unblock(long start, long end, long revision) {
+        Long floor = blocked.floorKey(start);
+        List<Range> taken = new ArrayList<>();
+        for (ParkedPage page :
+                List.copyOf(blocked.subMap(floor == null ? start : floor, end).values())) {
+            taken.addAll(takeFrom(page, start, end, revision));
+        }
+        return taken;
+    }
+
+    boolean mayBeBlocked(long offset) {
+        var floor = blocked.floorEntry(offset);
+        return floor != null && offset < floor.getValue().endOffset();
+    }
+
+    /** {@link Long#MAX_VALUE} if there are none. */
+    long firstBlockedOffset() {
+        return blocked.isEmpty() ? Long.MAX_VALUE : blocked.firstKey();
+    }
+
+    long blockedCount() {
+        return blockedCount;
+    }
+
+    Collection<ParkedPage> all() {
+        return byOffset;
     }
 
     void makeAllDue() {
@@ -248,7 +335,12 @@ final class ParkedPages {
         if (old != null) {
             pages.set(id, null);
             usedIds.clear(id);
-            kindOf(old).byDue.remove(old);
+            if (old.isBlocked()) {
+                blocked.remove(old.startOffset());
+                blockedCount -= old.recordCount();
+            } else {
+                kindOf(old).byDue.remove(old);
+            }
             byOffset.remove(old);
             recordCount -= old.recordCount();
             heapBytes -= old.heapBytes();
@@ -265,7 +357,12 @@ final class ParkedPages {
         }
         pages.set(page.id(), page);
         usedIds.set(page.id());
-        kindOf(page).byDue.add(page);
+        if (page.isBlocked()) {
+            blocked.put(page.startOffset(), page);
+            blockedCount += page.recordCount();
+        } else {
+            kindOf(page).byDue.add(page);
+        }
         byOffset.add(page);
         recordCount += page.recordCount();
         heapBytes += page.heapBytes();

@@ -64,10 +64,16 @@ record Parking(ParkedPages pages, long revision) {
         return ranges.with(found);
     }
 
-    /** Brings back the lowest parked records, still waiting. */
-    Ranges unparkFirst(Ranges ranges) {
-        long count = Math.min(READY_RECORDS, ShareQueue.UNFINISHED_MAX - ranges.unfinished());
-        return ranges.with(pages.take(pages.startOffset(), pages.startOffset() + count, revision));
+    /**
+     * Brings back up to {@code room} of the records that were blocked before key order was
+     * disabled.
+     */
+    Ranges unblockFirst(Ranges ranges, long room) {
+        long start = pages.firstBlockedOffset();
+        long count = Math.min(room, READY_RECORDS - ranges.available());
+        return pages.blockedCount() > 0 && count > 0 && pages.isChangeable()
+                ? ranges.with(pages.unblock(start, start + count, revision))
+                : ranges;
     }
 
     static long count(List<Range> ranges) {

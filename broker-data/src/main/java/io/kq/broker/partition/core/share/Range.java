@@ -1,5 +1,7 @@
 package io.kq.broker.partition.core.share;
 
+import java.util.List;
+
 /**
  * Unfinished records {@code [start, end)} that are in the same state.
  *
@@ -75,6 +77,13 @@ public record Range(
     public Range over(long from, long to) {
         return new Range(
                 from, to, state, deliveryCount, firstFetchCount, holder, deadlineMillis, losses);
+    }
+
+    /** Adds its records in {@code [from, to)}, if it has any. */
+    void addPartTo(List<Range> target, long from, long to) {
+        if (Math.max(from, start) < Math.min(to, end)) {
+            target.add(over(Math.max(from, start), Math.min(to, end)));
+        }
     }
 
     boolean isScheduled() {

@@ -104,6 +104,23 @@ record Ranges(
         return of(all);
     }
 
+    /** Its records at the offsets that {@code others} does not have. */
+    List<Range> without(Ranges others) {
+        List<Range> rest = new ArrayList<>();
+        int index = 0;
+        long from = 0;
+        for (Range range : list) {
+            for (;
+                    index < others.list.size() && others.list.get(index).start() < range.end();
+                    index++) {
+                range.addPartTo(rest, from, others.list.get(index).start());
+                from = others.list.get(index).end();
+            }
+            range.addPartTo(rest, from, Long.MAX_VALUE);
+        }
+        return rest;
+    }
+
     /** Up to {@code countMax} records that wait for their dead letters, from an offset on. */
     List<Range> archivingFrom(long fromOffset, int countMax) {
         List<Range> found = new ArrayList<>();

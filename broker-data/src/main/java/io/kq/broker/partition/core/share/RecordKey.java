@@ -14,4 +14,20 @@ public record RecordKey(String prefix, int checksum) implements Comparable<Recor
         int byPrefix = prefix.compareTo(other.prefix);
         return byPrefix != 0 ? byPrefix : Integer.compare(checksum, other.checksum);
     }
+
+    long hash(long salt) {
+        long hash = mix(salt + checksum);
+        for (int i = 0; i < prefix.length(); i++) {
+            hash = mix(hash + prefix.charAt(i));
+        }
+        return hash;
+    }
+
+    /** One step of SplitMix64. */
+    private static long mix(long value) {
+        long bits = value + 0x9e3779b97f4a7c15L;
+        bits = (bits ^ (bits >>> 30)) * 0xbf58476d1ce4e5b9L;
+        bits = (bits ^ (bits >>> 27)) * 0x94d049bb133111ebL;
+        return bits ^ (bits >>> 31);
+    }
 }

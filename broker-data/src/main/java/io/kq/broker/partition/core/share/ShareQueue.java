@@ -8,6 +8,7 @@ import io.kq.runtime.Invariant;
 import io.kq.runtime.RandomSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,10 +48,11 @@ public final class ShareQueue {
     }
 
     public ShareQueue(ShareSnapshot stored, List<ParkedPage> pages, RandomSource random) {
-        this.records = new Unfinished(stored, pages);
+        this.records = new Unfinished(stored, pages, random);
         this.random = random;
         this.totals = stored.totals();
         this.chosenDelays = stored.chosenDelays();
+        holders.inherit(stored);
     }
 
     /**
@@ -93,18 +95,13 @@ public final class ShareQueue {
         LookAhead ahead = records.lookAhead(rules);
         return ahead == null
                 ? null
-                : ahead.wanted(
-                        records.ranges(),
-                        records.parked().startOffset(),
-                        records.endOffset(),
-                        spareBytes);
+                : ahead.wanted(records.ranges(), records.endOffset(), spareBytes);
     }
 
     public void onPreview(Preview preview, ShareRules rules) {
         LookAhead ahead = records.lookAhead(rules);
         if (ahead != null) {
-            ahead.onPreview(
-                    preview, records.ranges(), records.parked().startOffset(), records.endOffset());
+            ahead.onPreview(preview, records.ranges(), records.endOffset());
         }
     }
 
@@ -113,9 +110,7 @@ public final class ShareQueue {
         return records.parked().unstored();
     }
 
-    /**
-     * Returns whether changes of pages, or the next records of keys, have waited for this write.
-     */
+    /** Returns whether changes of pages have waited for this write. */
     public boolean onStored(long storedRevision) {
         return records.onStored(storedRevision);
     }
@@ -192,6 +187,7 @@ public final class ShareQueue {
             long nowMillis) {
         long endOffset = records.endOffset();
         Invariant.check(fetchOffset <= endOffset, "read %d, after %d", fetchOffset, endOffset);
+        holders.adopt(request, records.ranges(), nowMillis);
         boolean admitted = rules.deferral().looksAhead();
         long undelivered =
                 admitted
@@ -254,6 +250,9 @@ public final class ShareQueue {
             }
         }
         commit(rewrite.finish(), change);
+        if (acknowledgements.stream().anyMatch(one -> one.type() == AcknowledgeType.RENEW)) {
+            holders.markConcurrent(memberId);
+        }
         late.locks().forEach(lock -> holders.forgetExpired(memberId, lock));
     }
 
@@ -299,6 +298,39 @@ public final class ShareQueue {
         records.relock(rewrite.finish());
     }
 
+    /** Notes the start of a fetch, and returns whether that must be stored. */
+    public boolean onFetch(AcquireRequest request) {
+        boolean news =
+                request.isFromKafkaClient()
+                        && !hasAbandonedLocks(request)
+                        && holders.markConcurrent(request.memberId());
+        if (news) {
+            records.relock(records.ranges());
+        }
+        return news;
+    }
+
+    /**
+     * Whether this fetch shows that its member is done with the records of an earlier leader, and
+     * will not acknowledge them.
+     */
+    public boolean hasAbandonedLocks(AcquireRequest request) {
+        return request.isFromKafkaClient() && holders.isInheritedAndSerial(request.memberId());
+    }
+
+    /** The members that hold records which an earlier leader delivered. */
+    public Set<String> inheritedHolders() {
+        return holders.inherited();
+    }
+
+    /** Undoes the acquisitions of such a member. */
+    public void dropInheritedLocks(String memberId) {
+        if (inheritedHolders().contains(memberId)) {
+            records.relock(
+                    records.ranges().map(one -> one.isHeldBy(memberId) ? withdrawn(one) : one));
+        }
+    }
+
     /** Undoes all acquisitions, when the queue stops being served. */
     public void dropLocks() {
         records.relock(
@@ -328,14 +360,12 @@ public final class ShareQueue {
         commit(rest, totals.plus(0, 0, records.ranges().unfinished() - rest.unfinished(), 0, 0));
     }
 
-    /** Locks are not stored, so a delivery that a leader change interrupts does not count. */
+    /**
+     * Without key order, locks are not stored, so a delivery that a leader change interrupts does
+     * not count.
+     */
     public ShareSnapshot snapshot(int leaderEpoch) {
-        Ranges stored =
-                records.ranges()
-                        .map(
-                                one ->
-                                        (one.state() == State.ACQUIRED ? one.unacquired() : one)
-                                                .withFirstFetchCount(0));
+        Ranges stored = records.ranges().map(this::asStored);
         return new ShareSnapshot(
                 records.endOffset(),
                 leaderEpoch,
@@ -343,7 +373,13 @@ public final class ShareQueue {
                 totals,
                 records.parked().recordCount(),
                 records.parked().round(),
-                chosenDelays);
+                chosenDelays,
+                records.storesLocks() ? holders.concurrent() : Set.of());
+    }
+
+    private Range asStored(Range range) {
+        boolean unlocks = range.state() == State.ACQUIRED && !records.storesLocks();
+        return (unlocks ? range.unacquired() : range).withFirstFetchCount(0);
     }
 
     public ShareStatus status() {

@@ -1,6 +1,7 @@
 package io.kq.broker.partition.core.share;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * What is stored of a share partition. An offset below {@code endOffset} that is in no range and no
@@ -8,11 +9,12 @@ import java.util.List;
  *
  * @param endOffset the first offset that was never delivered
  * @param leaderEpoch in which the offsets were read
- * @param ranges ascending; none is acquired
+ * @param ranges ascending; acquired only with key order
  * @param parked how many records its {@link ParkedPage}s have
  * @param retryRound counts how often all backoffs were ended
  * @param chosenDelays whether members have chosen retry delays since the group's backoff was last
  *     on
+ * @param concurrentHolders the members that fetch or renew while they hold records
  */
 public record ShareSnapshot(
         long endOffset,
@@ -21,7 +23,8 @@ public record ShareSnapshot(
         ShareTotals totals,
         long parked,
         long retryRound,
-        boolean chosenDelays) {
+        boolean chosenDelays,
+        Set<String> concurrentHolders) {
 
     public ShareSnapshot {
         ranges = List.copyOf(ranges);
@@ -29,12 +32,19 @@ public record ShareSnapshot(
 
     /** Without pages. */
     public ShareSnapshot(long endOffset, int leaderEpoch, List<Range> ranges, ShareTotals totals) {
-        this(endOffset, leaderEpoch, ranges, totals, 0, 0, false);
+        this(endOffset, leaderEpoch, ranges, totals, 0, 0, false, Set.of());
     }
 
     public ShareSnapshot withParked(long count) {
         return new ShareSnapshot(
-                endOffset, leaderEpoch, ranges, totals, count, retryRound, chosenDelays);
+                endOffset,
+                leaderEpoch,
+                ranges,
+                totals,
+                count,
+                retryRound,
+                chosenDelays,
+                concurrentHolders);
     }
 
     /** Of a group that begins at this offset. */
@@ -53,6 +63,7 @@ public record ShareSnapshot(
                 totals,
                 parked,
                 retryRound,
-                chosenDelays);
+                chosenDelays,
+                concurrentHolders);
     }
 }

@@ -2,6 +2,7 @@ package io.kq.broker.partition.core.share;
 
 import io.kq.broker.partition.core.share.Range.State;
 import io.kq.runtime.Invariant;
+import io.kq.runtime.RandomSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,9 +13,16 @@ import org.jspecify.annotations.Nullable;
 final class Unfinished {
 
     private final ParkedPages parked;
+    private final RandomSource random;
 
     /** Null without a {@link Deferral}. */
     private @Nullable LookAhead lookAhead;
+
+    /** Null without key order. */
+    private @Nullable KeyOrder keys;
+
+    /** Whether key order is new, so that the ranges may still have records that it blocks. */
+    private boolean unordered;
 
     /** Invariant: all are below {@link #endOffset}. */
     private Ranges ranges;
@@ -25,10 +33,11 @@ final class Unfinished {
     /** When {@link #endOffset} last rose, unless by retention; 0: not under this owner. */
     private long advancedMillis;
 
-    /** Grows with each change that should be stored. An acquisition is none. */
+    /** Grows with each change that should be stored. */
     private long revision;
 
-    Unfinished(ShareSnapshot stored, List<ParkedPage> pages) {
+    Unfinished(ShareSnapshot stored, List<ParkedPage> pages, RandomSource random) {
+        this.random = random;
         this.parked = new ParkedPages(pages, stored.retryRound());
         this.endOffset = stored.endOffset();
         this.ranges =
@@ -62,14 +71,27 @@ final class Unfinished {
         return revision;
     }
 
+    /** With key order, or the next leader could deliver a key that a member still works on. */
+    boolean storesLocks() {
+        return keys != null;
+    }
+
     /** For a change of locks only. */
     void relock(Ranges next) {
         ranges = next;
+        revision += storesLocks() ? 1 : 0;
+    }
+
+    private void noteFinished(Ranges next) {
+        if (keys != null && next.unfinished() < ranges.unfinished()) {
+            keys.onFinished(ranges.without(next));
+        }
     }
 
     /** For a change that must be stored. */
     void commit(Ranges next) {
         Invariant.check(next.unfinished() <= ranges.unfinished(), "a finished record came back");
+        noteFinished(next);
         ranges = next;
         revision++;
     }
@@ -78,12 +100,14 @@ final class Unfinished {
     void extend(Ranges next, long reached, long nowMillis) {
         if (next.unfinished() - ranges.unfinished() < reached - endOffset
                 || next.archiving() > ranges.archiving()
-                || next.waiting() > ranges.waiting()) {
+                || next.waiting() > ranges.waiting()
+                || (storesLocks() && next.acquired() > ranges.acquired())) {
             revision++;
         }
         if (reached > endOffset) {
             advancedMillis = nowMillis;
         }
+        noteFinished(next);
         ranges = next;
         endOffset = reached;
         checkEnd();
@@ -111,28 +135,43 @@ final class Unfinished {
         long recordsMax = ranges.unfinished() + hardRoom(room);
         long pageBytesBefore = parked.heapBytes();
         LookAhead ahead = lookAhead(rules);
-        if (ahead != null && ahead.isByKey()) {
-            move(ahead.unparkNext(ranges, parking(), spareBytes));
-            admit(ahead, rules, room, spareBytes, nowMillis);
-            ahead.follow(ranges, revision);
-        } else {
-            do {
-                park(
-                        rules,
-                        recordsMax,
-                        spareBytes - (parked.heapBytes() - pageBytesBefore),
-                        nowMillis);
-            } while (ahead != null
-                    && admit(
-                            ahead, rules, recordsMax - ranges.unfinished(), spareBytes, nowMillis));
-        }
+        do {
+            block();
+            park(rules, recordsMax, spareBytes - (parked.heapBytes() - pageBytesBefore), nowMillis);
+        } while (block()
+                || (ahead != null
+                        && admit(
+                                ahead,
+                                rules,
+                                recordsMax - ranges.unfinished(),
+                                spareBytes,
+                                nowMillis)));
+        unordered = false;
         return revision > revisionBefore || endOffset > endBefore;
+    }
+
+    /** Returns whether it has parked any record. */
+    private boolean block() {
+        long before = revision;
+        if (keys != null) {
+            move(keys.block(ranges, revision + 1));
+        }
+        return revision > before;
     }
 
     private void park(ShareRules rules, long recordsMax, long spareBytes, long nowMillis) {
         if (rules.parks()) {
             move(parking().park(ranges, spareBytes));
         }
+        move(parking().unparkDue(ranges, unparkRoom(rules, recordsMax), nowMillis));
+        long room = unparkRoom(rules, recordsMax);
+        move(
+                keys == null
+                        ? parking().unblockFirst(ranges, room)
+                        : keys.unblock(ranges, room, revision + 1));
+    }
+
+    private long unparkRoom(ShareRules rules, long recordsMax) {
         // Records that found no room in the pages must not keep the pages from emptying.
         long limitRoom = rules.unfinishedMax() - ranges.unfinished() + ranges.waiting();
         long heapRoom =
@@ -140,11 +179,14 @@ final class Unfinished {
                         Math.max(
                                 recordsMax - ranges.unfinished(),
                                 ranges.unfinished() == ranges.waiting() ? 1 : 0));
-        move(parking().unparkDue(ranges, Math.min(limitRoom, heapRoom), nowMillis));
+        return Math.min(limitRoom, heapRoom);
     }
 
     private boolean admit(
             LookAhead ahead, ShareRules rules, long room, long spareBytes, long nowMillis) {
+        if (keys != null && !parked.isChangeable()) {
+            return false;
+        }
         LookAhead.Admission next =
                 ahead.admit(ranges, endOffset, rules, hardRoom(room), spareBytes, nowMillis);
         extend(ranges.with(next.ranges()), next.endOffset(), nowMillis);
@@ -174,23 +216,25 @@ final class Unfinished {
         Deferral deferral = rules.deferral();
         if (!deferral.looksAhead()) {
             lookAhead = null;
-        } else if (lookAhead == null || lookAhead.isByKey() != deferral.byKey()) {
-            lookAhead = new LookAhead(deferral.byKey());
+            keys = null;
+        } else if (lookAhead == null || (keys != null) != deferral.byKey()) {
+            keys = deferral.byKey() ? new KeyOrder(parked, random.nextLong()) : null;
+            unordered = deferral.byKey();
+            lookAhead = new LookAhead(keys);
         }
         return lookAhead;
     }
 
     /** The ranges whose available records may be acquired. */
     Ranges deliverable(ShareRules rules) {
-        LookAhead ahead = lookAhead(rules);
-        return ahead == null ? ranges : ahead.deliverable(ranges);
+        return lookAhead(rules) != null && unordered ? Ranges.EMPTY : ranges;
     }
 
     /** Returns whether anything has had to wait for this write. */
     boolean onStored(long storedRevision) {
         boolean waited = !parked.isChangeable();
         parked.onStored(storedRevision);
-        return (lookAhead != null && lookAhead.onStored(storedRevision)) || waited;
+        return waited;
     }
 
     boolean losesRecordsBefore(long logStartOffset) {
@@ -212,7 +256,11 @@ final class Unfinished {
         Ranges rest = rewrite.finish();
         long deleted =
                 ranges.unfinished() - rest.unfinished() + Math.max(0, logStartOffset - endOffset);
-        deleted += Parking.count(parked.take(0, logStartOffset, revision + 1));
+        List<Range> unparked = parked.take(0, logStartOffset, revision + 1);
+        deleted += Parking.count(unparked);
+        if (keys != null) {
+            keys.onFinished(unparked);
+        }
         endOffset = Math.max(endOffset, logStartOffset);
         commit(rest);
         return deleted;
@@ -229,11 +277,9 @@ final class Unfinished {
                 ranges.archiving(),
                 totals,
                 Math.min(
-                        endOffset,
+                        Math.min(endOffset, parked.firstBlockedOffset()),
                         Math.min(ranges.firstUnscheduled(), parked.firstBackoffOffset())),
-                lookAhead == null
-                        ? new Deferred(scheduled, 0, 0, List.of())
-                        : lookAhead.figures(ranges, scheduled));
+                keys == null ? new Deferred(scheduled, 0, 0, List.of()) : keys.figures(scheduled));
     }
 
     /** Beside the ranges. */

@@ -1,0 +1,63 @@
+package io.kq.broker.partition.core.share;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Counts the keys that have more than one unfinished record, and knows the first thousand by name.
+ */
+final class BlockedKeys {
+    private static final int NAMED_MAX = 1_000;
+    private static final int NAMED_BYTES = 256;
+    private static final int REPORTED_MAX = 5;
+
+    private final Map<RecordKey, Deferred.Key> named = new HashMap<>();
+    private final Map<Long, RecordKey> byHead = new HashMap<>();
+    private long count;
+
+    /** A record waits behind the one at {@code previous}. */
+    void onAdded(RecordKey key, long previous, boolean previousIsHead) {
+        if (!previousIsHead) {
+            named.computeIfPresent(
+                    key,
+                    (same, old) -> new Deferred.Key(old.key(), old.offset(), old.blocked() + 1));
+            return;
+        }
+        count++;
+        if (named.size() < NAMED_MAX) {
+            named.put(key, new Deferred.Key(key, previous, 1));
+            byHead.put(previous, key);
+        }
+    }
+
+    /** A key's head has moved on to its next record. */
+    void onAdvanced(long from, long to, boolean stillBlocked) {
+        count -= stillBlocked ? 0 : 1;
+        RecordKey key = byHead.remove(from);
+        Deferred.Key old = key == null ? null : named.remove(key);
+        if (old != null && stillBlocked) {
+            named.put(old.key(), new Deferred.Key(old.key(), to, old.blocked() - 1));
+            byHead.put(to, old.key());
+        }
+    }
+
+    long count() {
+        return count;
+    }
+
+    List<Deferred.Key> mostBlocked() {
+        return named.values().stream()
+                .sorted(
+                        Comparator.comparingLong(Deferred.Key::blocked)
+                                .reversed()
+                                .thenComparingLong(Deferred.Key::offset))
+                .limit(REPORTED_MAX)
+                .toList();
+    }
+
+    long heapBytes() {
+        return (long) named.size() * NAMED_BYTES;
+    }
+}
