@@ -35,7 +35,7 @@ status=0
 for seed; do
   work=$(mktemp -d "${TMPDIR:-/tmp}/kq-drill.XXXXXX") || exit 2
   began=$SECONDS
-  if "$root/remote-s3/with-seaweedfs.sh" "${jdk}java" -Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC \
+  if "$root/remote-s3/with-seaweedfs.sh" "${jdk}java" -Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m \
     -cp "target/classes:target/test-classes:$(< target/test.classpath)" "-Dkq.run.directory=$work" \
     "-Dkq.drill.classpath=$out:$(< "$out/jars")" io.kq.system.operations.RestoreDrillMain "$seed" "$tiers_only"; then
     echo "seed $seed: passed in $((SECONDS - began)) s"

@@ -108,13 +108,14 @@ public final class Drill {
                 Customers customers = new Customers(cluster.bootstrap(), journal, "before-");
                 Repeater repeater = new Repeater()) {
             String first = customers.order();
-            repeater.every(ORDER_INTERVAL, "orders", customers::order);
             metadata.addSamples();
             shop.createConnector(journal);
             Baseline baseline;
             try (Books books = new Books(cluster.bootstrap())) {
                 List.of("invoices", "shipments", "lines")
                         .forEach(topic -> books.await(topic, List.of(first)));
+                // Only now: on few cores, the load would starve the start of the applications.
+                repeater.every(ORDER_INTERVAL, "orders", customers::order);
                 // The worker accepts what it has before it takes more.
                 books.await("shipments", List.of(customers.upcoming(1)));
                 baseline = new Baseline(metadata.export(), books.values("orders"), first);

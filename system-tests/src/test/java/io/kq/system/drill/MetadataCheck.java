@@ -35,7 +35,7 @@ final class MetadataCheck {
                         "configs --alter --entity-type brokers --entity-default --add-config"
                                 + " log.retention=3d",
                         "schemas register --subject orders-value --file " + schema,
-                        "consume orders --group idle --from-beginning --max-messages 10")
+                        "consume orders --group idle --from-beginning --max-messages 1")
                 .forEach(
                         command ->
                                 eventually(command, Drill.TIMEOUT, () -> kq.run(command) != null));

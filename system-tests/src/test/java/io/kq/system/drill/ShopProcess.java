@@ -37,6 +37,7 @@ final class ShopProcess implements AutoCloseable {
                                 "-Xmx512m",
                                 "-XX:TieredStopAtLevel=1",
                                 "-XX:+UseSerialGC",
+                                "-XX:MetaspaceSize=256m",
                                 "-Dlog4j2.configurationFile="
                                         + EXAMPLES.resolve("common/log4j2.properties"),
                                 "-Djava.io.tmpdir=" + directory,
