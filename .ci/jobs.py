@@ -39,6 +39,9 @@ ENVIRONMENT = {**os.environ, "NO_BUILD": "1"}
 # These run first, and leave a class archive for the other jobs of their modules. Each is short and loads many classes.
 ARCHIVING = ("KafkaPropertiesIT", "KafkaGroupFailoverIT", "RatisQuorumIT")
 
+# These run last, one at a time: their rules about progress would take a lack of CPU for a stall.
+ALONE = ("fault-run", "planted-bug")
+
 # Name: tag, command.
 SCRIPTS = {
     "linters": ("slow", ".ci/lint"),
@@ -206,7 +209,8 @@ def main() -> int:
 
     LOGS.mkdir(parents=True, exist_ok=True)
     with ThreadPoolExecutor(WORKERS) as pool:
-        results = list(pool.map(run, selected))
+        results = list(pool.map(run, [job for job in selected if job.name not in ALONE]))
+    results += [run(job) for job in selected if job.name in ALONE]
     write_durations(jobs, results)
     if options.results:
         options.results.write_text(report(results))
