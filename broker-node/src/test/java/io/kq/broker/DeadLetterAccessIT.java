@@ -142,6 +142,19 @@ class DeadLetterAccessIT {
             assertThat(reader.listDeadLetters(LIST).getDeadLettersList())
                     .map(letter -> letter.getOriginal().getValue().toStringUtf8())
                     .containsExactlyInAnyOrder("", "shared");
+
+            nameTopic(node.as(GuardedNode.ROOT), "dlq.jobs");
+            rejectOneJob(node, "third");
+            Eventually.eventually(
+                    "a copy for the new author",
+                    () ->
+                            reader.listDeadLetters(LIST).getDeadLettersList().stream()
+                                    .anyMatch(
+                                            letter ->
+                                                    letter.getOriginal()
+                                                            .getValue()
+                                                            .toStringUtf8()
+                                                            .equals("third")));
         }
     }
 

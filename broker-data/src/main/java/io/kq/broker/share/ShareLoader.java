@@ -36,7 +36,7 @@ final class ShareLoader {
     private final long firstSeenEnd;
 
     private final long deadlineNanos;
-    private final CompletableFuture<SharePartition.Claim> result = new CompletableFuture<>();
+    private final CompletableFuture<ShareClaim> result = new CompletableFuture<>();
 
     ShareLoader(
             ShareEnvironment environment,
@@ -57,7 +57,7 @@ final class ShareLoader {
     }
 
     /** Retries while the state topic is created or its leader changes. */
-    CompletableFuture<SharePartition.Claim> load() {
+    CompletableFuture<ShareClaim> load() {
         attempt(0);
         return result;
     }
@@ -101,7 +101,7 @@ final class ShareLoader {
     }
 
     /** A snapshot that differs from the stored one is stored before any record is delivered. */
-    private CompletableFuture<SharePartition.Claim> fit(StoredState stored, long sentNanos) {
+    private CompletableFuture<ShareClaim> fit(StoredState stored, long sentNanos) {
         ShareSnapshot snapshot =
                 stored.isStarted()
                         ? SnapshotCodec.snapshot(stored.snapshot())
@@ -111,7 +111,7 @@ final class ShareLoader {
         return (stored.isStarted() ? withoutLostRecords(claimed) : claimed.store(Map.of()))
                 .thenApply(
                         fitted ->
-                                new SharePartition.Claim(
+                                new ShareClaim(
                                         key,
                                         fitted.owner(),
                                         sentNanos,

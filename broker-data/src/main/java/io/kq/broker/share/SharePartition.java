@@ -10,17 +10,13 @@ import io.kq.broker.partition.core.share.AcquireRequest;
 import io.kq.broker.partition.core.share.AcquiredRange;
 import io.kq.broker.partition.core.share.Deferral;
 import io.kq.broker.partition.core.share.LogBatch;
-import io.kq.broker.partition.core.share.ParkedPage;
 import io.kq.broker.partition.core.share.Preview;
 import io.kq.broker.partition.core.share.Range;
 import io.kq.broker.partition.core.share.Receipt;
 import io.kq.broker.partition.core.share.ShareQueue;
 import io.kq.broker.partition.core.share.ShareRules;
-import io.kq.broker.partition.core.share.ShareSnapshot;
 import io.kq.broker.partition.core.share.ShareStatus;
 import io.kq.broker.partition.core.share.ShareTotals;
-import io.kq.broker.partition.core.share.StateOwner;
-import io.kq.broker.share.state.ShareKey;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.Alarm;
@@ -28,8 +24,8 @@ import io.kq.runtime.Clock;
 import io.kq.runtime.heap.HeapCost;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -45,21 +41,6 @@ public final class SharePartition {
 
     /** A share partition may have this many unfinished records even if the node has no room. */
     static final int RECORDS_GUARANTEED = 32;
-
-    /**
-     * The result of a claim.
-     *
-     * @param sentNanos when the claim was sent
-     * @param snapshot as it is stored
-     * @param inherited whether an earlier owner may still be delivering records
-     */
-    public record Claim(
-            ShareKey key,
-            StateOwner owner,
-            long sentNanos,
-            ShareSnapshot snapshot,
-            List<ParkedPage> pages,
-            boolean inherited) {}
 
     private final ShareEnvironment environment;
     private final Clock clock;
@@ -95,11 +76,12 @@ public final class SharePartition {
     /** As of the last step. */
     private volatile Deferral deferral = Deferral.NONE;
 
+    private volatile Map<String, String> inheritedHolders;
     private volatile @Nullable RejectedException ended;
 
     public SharePartition(
             ShareEnvironment environment,
-            Claim claim,
+            ShareClaim claim,
             Supplier<ShareRules> rules,
             DeadLetterWriter deadLetterWriter,
             Previews log) {
@@ -109,6 +91,7 @@ public final class SharePartition {
         this.leaderEpoch = claim.owner().leaderEpoch();
         this.ownerId = Receipt.ownerId(claim.owner());
         this.queue = new ShareQueue(claim.snapshot(), claim.pages(), environment.random());
+        this.inheritedHolders = queue.inheritedHolders();
         this.totalsAtStart = claim.snapshot().totals();
         this.time = QueueTime.start(clock);
         this.usedNanos = time.startNanos();
@@ -159,8 +142,9 @@ public final class SharePartition {
         advance();
     }
 
-    synchronized Set<String> inheritedHolders() {
-        return queue.inheritedHolders();
+    /** As {@link ShareQueue#inheritedHolders}, after the last step. */
+    Map<String, String> inheritedHolders() {
+        return inheritedHolders;
     }
 
     void dropInheritedLocks(String memberId) {
@@ -262,7 +246,7 @@ public final class SharePartition {
             String memberId, List<Acknowledgement> acknowledgements) {
         for (Acknowledgement one : acknowledgements) {
             if (!Receipt.admitsOwner(one.receipt(), ownerId)
-                    && !inheritedHolders().contains(memberId)) {
+                    && !inheritedHolders.containsKey(memberId)) {
                 return failedFuture(ShareQueue.notHeld(one.firstOffset()));
             }
         }
@@ -357,6 +341,9 @@ public final class SharePartition {
         ShareRules now = rules.get();
         long millis = time.millis();
         deferral = now.deferral();
+        if (!inheritedHolders.isEmpty()) {
+            inheritedHolders = queue.inheritedHolders();
+        }
         boolean moved = ended == null && queue.arrange(now, room(), spareBytes(), millis);
         charge(ended == null ? queue.unfinished() + queue.heapBytes() / HeapCost.SHARE_RECORD : 0);
         return new Effects(

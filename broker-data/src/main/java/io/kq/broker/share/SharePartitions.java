@@ -140,7 +140,7 @@ public final class SharePartitions {
         return slot.share();
     }
 
-    private LedShare start(SharePartition.Claim claim, PartitionLeader leader, GroupRules group) {
+    private LedShare start(ShareClaim claim, PartitionLeader leader, GroupRules group) {
         DeadLetterWriter deadLetters =
                 new DeadLetterCopier(
                         claim.key(),
@@ -173,6 +173,19 @@ public final class SharePartitions {
 
     private Optional<LedShare> loaded(ShareKey key) {
         return Optional.ofNullable(slot(key)).filter(slot -> !slot.isOver()).map(Slot::loaded);
+    }
+
+    /** The principal of the member's locks from an earlier leader; empty: none is known. */
+    public String lockOwner(String groupId, String memberId) {
+        for (Slot slot : slots.getOrDefault(groupId, Map.of()).values()) {
+            LedShare share = slot.loaded();
+            String owner =
+                    share == null ? null : share.partition().inheritedHolders().get(memberId);
+            if (owner != null && !slot.isOver()) {
+                return owner;
+            }
+        }
+        return "";
     }
 
     /** Releases all that a member holds on this node. */
@@ -231,12 +244,17 @@ public final class SharePartitions {
         return describe(key, leader, start)
                 .thenCompose(
                         before ->
-                                before.waiting() == 0
+                                before.waiting() + before.acquired() == 0
                                         ? completedFuture(before)
                                         : open(key, leader, start, -1)
-                                                .thenCompose(
-                                                        share -> share.partition().endBackoffs())
+                                                .thenCompose(share -> retryNow(share.partition()))
                                                 .thenApply(stored -> before));
+    }
+
+    /** A failed leader may have stored locks whose records it never sent. */
+    private static CompletableFuture<Void> retryNow(SharePartition partition) {
+        releaseOthers(partition, Set.of());
+        return partition.endBackoffs();
     }
 
     private ShareBacklog describeStored(
@@ -334,7 +352,7 @@ public final class SharePartitions {
     }
 
     private static void releaseOthers(SharePartition partition, Set<String> members) {
-        partition.inheritedHolders().stream()
+        partition.inheritedHolders().keySet().stream()
                 .filter(holder -> !members.contains(holder))
                 .forEach(partition::dropInheritedLocks);
     }

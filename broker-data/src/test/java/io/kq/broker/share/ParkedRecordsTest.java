@@ -170,7 +170,7 @@ class ParkedRecordsTest implements StatePartition.Log, Previews {
         return new SharePartition(
                 new ShareEnvironment(
                         states, records, loop, new SteppedClock(), RandomSource.seeded(1)),
-                new SharePartition.Claim(
+                new ShareClaim(
                         KEY,
                         whole.owner(),
                         clock.nanoTime(),
@@ -396,6 +396,19 @@ class ParkedRecordsTest implements StatePartition.Log, Previews {
             partition.acknowledge("slow", List.of(new Acknowledgement(0, 0, type, receipt))).join();
         }
         assertThat(fetch(1)).containsExactly(new AcquiredRange(1, 1, 1));
+    }
+
+    @Test
+    void aKafkaClientThatHasRenewedBeforeKeepsItsKeyWhenItFetches() {
+        order(2, offset -> 0);
+        AcquireRequest request = new AcquireRequest("a", 1, true, true);
+        fetch(request);
+        for (AcknowledgeType type : List.of(AcknowledgeType.RENEW, AcknowledgeType.ACCEPT)) {
+            partition.acknowledge("a", List.of(new Acknowledgement(0, 0, type))).join();
+        }
+        assertThat(fetch(request)).hasSize(1);
+        failOver();
+        assertThat(fetchAsKafka("a")).isEmpty();
     }
 
     @Test

@@ -197,7 +197,7 @@ final class ShareSimulation {
     private void abandon(Leader leader, String member) {
         leader.partition().advance();
         if (!leader.workloads().containsKey(member)
-                && leader.partition().inheritedHolders().contains(member)) {
+                && leader.partition().inheritedHolders().containsKey(member)) {
             leader.partition().dropInheritedLocks(member);
             history.at(leader.epoch()).withdrawn(member);
             history.interrupted(member);
@@ -247,7 +247,7 @@ final class ShareSimulation {
                     SharePartition partition =
                             new SharePartition(
                                     new ShareEnvironment(states, records, loop, clock, random),
-                                    new SharePartition.Claim(
+                                    new ShareClaim(
                                             KEY,
                                             stored.owner(),
                                             sentNanos,
@@ -345,7 +345,7 @@ final class ShareSimulation {
                 snapshot.parked(),
                 snapshot.retryRound() + (bug == PlantedBug.NEW_LEADER_TAKES_PAGES_AS_DUE ? 1 : 0),
                 snapshot.chosenDelays(),
-                snapshot.concurrentHolders());
+                snapshot.holders());
     }
 
     private void fetch(Leader leader) {

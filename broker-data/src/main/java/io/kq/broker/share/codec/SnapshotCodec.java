@@ -1,5 +1,7 @@
 package io.kq.broker.share.codec;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.kq.broker.partition.core.share.Losses;
 import io.kq.broker.partition.core.share.Range;
@@ -13,11 +15,10 @@ import io.kq.internal.v1.StoredShareSnapshot;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** A snapshot as a {@code StoredShareSnapshot}. */
 public final class SnapshotCodec {
@@ -67,10 +68,12 @@ public final class SnapshotCodec {
             previousEnd = range.end();
         }
         for (Lock lock : locks.keySet()) {
+            ShareSnapshot.Holder holder = requireNonNull(snapshot.holders().get(lock.memberId()));
             proto.addLocksBuilder()
                     .setMemberId(lock.memberId())
                     .setDeadlineMs(lock.deadlineMillis())
-                    .setConcurrent(snapshot.concurrentHolders().contains(lock.memberId()));
+                    .setConcurrent(holder.concurrent())
+                    .setPrincipal(holder.principal());
         }
         if (snapshot.ranges().stream().anyMatch(range -> range.losses().count() > 0)) {
             snapshot.ranges()
@@ -144,7 +147,7 @@ public final class SnapshotCodec {
                 within(proto.getParked(), 0, endOffset, "count of parked records"),
                 within(proto.getRetryRound(), 0, Long.MAX_VALUE, "retry round"),
                 proto.getChosenDelays(),
-                concurrentHolders(proto));
+                holders(proto));
     }
 
     /** Without a member, unless the state is acquired. */
@@ -163,11 +166,14 @@ public final class SnapshotCodec {
                 within(lock.getDeadlineMs(), 0, Long.MAX_VALUE, "lock deadline"));
     }
 
-    private static Set<String> concurrentHolders(StoredShareSnapshot proto) {
-        return proto.getLocksList().stream()
-                .filter(StoredShareLock::getConcurrent)
-                .map(StoredShareLock::getMemberId)
-                .collect(Collectors.toSet());
+    private static Map<String, ShareSnapshot.Holder> holders(StoredShareSnapshot proto) {
+        Map<String, ShareSnapshot.Holder> holders = new HashMap<>();
+        for (StoredShareLock lock : proto.getLocksList()) {
+            holders.put(
+                    lock.getMemberId(),
+                    new ShareSnapshot.Holder(lock.getPrincipal(), lock.getConcurrent()));
+        }
+        return holders;
     }
 
     private static Losses losses(StoredShareSnapshot proto, int index, long deliveries) {

@@ -15,8 +15,10 @@ import io.kq.runtime.RandomSource;
 import io.kq.runtime.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SnapshotCodecTest {
@@ -47,7 +49,16 @@ class SnapshotCodecTest {
             ranges.add(new Range(start, end, state, deliveries, 0, holder, due, losses));
         }
         ShareTotals totals = new ShareTotals(random.nextInt(1 << 30), 1, 2, 3, random.nextInt(9));
-        return new ShareSnapshot(end + random.nextInt(3), random.nextInt(99), ranges, totals);
+        Map<String, ShareSnapshot.Holder> holders = new HashMap<>();
+        ranges.forEach(
+                one ->
+                        holders.put(
+                                one.holder(),
+                                new ShareSnapshot.Holder(
+                                        "User:" + one.holder(), one.count() % 2 == 0)));
+        holders.remove("");
+        return new ShareSnapshot(
+                end + random.nextInt(3), random.nextInt(99), ranges, totals, 0, 0, false, holders);
     }
 
     @Test

@@ -403,7 +403,7 @@ public final class ConfigAdmin {
         values.putAll(forwarded);
 
         return deadLetters
-                .authorize(context, groupId, after, settings.now())
+                .authorize(context, groupId, after, values.keySet(), settings.now())
                 .thenAccept(values::putAll)
                 .thenApply(allowed -> new AlterGroupConfigs(groupId, values, validateOnly))
                 .thenCompose(change -> changes.submit(context, requestId, change))

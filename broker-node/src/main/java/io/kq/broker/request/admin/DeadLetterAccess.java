@@ -3,6 +3,7 @@ package io.kq.broker.request.admin;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.kq.broker.config.GroupConfig;
 import io.kq.broker.config.LiveShareConfig;
 import io.kq.broker.config.Settings;
 import io.kq.broker.request.Operation;
@@ -15,8 +16,6 @@ import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.acl.AclClient;
-import io.kq.protocol.acl.AclOperation;
-import io.kq.protocol.acl.ResourceType;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,6 +53,7 @@ public final class DeadLetterAccess {
             RequestContext context,
             String groupId,
             Map<String, String> configs,
+            Set<String> edited,
             Settings settings) {
         DeadLetters target = LiveShareConfig.parse(configs, settings).deadLetters().orElse(null);
         if (target == null) {
@@ -65,7 +65,7 @@ public final class DeadLetterAccess {
         Optional<DeadLetters> sameTopic =
                 LiveShareConfig.parse(metadata.image().groupConfigs().of(groupId), settings)
                         .deadLetters()
-                        .filter(old -> old.topic().equals(target.topic()));
+                        .filter(old -> !edited.contains(GroupConfig.DEAD_LETTER_TOPIC.key()));
         if (sameTopic.isEmpty()) {
             context.require(Operation.PRODUCE, Resource.topic(target.topic()));
         }
@@ -73,8 +73,7 @@ public final class DeadLetterAccess {
                 || sameTopic.filter(old -> old.copyRecord() || !target.copyRecord()).isPresent()) {
             return completedFuture(Map.of());
         }
-        Map<String, Optional<String>> author =
-                authorChange(context.aclClient().filter(client -> !mayReadEveryTopic(client)));
+        Map<String, Optional<String>> author = authorChange(context.aclClient());
         if (!target.copyRecord() || mayRead(context, metadata.image().topics().keySet())) {
             return completedFuture(author);
         }
@@ -100,15 +99,6 @@ public final class DeadLetterAccess {
         return metadata.image().cluster().metadataVersion() < FeatureLevel.METADATA_0_4
                 ? Map.of()
                 : Map.of(DeadLetterAuthor.KEY, author.map(DeadLetterAuthor::format));
-    }
-
-    /** Permission that comes from the absence of ACLs ends with a topic's first one. */
-    private boolean mayReadEveryTopic(AclClient client) {
-        return !client.allowedIfNoAcl()
-                && metadata.image()
-                        .acls()
-                        .grants(client, ResourceType.TOPIC)
-                        .allowsEach(AclOperation.READ, "");
     }
 
     private static boolean mayRead(RequestContext context, Set<String> topics) {

@@ -75,7 +75,7 @@ final class LocalShares implements ShareNode, AutoCloseable {
     StoreBudget budget(Store store, long limit) {
         StoreHeap heap = host.stores().sharedHeap();
         HeapLimit bytes =
-                store == Store.SHARE_RECORDS
+                store == Store.SHARE_RECORDS || store == Store.SHARE_STATES
                         ? HeapLimit.SHARE_RECORD_BYTES
                         : HeapLimit.SHARE_STORE_BYTES;
         long fitting = heap.plan().limit(bytes) / store.heapBytesEach();

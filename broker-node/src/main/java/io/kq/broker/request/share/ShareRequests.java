@@ -86,7 +86,7 @@ public final class ShareRequests implements AutoCloseable {
     }
 
     /** Throws PERMISSION_DENIED if the member's session is another principal's. */
-    public void requireOwner(Member member) {
+    private void requireOwner(Member member) {
         var unused = sessions.find(keyOf(member), member.principal());
     }
 
@@ -138,8 +138,15 @@ public final class ShareRequests implements AutoCloseable {
             String groupId,
             String memberId,
             Map<TopicIdPartition, List<Acknowledgement>> acknowledgements) {
-        authorize(context, groupId, memberId);
-        requireOwner(new Member(context, groupId, memberId));
+        return acknowledge(new Member(context, groupId, memberId), acknowledgements);
+    }
+
+    /** The same for a member whose request another node may have forwarded. */
+    public CompletableFuture<Map<TopicIdPartition, RejectedException>> acknowledge(
+            Member member, Map<TopicIdPartition, List<Acknowledgement>> acknowledgements) {
+        String groupId = member.groupId();
+        authorize(member.context(), groupId, member.memberId());
+        requireOwner(member);
         LogOperations.requireFewPartitions(acknowledgements.size());
         Map<TopicIdPartition, RejectedException> errors = new ConcurrentHashMap<>();
         List<CompletableFuture<?>> stored = new ArrayList<>(acknowledgements.size());
@@ -147,8 +154,7 @@ public final class ShareRequests implements AutoCloseable {
                 (id, ranges) ->
                         stored.add(
                                 completedFuture(new ShareKey(groupId, id))
-                                        .thenCompose(
-                                                key -> acknowledge(context, key, memberId, ranges))
+                                        .thenCompose(key -> acknowledge(member, key, ranges))
                                         .exceptionally(
                                                 failure -> {
                                                     errors.put(id, Failures.rejection(failure));
@@ -159,8 +165,9 @@ public final class ShareRequests implements AutoCloseable {
     }
 
     private CompletableFuture<Void> acknowledge(
-            RequestContext context, ShareKey key, String memberId, List<Acknowledgement> ranges) {
-        PartitionLeader leader = host.leader(context, key.partition());
+            Member member, ShareKey key, List<Acknowledgement> ranges) {
+        String memberId = member.memberId();
+        PartitionLeader leader = host.leader(member.context(), key.partition());
         if (ranges.isEmpty()) {
             return completedFuture(null);
         }
@@ -177,7 +184,11 @@ public final class ShareRequests implements AutoCloseable {
                 .find(key.groupId(), Set.of(key.partition()))
                 .thenCompose(
                         starts -> local.partitions().open(key, leader, startOf(key, starts), -1))
-                .thenCompose(share -> share.partition().acknowledge(memberId, ranges));
+                .thenCompose(
+                        share -> {
+                            requireOwner(member);
+                            return share.partition().acknowledge(memberId, ranges);
+                        });
     }
 
     /**

@@ -97,6 +97,7 @@ public final class ShareSession {
         this.key = key;
         this.principal = principal;
         this.reservation = reservation;
+        reservation.workload().ownedBy(principal);
         this.group = host.group(key.groupId());
         this.onClose = onClose;
         this.usedNanos = host.clock().nanoTime();

@@ -68,8 +68,8 @@ final class ShareSessions {
      */
     synchronized Optional<ShareSession> find(Key key, String principal) {
         ShareSession known = sessions.get(key);
-        String owner = known == null ? "" : known.principal();
-        if (!owner.isEmpty() && !principal.isEmpty() && !owner.equals(principal)) {
+        String owner = lockOwner(key);
+        if (differ(owner.isEmpty() && known != null ? known.principal() : owner, principal)) {
             throw new RejectedException(
                             ErrorCode.PERMISSION_DENIED,
                             "Member '"
@@ -80,6 +80,14 @@ final class ShareSessions {
                     .with("resource_type", "group");
         }
         return Optional.ofNullable(known);
+    }
+
+    private String lockOwner(Key key) {
+        return local.partitions().lockOwner(key.groupId(), key.memberId());
+    }
+
+    private static boolean differ(String owner, String principal) {
+        return !owner.isEmpty() && !principal.isEmpty() && !owner.equals(principal);
     }
 
     synchronized ShareSession findOrOpen(Key key, String principal) {
@@ -138,7 +146,7 @@ final class ShareSessions {
     }
 
     private void close(ShareSession session) {
-        if (remove(session)) {
+        if (remove(session) && !differ(lockOwner(session.key()), session.principal())) {
             local.partitions().releaseAll(session.key().groupId(), session.key().memberId());
         }
     }

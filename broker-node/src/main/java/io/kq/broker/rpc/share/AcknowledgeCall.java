@@ -66,9 +66,7 @@ final class AcknowledgeCall {
             Member member,
             TopicIdPartition id,
             List<Acknowledgement> ranges) {
-        shares.requireOwner(member);
-        return shares.acknowledge(
-                        member.context(), member.groupId(), member.memberId(), Map.of(id, ranges))
+        return shares.acknowledge(member, Map.of(id, ranges))
                 .thenApply(
                         errors -> {
                             RejectedException error = errors.get(id);

@@ -26,7 +26,7 @@ final class MemberExit {
         return CompletableFuture.allOf(releases).thenCompose(released -> leave(node, member));
     }
 
-    /** A broker that does not answer lets the locks expire, or loses them with its leadership. */
+    /** A broker that does not answer lets the locks expire. */
     private static CompletableFuture<?> release(ShareLeader leader, Member member) {
         return CancellableCalls.attempt(() -> leader.release(member).thenApply(done -> true))
                 .exceptionally(Bugs.orElse("Failed to remove a member", false));

@@ -201,6 +201,14 @@ class ShareRequestsTest {
         assertThat(backlog().acquired()).isOne();
         shares.cleanUp();
         assertAcquired(startFetch("b"), 1, 1, 1);
+
+        stop();
+        startNode();
+        eventually("the inherited lock", () -> backlog().acquired() == 1);
+        assertThatThrownBy(() -> shares.release(new Member(root, GROUP, "b", "User:other")))
+                .hasMessageContaining("another principal");
+        shares.endBackoffs(GROUP, starts).join();
+        assertAcquired(startFetch("c"), 1, 1, 1);
     }
 
     @Test

@@ -8,9 +8,8 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The members that hold records of one queue, or held them until their locks expired. */
 final class Holders {
@@ -21,8 +20,8 @@ final class Holders {
         private Workload workload;
         private long count;
 
-        /** Whether it has held records ever since an earlier leader. */
-        private boolean inherited;
+        /** Those of its records that an earlier leader delivered. */
+        private Ranges inherited = Ranges.EMPTY;
 
         /**
          * Whether it may fetch while it works, so that a fetch does not show its jobs to be over.
@@ -31,6 +30,10 @@ final class Holders {
 
         Holder(Workload workload) {
             this.workload = workload;
+        }
+
+        boolean isInherited() {
+            return inherited.unfinished() > 0;
         }
     }
 
@@ -45,24 +48,35 @@ final class Holders {
 
     boolean isOnlyRecord(Range held) {
         Holder holder = requireNonNull(byMember.get(held.holder()));
-        return !holder.inherited && holder.workload.hasSingleRecord();
+        return !holder.isInherited() && holder.workload.hasSingleRecord();
     }
 
     /** Takes over the stored locks. */
     void inherit(ShareSnapshot stored) {
-        for (Range range : stored.ranges()) {
-            if (range.state() == Range.State.ACQUIRED) {
-                onAcquired(range, new Workload(), 0);
-            }
-        }
-        byMember.values().forEach(holder -> holder.inherited = true);
-        stored.concurrentHolders().forEach(this::markConcurrent);
+        stored.holders()
+                .forEach(
+                        (memberId, facts) -> {
+                            Holder holder = new Holder(new Workload());
+                            holder.workload.ownedBy(facts.principal());
+                            holder.concurrent = facts.concurrent();
+                            holder.inherited =
+                                    Ranges.of(
+                                            stored.ranges().stream()
+                                                    .filter(range -> range.isHeldBy(memberId))
+                                                    .toList());
+                            if (holder.isInherited()) {
+                                byMember.put(memberId, holder);
+                                holder.inherited
+                                        .list()
+                                        .forEach(range -> onAcquired(range, holder.workload, 0));
+                            }
+                        });
     }
 
     /** Counts a member's inherited locks in its workload, which is known only from a fetch. */
     void adopt(AcquireRequest request, Ranges ranges, long nowMillis) {
-        Holder holder = byMember.get(request.memberId());
-        if (holder != null && holder.inherited && !holder.workload.equals(request.workload())) {
+        Holder holder = heir(request);
+        if (holder != null && !holder.workload.equals(request.workload())) {
             for (Range range : ranges.list()) {
                 if (range.isHeldBy(request.memberId())) {
                     request.workload().onAcquired(range, nowMillis);
@@ -72,40 +86,68 @@ final class Holders {
         }
     }
 
+    /** Null unless the fetch is by a member with inherited locks, and by their principal. */
+    private @Nullable Holder heir(AcquireRequest request) {
+        Holder holder = byMember.get(request.memberId());
+        return holder != null
+                        && holder.isInherited()
+                        && holder.workload.principal().equals(request.workload().principal())
+                ? holder
+                : null;
+    }
+
     /** Returns whether that is news. */
-    boolean markConcurrent(String memberId) {
+    boolean markConcurrent(String memberId, boolean renewal) {
         Holder holder = byMember.get(memberId);
-        if (holder == null || holder.concurrent) {
+        if (holder == null) {
             return false;
         }
+        boolean news = !holder.concurrent;
         holder.concurrent = true;
-        return true;
+        holder.workload.onConcurrent(renewal);
+        return news;
     }
 
-    boolean isInheritedAndSerial(String memberId) {
+    boolean isInheritedAndSerial(AcquireRequest request) {
+        Holder holder = heir(request);
+        return holder != null && !holder.concurrent;
+    }
+
+    List<AcquiredRange> inheritedBy(String memberId) {
         Holder holder = byMember.get(memberId);
-        return holder != null && holder.inherited && !holder.concurrent;
+        return (holder == null ? Ranges.EMPTY : holder.inherited)
+                .list().stream()
+                        .map(
+                                one ->
+                                        new AcquiredRange(
+                                                one.start(), one.end() - 1, one.deliveryCount()))
+                        .toList();
     }
 
-    Set<String> inherited() {
-        return members(holder -> holder.inherited);
-    }
-
-    Set<String> concurrent() {
-        return members(holder -> holder.concurrent);
-    }
-
-    private Set<String> members(Predicate<Holder> condition) {
+    Map<String, String> inherited() {
         return byMember.entrySet().stream()
-                .filter(one -> condition.test(one.getValue()))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
+                .filter(one -> one.getValue().isInherited())
+                .collect(
+                        Collectors.toMap(
+                                Map.Entry::getKey, one -> one.getValue().workload.principal()));
+    }
+
+    Map<String, ShareSnapshot.Holder> asStored() {
+        Map<String, ShareSnapshot.Holder> all = new HashMap<>();
+        byMember.forEach(
+                (id, holder) ->
+                        all.put(
+                                id,
+                                new ShareSnapshot.Holder(
+                                        holder.workload.principal(), holder.concurrent)));
+        return all;
     }
 
     void onAcquired(Range held, Workload workload, long nowMillis) {
         Holder holder = byMember.computeIfAbsent(held.holder(), id -> new Holder(workload));
         holder.count += held.count();
         holder.workload.onAcquired(held, nowMillis);
+        holder.concurrent |= holder.workload.isConcurrent();
     }
 
     /** The ranges are those of one member. */
@@ -136,6 +178,9 @@ final class Holders {
     private Workload remove(Range held) {
         Holder holder = requireNonNull(byMember.get(held.holder()));
         holder.count -= held.count();
+        if (holder.isInherited()) {
+            holder.inherited = Ranges.of(holder.inherited.without(Ranges.of(List.of(held))));
+        }
         if (holder.count == 0) {
             byMember.remove(held.holder());
         }

@@ -47,7 +47,7 @@ final class KeyChains {
                 entryCount == 0 || offset > offsets[entryCount - 1],
                 "a key's records are out of order");
         if (entryCount == offsets.length) {
-            compact(size + Math.max(CAPACITY_MIN, size / 4));
+            compact(grownCapacity());
         }
         long hash = key.hash(salt);
         int slot = slotOf(hash);
@@ -78,8 +78,8 @@ final class KeyChains {
                 heads.accept(next);
             }
         }
-        if (size <= offsets.length / 4) {
-            compact(2 * size);
+        if (size <= offsets.length / 2) {
+            compact(size + size / 4);
         }
     }
 
@@ -106,6 +106,10 @@ final class KeyChains {
                 target.accept(offsets[i]);
             }
         }
+    }
+
+    private int grownCapacity() {
+        return size + Math.max(CAPACITY_MIN, size / 4);
     }
 
     private void compact(int capacity) {
@@ -153,6 +157,11 @@ final class KeyChains {
 
     private void set(int index, int flag) {
         flags[index] = (byte) (flags[index] | flag);
+    }
+
+    /** Whether another record needs no more heap. */
+    boolean hasRoom() {
+        return entryCount < offsets.length || grownCapacity() <= offsets.length;
     }
 
     int size() {

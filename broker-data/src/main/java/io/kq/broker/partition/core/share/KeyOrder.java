@@ -120,6 +120,10 @@ final class KeyOrder {
         return !freed.isEmpty();
     }
 
+    boolean hasRoom() {
+        return chains.hasRoom();
+    }
+
     int size() {
         return chains.size();
     }

@@ -73,6 +73,10 @@ final class LookAhead {
         return keys == null || keys.size() < ORDERED_MIN || keys.heapBytes() / 8 < roomBytes;
     }
 
+    private boolean mayAdmit(long roomBytes) {
+        return keys == null || keys.hasRoom() || mayGrow(roomBytes);
+    }
+
     /** Ignores a preview that no longer covers what is {@link #wanted}. */
     void onPreview(Preview preview, Ranges ranges, long endOffset) {
         Preview.Request wanted = wanted(ranges, endOffset, Long.MAX_VALUE);
@@ -111,7 +115,7 @@ final class LookAhead {
         long locksLeft = rules.unfinishedMax() - ranges.unfinished();
         List<Range> taken = new ArrayList<>();
         long readyEnd = -1;
-        while (isHeldUp() && taken.size() < room && locksLeft > 0 && mayGrow(roomBytes)) {
+        while (isHeldUp() && taken.size() < room && locksLeft > 0 && mayAdmit(roomBytes)) {
             Range next =
                     rules.deferral().admitted(previewed.getFirst(), rules.deadLetters(), nowMillis);
             boolean available = next.state() == State.AVAILABLE;
@@ -132,7 +136,8 @@ final class LookAhead {
                 locksLeft--;
             }
         }
-        keysFull = !mayGrow(roomBytes);
+        boolean rereads = keys != null && keys.firstUnknown(ranges) < endOffset;
+        keysFull = rereads ? !mayGrow(roomBytes) : !mayAdmit(roomBytes);
         return new Admission(
                 taken,
                 isHeldUp() ? previewed.getFirst().offset() : Math.max(endOffset, previewedEnd));

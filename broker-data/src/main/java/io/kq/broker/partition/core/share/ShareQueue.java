@@ -8,7 +8,6 @@ import io.kq.runtime.Invariant;
 import io.kq.runtime.RandomSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -251,7 +250,7 @@ public final class ShareQueue {
         }
         commit(rewrite.finish(), change);
         if (acknowledgements.stream().anyMatch(one -> one.type() == AcknowledgeType.RENEW)) {
-            holders.markConcurrent(memberId);
+            holders.markConcurrent(memberId, true);
         }
         late.locks().forEach(lock -> holders.forgetExpired(memberId, lock));
     }
@@ -302,8 +301,8 @@ public final class ShareQueue {
     public boolean onFetch(AcquireRequest request) {
         boolean news =
                 request.isFromKafkaClient()
-                        && !hasAbandonedLocks(request)
-                        && holders.markConcurrent(request.memberId());
+                        && holders.inheritedBy(request.memberId()).isEmpty()
+                        && holders.markConcurrent(request.memberId(), false);
         if (news) {
             records.relock(records.ranges());
         }
@@ -315,20 +314,17 @@ public final class ShareQueue {
      * will not acknowledge them.
      */
     public boolean hasAbandonedLocks(AcquireRequest request) {
-        return request.isFromKafkaClient() && holders.isInheritedAndSerial(request.memberId());
+        return request.isFromKafkaClient() && holders.isInheritedAndSerial(request);
     }
 
-    /** The members that hold records which an earlier leader delivered. */
-    public Set<String> inheritedHolders() {
+    /** The members that hold records which an earlier leader delivered, and their principals. */
+    public Map<String, String> inheritedHolders() {
         return holders.inherited();
     }
 
-    /** Undoes the acquisitions of such a member. */
+    /** Undoes those deliveries. */
     public void dropInheritedLocks(String memberId) {
-        if (inheritedHolders().contains(memberId)) {
-            records.relock(
-                    records.ranges().map(one -> one.isHeldBy(memberId) ? withdrawn(one) : one));
-        }
+        giveBack(memberId, holders.inheritedBy(memberId));
     }
 
     /** Undoes all acquisitions, when the queue stops being served. */
@@ -374,7 +370,7 @@ public final class ShareQueue {
                 records.parked().recordCount(),
                 records.parked().round(),
                 chosenDelays,
-                records.storesLocks() ? holders.concurrent() : Set.of());
+                records.storesLocks() ? holders.asStored() : Map.of());
     }
 
     private Range asStored(Range range) {

@@ -1,7 +1,7 @@
 package io.kq.broker.partition.core.share;
 
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 /**
  * What is stored of a share partition. An offset below {@code endOffset} that is in no range and no
@@ -14,7 +14,7 @@ import java.util.Set;
  * @param retryRound counts how often all backoffs were ended
  * @param chosenDelays whether members have chosen retry delays since the group's backoff was last
  *     on
- * @param concurrentHolders the members that fetch or renew while they hold records
+ * @param holders of the acquired ranges, by member id
  */
 public record ShareSnapshot(
         long endOffset,
@@ -24,7 +24,15 @@ public record ShareSnapshot(
         long parked,
         long retryRound,
         boolean chosenDelays,
-        Set<String> concurrentHolders) {
+        Map<String, Holder> holders) {
+
+    /**
+     * A member with stored locks.
+     *
+     * @param principal empty: not known
+     * @param concurrent whether it fetches or renews while it holds records
+     */
+    public record Holder(String principal, boolean concurrent) {}
 
     public ShareSnapshot {
         ranges = List.copyOf(ranges);
@@ -32,19 +40,12 @@ public record ShareSnapshot(
 
     /** Without pages. */
     public ShareSnapshot(long endOffset, int leaderEpoch, List<Range> ranges, ShareTotals totals) {
-        this(endOffset, leaderEpoch, ranges, totals, 0, 0, false, Set.of());
+        this(endOffset, leaderEpoch, ranges, totals, 0, 0, false, Map.of());
     }
 
     public ShareSnapshot withParked(long count) {
         return new ShareSnapshot(
-                endOffset,
-                leaderEpoch,
-                ranges,
-                totals,
-                count,
-                retryRound,
-                chosenDelays,
-                concurrentHolders);
+                endOffset, leaderEpoch, ranges, totals, count, retryRound, chosenDelays, holders);
     }
 
     /** Of a group that begins at this offset. */
@@ -64,6 +65,6 @@ public record ShareSnapshot(
                 parked,
                 retryRound,
                 chosenDelays,
-                concurrentHolders);
+                holders);
     }
 }

@@ -10,6 +10,9 @@ import java.util.List;
  */
 public final class Workload {
 
+    /** Kafka's consumer fetches ahead now and then by a race, so that is soon forgotten. */
+    private static final int PREFETCH_REMEMBERED = 3;
+
     private final Pace pace = new Pace();
     private final Reservation reservation;
     private long held;
@@ -20,6 +23,11 @@ public final class Workload {
     private long delivered;
 
     private long isolatedFetches;
+    private volatile String principal = "";
+    private boolean renews;
+
+    /** How often it may still start from holding nothing, and count as one that fetches ahead. */
+    private int prefetchCredit;
 
     // The measurement in progress.
     private long sinceMillis;
@@ -46,6 +54,25 @@ public final class Workload {
     synchronized long portion(long backlog, long locks, long taken, long nowMillis) {
         long portion = pace.portion(backlog, held == 0 ? nowMillis - sinceMillis : 0) - taken;
         return pace.isSlow() ? Math.min(portion, locks) : portion;
+    }
+
+    /** Names the member's principal, which is stored with its locks. */
+    public void ownedBy(String owner) {
+        principal = owner;
+    }
+
+    String principal() {
+        return principal;
+    }
+
+    /** Whether it was seen to renew or fetch while it works. */
+    synchronized boolean isConcurrent() {
+        return renews || prefetchCredit > 0;
+    }
+
+    synchronized void onConcurrent(boolean renewal) {
+        renews |= renewal;
+        prefetchCredit = PREFETCH_REMEMBERED;
     }
 
     /** How many records its next fetch may get. */
@@ -83,6 +110,7 @@ public final class Workload {
         if (held == 0) {
             pace.idled(nowMillis - sinceMillis);
             delivered = 0;
+            prefetchCredit = Math.max(0, prefetchCredit - 1);
             acknowledged = 0;
             sinceMillis = nowMillis;
         }

@@ -1,0 +1,22 @@
+package io.kq.broker.share;
+
+import io.kq.broker.partition.core.share.ParkedPage;
+import io.kq.broker.partition.core.share.ShareSnapshot;
+import io.kq.broker.partition.core.share.StateOwner;
+import io.kq.broker.share.state.ShareKey;
+import java.util.List;
+
+/**
+ * The result of a claim.
+ *
+ * @param sentNanos when the claim was sent
+ * @param snapshot as it is stored
+ * @param inherited whether an earlier owner may still be delivering records
+ */
+public record ShareClaim(
+        ShareKey key,
+        StateOwner owner,
+        long sentNanos,
+        ShareSnapshot snapshot,
+        List<ParkedPage> pages,
+        boolean inherited) {}
