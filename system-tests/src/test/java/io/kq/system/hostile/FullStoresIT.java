@@ -10,6 +10,7 @@ import io.kq.protocol.rpc.netty.TunedTransport;
 import io.kq.runtime.FreePorts;
 import io.kq.runtime.Threads;
 import io.kq.system.harness.Cluster;
+import io.kq.system.harness.Ran;
 import io.kq.system.harness.Shell;
 import io.kq.system.hostile.KafkaSocket.Frame;
 import io.kq.v1.SchemaFormat;
@@ -24,6 +25,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -67,7 +70,7 @@ class FullStoresIT {
     private ManagedChannel channel;
 
     @BeforeEach
-    void start(@TempDir Path directory) {
+    void prepare(@TempDir Path directory) {
         cluster =
                 Cluster.prepare(
                         directory.resolve("cluster"),
@@ -82,7 +85,6 @@ class FullStoresIT {
                                 "group.initial.rebalance.delay.ms",
                                 "0"));
         cluster.node(0).addJvmOption("-Xmx512m");
-        cluster.startDeadNodes();
         shell = Shell.in(directory).against(cluster).embeddingCommands();
         String address = cluster.bootstrap();
         int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
@@ -99,9 +101,10 @@ class FullStoresIT {
 
     @Test
     void nodeKeepsServing() {
+        cluster.startDeadNodes();
         createTopic("quiet", "");
         try (Bystander bystander = new Bystander(cluster.bootstrap(), "quiet")) {
-            fillStores();
+            fillStores(prepareTopics());
             Map<String, Supplier<String>> requests =
                     new LargestRequests(cluster.bootstrap(), channel, admin).byName();
 
@@ -120,6 +123,109 @@ class FullStoresIT {
         awaitRequestsReleased();
     }
 
+    /** The shared heap has no room for all stores at their own limits, so these get a run too. */
+    @Test
+    void nodeKeepsServingWithTheStoresOfConsumersFull(@TempDir Path bucket) {
+        // With a bucket, the node also makes backups of its full stores.
+        cluster.node(0)
+                .start(
+                        Map.of(
+                                "remote.storage.url",
+                                bucket.toUri().toString(),
+                                "remote.upload.interval",
+                                "1s",
+                                "log.retention.check.interval.ms",
+                                "2s"));
+        cluster.node(0).awaitReady();
+        createTopic("quiet", "");
+        createTopic(
+                "tiered",
+                "--config remote.storage.enable=true --config segment.bytes=8MiB --config"
+                        + " local.retention.bytes=1");
+        succeed(
+                "kq perf produce --topic tiered --num-records 1000 --record-size 100000"
+                        + " --throughput -1");
+        try (Bystander bystander = new Bystander(cluster.bootstrap(), "quiet")) {
+            StoreFiller filler = prepareTopics();
+            fillConsumerStores(new ConsumerStoreFiller(filler, this::isFull));
+            fillStores(filler);
+            assertThat(List.of("group_configs", "shared_heap")).allMatch(this::isFull);
+            Map<String, Supplier<String>> requests =
+                    new LargestRequests(cluster.bootstrap(), channel, admin).byName();
+            fillRemoteCache();
+
+            sendAtOnce(requests);
+            bystander.awaitGoesOn("the stores are full");
+
+            sockets.forEach(KafkaSocket::close);
+            assertUsualAnswers(requests);
+        }
+        assertThat(cluster.node(0).log()).doesNotContain("OutOfMemory", "INTERNAL");
+        awaitRequestsReleased();
+        eventually(
+                "the fetch sessions are released",
+                () -> gauge("kq_store_used", "fetch_sessions") == 0);
+    }
+
+    private void fillConsumerStores(ConsumerStoreFiller filler) {
+        createTopic("jobs", "--partitions 100");
+        succeed(
+                "seq 400000 | sed 's/$/:/' | kq produce --topic jobs --property parse.key=true"
+                        + " --property key.separator=:");
+        // Fair delivery would give few records to members that finish none.
+        String configs =
+                String.join(
+                        ",",
+                        "share.fair.delivery.enable=false",
+                        "share.record.lock.duration.ms=3600000",
+                        "share.partition.max.record.locks=4000");
+        for (String group : ConsumerStoreFiller.WORKERS) {
+            succeed(
+                    "kq configs --alter --entity-type groups --entity-name "
+                            + group
+                            + " --add-config "
+                            + configs);
+        }
+        filler.shareRecords("jobs", topicId("jobs"), 100);
+        filler.groupConfigs();
+        filler.fetchSessions(this::connect);
+
+        filler.sharePartitions(topicId(StoreFiller.WIDE_TOPIC));
+        filler.shareSessions();
+    }
+
+    private void fillRemoteCache() {
+        assertThat(
+                        succeed("kq consume --topic tiered --from-beginning --until-end -f '%o\\n'")
+                                .lines())
+                .hasSize(1000);
+        // A quarter of the cache is for indexes.
+        double limit =
+                Math.min(
+                        0.75 * gauge("kq_remote_cache_limit_bytes"),
+                        gauge("kq_store_limit", "requests") / 2);
+        assertThat(gauge("kq_remote_cache_used_bytes")).isGreaterThan(0.8 * limit);
+    }
+
+    /** What is left may be too little for one more entry. */
+    private boolean isFull(String store) {
+        return gauge("kq_store_used", store) >= 0.98 * gauge("kq_store_limit", store);
+    }
+
+    private Uuid topicId(String topic) {
+        try (Admin kafka = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+            return kafka.describeTopics(List.of(topic))
+                    .allTopicNames()
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .join()
+                    .values()
+                    .iterator()
+                    .next()
+                    .topicId();
+        }
+    }
+
     /** The stores are still full, but a client that retries must get through. */
     private void assertUsualAnswers(Map<String, Supplier<String>> requests) {
         eventually(
@@ -136,19 +242,25 @@ class FullStoresIT {
         assertThat(received).isEqualTo(usual);
     }
 
+    /** This includes the remote cache, which keeps a download for a minute. */
     private void awaitRequestsReleased() {
         eventually(
                 "requests have released their memory",
+                Duration.ofMinutes(2),
                 () -> gauge("kq_store_used", "requests") < 1 << 20);
     }
 
     private void createTopic(String name, String options) {
-        String line = "kq topics --create --topic " + name + " " + options;
-        assertThat(shell.run(line.strip()).exitCode()).as(line).isZero();
+        succeed(("kq topics --create --topic " + name + " " + options).strip());
     }
 
-    /** The first stores reach their own limits, and the later ones that of the shared heap. */
-    private void fillStores() {
+    private String succeed(String line) {
+        Ran ran = shell.run(line);
+        assertThat(ran.exitCode()).as("%s", ran).isZero();
+        return ran.out();
+    }
+
+    private StoreFiller prepareTopics() {
         StoreFiller filler = new StoreFiller(channel, connect());
         Object unused =
                 Futures.getUnchecked(
@@ -160,6 +272,11 @@ class FullStoresIT {
         createTopic(LargestRequests.COMPACTED_TOPIC, "--config cleanup.policy=compact");
         createTopic(LargestRequests.LARGE_TOPIC, "--partitions 2 --config max.message.bytes=50MiB");
         createTopic(StoreFiller.WIDE_TOPIC, "--partitions " + StoreFiller.WIDE_PARTITIONS);
+        return filler;
+    }
+
+    /** The first stores reach their own limits, and the later ones that of the shared heap. */
+    private void fillStores(StoreFiller filler) {
         filler.schemas();
         filler.acls();
         filler.members();
@@ -221,10 +338,14 @@ class FullStoresIT {
     }
 
     private double gauge(String name, String store) {
+        return gauge(name + "{store=\"" + store + "\"");
+    }
+
+    private double gauge(String series) {
         return shell.run("curl -s http://" + admin + "/metrics")
                 .out()
                 .lines()
-                .filter(line -> line.startsWith(name + "{store=\"" + store + "\""))
+                .filter(line -> line.startsWith(series))
                 .mapToDouble(line -> Double.parseDouble(line.replaceFirst(".* ", "")))
                 .findFirst()
                 .orElseThrow();

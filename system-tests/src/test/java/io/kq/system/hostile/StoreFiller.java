@@ -97,7 +97,7 @@ record StoreFiller(ManagedChannel channel, KafkaSocket kafka) {
     }
 
     /** Goes on until so many requests in a row are rejected, which covers every shard. */
-    private void untilKafkaRejects(int version, int inARow, IntFunction<ApiMessage> request) {
+    void untilKafkaRejects(int version, int inARow, IntFunction<ApiMessage> request) {
         int rejected = 0;
         for (int step = 0; rejected < inARow; step++) {
             assertThat(step).as("steps without a limit").isLessThan(STEPS_MAX);
