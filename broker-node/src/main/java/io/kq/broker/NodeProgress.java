@@ -1,8 +1,11 @@
 package io.kq.broker;
 
 import io.kq.broker.admin.WorkMetrics;
+import io.kq.broker.census.PartitionCensus;
 import io.kq.broker.health.ClientWatch;
+import io.kq.broker.health.ReplicationWatch;
 import io.kq.broker.health.WorkFindings;
+import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.rpc.GrpcServices;
 import io.kq.broker.rpc.probe.ClusterProbe;
 import io.kq.broker.rpc.probe.ProbeService;
@@ -16,11 +19,19 @@ final class NodeProgress {
 
     private NodeProgress() {}
 
-    static NodeFeature feature(NodeServices node) {
+    static NodeFeature feature(NodeServices node, PartitionRegistry partitions) {
         WorkMonitor work = node.born().work();
         work.register(
                 WorkKind.RAFT_COMMIT,
                 () -> node.knowledge().quorum().flatMap(MetadataQuorum::oldestCommit));
+        ReplicationWatch replication =
+                new ReplicationWatch(
+                        new PartitionCensus(
+                                node.config().nodeId(), node.knowledge().source()::image),
+                        partitions,
+                        node.environment().clock());
+        replication.run(node.born().scans(), node.born().control());
+        work.register(WorkKind.REPLICATION, replication::oldest);
         ClusterProbe probe =
                 new ClusterProbe(
                         node.config().nodeId(),

@@ -147,7 +147,7 @@ record NodeServices(
                         .plus(groupFeature(requests))
                         .plus(transactionFeature(requests))
                         .plus(securityFeature(requests).withHealth(access::addFindings))
-                        .plus(NodeProgress.feature(this))
+                        .plus(NodeProgress.feature(this, partitions))
                         .plus(NodeMirrors.start(this, partitions, tiering, requests, stop))
                         .plus(adminFeature(requests, balancer, storage, partitions, lifecycle))
                         .plus(NodeQueues.feature(this, groups, shares, logOperations, stop))

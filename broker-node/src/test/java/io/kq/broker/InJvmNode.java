@@ -93,6 +93,11 @@ public final class InJvmNode implements AutoCloseable {
         stop.runEarly(StopSequence.Stage.SERVICES);
     }
 
+    /** Stops replicating, while its heartbeats and ports go on. */
+    void stopPartitions() {
+        stop.runEarly(StopSequence.Stage.PARTITIONS);
+    }
+
     /** Stops without handing over its partitions: the controller has to fence it. */
     public void closeWithoutDraining() {
         stop.skip(StopSequence.Stage.DRAIN);

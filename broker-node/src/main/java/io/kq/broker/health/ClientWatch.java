@@ -161,7 +161,7 @@ public final class ClientWatch {
                 group.offsets().values().stream().mapToLong(CommittedOffset::atMillis));
     }
 
-    private static boolean isUnwritable(TopicPartitionImage partition) {
+    static boolean isUnwritable(TopicPartitionImage partition) {
         PartitionImage state = partition.state();
         return !state.hasLeader()
                 || (state.isUnderReplicated()

@@ -11,6 +11,9 @@ public enum WorkKind {
             "a Raft commit",
             "That Raft group accepts no metadata changes, offset commits or transactions."),
     METADATA_FEED("the metadata feed", "The node serves stale metadata."),
+    REPLICATION(
+            "the in-sync replicas of a partition",
+            "Its writes with acks=all time out, and consumers get no new records."),
     ISR_PROPOSAL("an ISR change", "Writes with acks=all may wait for a replica that has failed."),
     TRANSACTION_MARKER(
             "a transaction marker",
