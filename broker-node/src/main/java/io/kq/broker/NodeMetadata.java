@@ -205,7 +205,7 @@ record NodeMetadata(
                                 born.raftListener().port())
                         .withElectionTimeout(config.quorum().electionTimeout())
                         .withMemory(
-                                born.stores().sharedHeap().plan().heapBytes(),
+                                raftHeapBytes(born),
                                 config.settings().get(NodeKeys.COORDINATION_SHARDS))
                         .withTls(born.sockets().ports().node().map(NodeTls::credentials));
         ControllerConfig controller =
@@ -262,5 +262,11 @@ record NodeMetadata(
                                         "the metadata log " + directory + " cannot be opened: " + e,
                                         "see the node's log; do not delete the directory: it stores"
                                                 + " this voter's vote"));
+    }
+
+    /** A soak sizes the Raft logs for a smaller heap, so that they are purged many times. */
+    private static long raftHeapBytes(NodeBirth born) {
+        return Long.getLong(
+                "kq.test.raft.heap.bytes", born.stores().sharedHeap().plan().heapBytes());
     }
 }

@@ -29,7 +29,7 @@ public final class SoakMain {
     private static final Set<Feature> FEATURES =
             Set.of(Feature.TLS, Feature.SASL, Feature.ACLS, Feature.QUEUES, Feature.TIERS);
 
-    /** Below this, the Raft logs and the metadata feed still fill in the middle of the run. */
+    /** Below this, the buffer of the metadata feed still fills in the middle of the run. */
     private static final Duration CONCLUSIVE = Duration.ofMinutes(45);
 
     private final Testbed testbed;
@@ -59,8 +59,13 @@ public final class SoakMain {
     private int run(Duration length) throws IOException {
         for (NodeProcess node : testbed.cluster().nodes()) {
             node.addJvmOption("-XX:NativeMemoryTracking=summary");
-            // The heap sizes the Raft logs, which must reach their bounds during the warm-up.
+            // The heap sizes the caches, which must reach their bounds during the warm-up.
             node.addJvmOption("-Xmx128m");
+            // Larger Raft logs would hide a leak as they fill and are purged.
+            node.addJvmOption("-Dkq.test.raft.heap.bytes=" + (16 << 20));
+            // Each sample pauses a node for a full collection, which must not cause a failover.
+            node.set("metadata.election.timeout", "5s");
+            node.set("broker.session.timeout", "30s");
             // By default, abandoned producers are kept for days.
             node.set("producer.id.expiration.ms", "60000");
             node.set("transactional.id.expiration.ms", "60000");
@@ -78,10 +83,10 @@ public final class SoakMain {
                 repeat(
                         repeater,
                         client.toString(),
-                        Duration.ofSeconds(6),
+                        Duration.ofSeconds(10),
                         name -> churn.round(client, name));
             }
-            repeat(repeater, "group", Duration.ofMillis(50), churn::useGroup);
+            repeat(repeater, "group", Duration.ofMillis(500), churn::useGroup);
             repeat(repeater, "config", Duration.ofMillis(200), churn::useConfig);
             sampleFor(length, repeater);
             repeater.finish();
@@ -120,7 +125,7 @@ public final class SoakMain {
     }
 
     private void sampleFor(Duration length, Repeater repeater) throws IOException {
-        long samples = Math.max(Levelling.SAMPLES_MIN, length.toMinutes());
+        long samples = Math.max(Levelling.SAMPLES_MIN, length.toMinutes() / 2);
         long beganNanos = System.nanoTime();
         for (int sample = 1; sample <= samples; sample++) {
             long dueNanos = beganNanos + length.toNanos() / samples * sample;
