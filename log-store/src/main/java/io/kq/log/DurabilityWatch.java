@@ -1,11 +1,13 @@
 package io.kq.log;
 
+import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 
 /** Who waits for which offset to be on the disk. Any thread; futures complete outside its lock. */
 final class DurabilityWatch {
@@ -59,6 +61,28 @@ final class DurabilityWatch {
             waiters.removeIf(waiter -> waiter.endOffset() > endOffset && gone.add(waiter.future()));
         }
         gone.forEach(future -> future.completeExceptionally(answer));
+    }
+
+    /**
+     * Fails the waits for offsets beyond the log's end, which began too late for {@link #cut}.
+     *
+     * @param logEndOffset read under the lock, so that a wait for a new append is never failed
+     * @return whether other waits remain
+     */
+    boolean failTruncated(LongSupplier logEndOffset) {
+        List<Waiter> truncated = new ArrayList<>();
+        boolean othersRemain;
+        synchronized (this) {
+            long end = logEndOffset.getAsLong();
+            waiters.removeIf(waiter -> waiter.endOffset() > end && truncated.add(waiter));
+            othersRemain = !waiters.isEmpty();
+        }
+        for (Waiter waiter : truncated) {
+            String message = "the log was truncated before offset " + waiter.endOffset();
+            waiter.future()
+                    .completeExceptionally(new RejectedException(ErrorCode.STORAGE_FAULT, message));
+        }
+        return othersRemain;
     }
 
     /** Nothing more will become durable. */

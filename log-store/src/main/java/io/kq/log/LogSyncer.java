@@ -149,6 +149,10 @@ final class LogSyncer {
         requested.set(false);
         try {
             sync();
+            // Appends after a truncation may have reached a waiter's offset again meanwhile.
+            if (watch.failTruncated(() -> contents.tail().endOffset())) {
+                syncSoon();
+            }
         } catch (RejectedException answered) {
             // The waiters were told; the directory's health tells everyone else.
         }

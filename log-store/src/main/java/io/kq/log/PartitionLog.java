@@ -262,7 +262,8 @@ public interface PartitionLog {
      * flusher thread, or at once if it has already. One fsync serves all who wait. Fails with a
      * {@link io.kq.protocol.RejectedException} (STORAGE_FAULT, not definite) if the fsync failed or
      * the log was deleted: the records may or may not survive, and the directory takes no more
-     * writes. Never blocks.
+     * writes. Also fails if the log is, or has just been, truncated below {@code endOffset}. Never
+     * blocks.
      */
     CompletableFuture<Void> whenDurable(long endOffset);
 

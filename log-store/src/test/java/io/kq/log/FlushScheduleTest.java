@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -90,6 +91,23 @@ class FlushScheduleTest {
             log.append(Batches.of("b"), 0, NOW);
 
             assertThat(durableAfter(10, store, log)).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void failsAWaitThatBeginsAfterItsOffsetWasTruncated() {
+        try (TestStore store = new TestStore(directory)) {
+            PartitionLog log = store.open(flushing(Long.MAX_VALUE, Long.MAX_VALUE));
+            log.append(Batches.of("a"), 0, NOW);
+            log.append(Batches.of("b"), 0, NOW);
+            log.truncateTo(1);
+
+            CompletableFuture<Void> truncated = log.whenDurable(2);
+            CompletableFuture<Void> kept = log.whenDurable(1);
+            store.flusher.runDue();
+
+            assertThat(truncated).isCompletedExceptionally();
+            assertThat(kept).isCompleted();
         }
     }
 }
