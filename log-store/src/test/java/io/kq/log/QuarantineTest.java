@@ -9,6 +9,8 @@ import io.kq.log.inspection.Defect;
 import io.kq.log.inspection.LogInspection;
 import io.kq.log.inspection.PartitionOnDisk;
 import io.kq.log.inspection.SegmentOnDisk;
+import io.kq.log.layout.Checkpoint;
+import io.kq.log.layout.PartitionCheckpoint;
 import io.kq.log.layout.StoreLayout;
 import io.kq.log.slice.LogSlice;
 import io.kq.protocol.ErrorCode;
@@ -19,11 +21,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** S3: damaged data are reported, never served, never cut off, and never forgotten. */
 class QuarantineTest {
@@ -233,6 +238,38 @@ class QuarantineTest {
         Files.delete(new StoreLayout(directory).cleanMarker());
     }
 
+    /** The checkpoints of older versions lack the size of the sealed segments. */
+    private void dieWithOldCheckpoint() throws IOException {
+        dieUncleanly();
+        Path file = new StoreLayout(directory).checkpoint();
+        var entries = new HashMap<>(Checkpoint.read(file).orElseThrow().partitions());
+        entries.replaceAll(
+                (id, entry) -> entry.withSealedBytes(PartitionCheckpoint.SEALED_UNKNOWN));
+        Files.writeString(file, new Checkpoint(entries).toText());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void openingAfterACrashFindsALostSegment(boolean lastSealed) throws IOException {
+        SegmentOnDisk lost = segments.get(lastSealed ? segments.size() - 2 : 1);
+        Files.delete(lost.file());
+        dieUncleanly();
+        try (TestStore test = new TestStore(directory)) {
+            refused(test::open, "expected a segment for offset " + lost.baseOffset());
+        }
+    }
+
+    @Test
+    void openingAfterACrashFindsAShortenedSegment() throws IOException {
+        Path file = segments.get(1).file();
+        byte[] bytes = Files.readAllBytes(file);
+        Files.write(file, Arrays.copyOf(bytes, bytes.length - 1));
+        dieUncleanly();
+        try (TestStore test = new TestStore(directory)) {
+            refused(test::open, file.toString());
+        }
+    }
+
     /** After a good stop it is known what must be there, without a look into any segment. */
     @Test
     void aSegmentThatVanishedAfterAGoodStopIsMissedByTheOpening() throws IOException {
@@ -261,7 +298,7 @@ class QuarantineTest {
         Path next = segments.get(2).file();
         long gone = segments.get(1).baseOffset();
         Files.delete(segments.get(1).file());
-        dieUncleanly();
+        dieWithOldCheckpoint();
         String problem = "expected a segment for offset " + gone;
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
@@ -278,7 +315,7 @@ class QuarantineTest {
     void aSegmentThatVanishedIsNotPassedOverByASearchByTime() throws IOException {
         long gone = segments.get(1).baseOffset();
         Files.delete(segments.get(1).file());
-        dieUncleanly();
+        dieWithOldCheckpoint();
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             refused(
@@ -290,7 +327,7 @@ class QuarantineTest {
     @Test
     void aSegmentThatVanishedIsMetWhereALostIndexIsMadeAnew() throws IOException {
         Files.delete(segments.get(1).file());
-        dieUncleanly();
+        dieWithOldCheckpoint();
         TornTailTest.erase(directory.resolve("index"));
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();

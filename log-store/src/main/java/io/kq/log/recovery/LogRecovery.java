@@ -85,9 +85,10 @@ public final class LogRecovery {
                     checkpoint, cleanStop, start > 0 ? snapshots.read(start) : Optional.empty());
         }
         checkpoint.ifPresent(known -> requireWhatWasDurable(known, segments));
-        boolean changed =
-                cleanStop && checkpoint.isPresent() && !hasAllSealed(segments, checkpoint.get());
-        if (changed) {
+        boolean changed = checkpoint.isPresent() && !hasAllSealed(segments, checkpoint.get());
+        if (changed && !cleanStop) {
+            requireNoGap(segments, checkpoint.get());
+        } else if (changed) {
             LOG.warn(
                     "Segments changed since the last shutdown, scanning all of them log={}",
                     directory);
@@ -251,6 +252,27 @@ public final class LogRecovery {
                 || known.sealedBytes()
                         == new SegmentList(segments)
                                 .bytesBetween(known.logStartOffset(), known.segmentBaseOffset());
+    }
+
+    /**
+     * Tells a lost or shortened segment from one that was compacted after the last checkpoint.
+     * Otherwise the replica would rejoin the ISR without some of its records. Changes nothing.
+     */
+    private void requireNoGap(List<Segment> segments, PartitionCheckpoint known)
+            throws IOException {
+        SegmentList all = new SegmentList(segments);
+        int first = Math.max(0, all.floorIndex(known.logStartOffset()));
+        int active = all.floorIndex(known.segmentBaseOffset());
+        if (first >= active) {
+            return;
+        }
+        Segment begin = segments.get(first);
+        SegmentWalk walk = new SegmentWalk(startOf(begin, -1), tableAt(begin), snapshots);
+        walk.run(segments.subList(first, active), tailOf(known), nowMillis);
+        long end = walk.tail().endOffset();
+        if (end != known.segmentBaseOffset()) {
+            throw Damage.at(segments.get(active).path(), 0, "expected a segment for offset " + end);
+        }
     }
 
     /** The producers as of the recovery point, if that can be told without reading batches. */
