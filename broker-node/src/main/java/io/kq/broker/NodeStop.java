@@ -4,6 +4,7 @@ import io.kq.broker.membership.BrokerLifecycle;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.image.BrokerImage;
+import io.kq.metadata.image.MetadataImage;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -21,6 +22,7 @@ record NodeStop(
     private static final Logger log = LoggerFactory.getLogger(NodeStop.class);
     private static final Duration LEAVE_BOUND = Duration.ofSeconds(5);
     private static final Duration FENCE_BOUND = Duration.ofSeconds(1);
+    private static final Duration LAST_DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
     /**
      * After others lead, their clients have yet to hear of it and connect. Meanwhile this node
@@ -33,17 +35,45 @@ record NodeStop(
      * Waits until others lead what this node led, and a moment more. A lone node has nobody to wait
      * for.
      */
-    void drain() {
+    void drain() throws Exception {
 
         if (isAlone() || lifecycle.brokerEpoch() < 0) {
             return;
         }
         // First, because a queue's new leader must ask its group's coordinator before it delivers.
         metadata.quorum().ifPresent(MetadataQuorum::giveShardsAway);
-        if (within(drainTimeout, lifecycle.drain())) {
+        if (awaitHandover(nodeId, metadata.source(), lifecycle.drain(), drainTimeout)) {
             within(FAREWELL, new CompletableFuture<>()); // nothing tells when clients have moved
         } else {
             log.warn("Leadership drain timed out, stopping anyway drainTimeout={}", drainTimeout);
+        }
+    }
+
+    /**
+     * Waits for the drain, but only briefly once no other node is active: when all nodes stop
+     * together, the last one may have no quorum left to respond. Returns false after the timeout.
+     */
+    static boolean awaitHandover(
+            int nodeId, MetadataSource source, CompletableFuture<Void> drained, Duration timeout)
+            throws Exception {
+        CompletableFuture<Void> ended = drained.copy();
+        AutoCloseable subscription =
+                source.subscribe(
+                        delta -> {
+                            MetadataImage image = delta.after();
+                            if (image.brokers().keySet().stream()
+                                    .noneMatch(id -> id != nodeId && image.isActive(id))) {
+                                ended.complete(null);
+                            }
+                        });
+        try {
+            if (!within(timeout, ended)) {
+                return false;
+            }
+            within(LAST_DRAIN_TIMEOUT, drained);
+            return true;
+        } finally {
+            subscription.close();
         }
     }
 
