@@ -236,11 +236,19 @@ final class ClassicGroups implements ShardService {
         int stalled = 0;
         for (Map.Entry<String, ClassicSessions> one : sessions.entrySet()) {
             if (committed(one.getKey()) instanceof ClassicGroup group
-                    && isStalled(group, one.getValue(), now)) {
+                    && (isStalled(group, one.getValue(), now) || isRebalanceOverdue(group))) {
                 stalled++;
             }
         }
         return new GroupActivity(sessions.size(), stalled);
+    }
+
+    /** By the logged start of the phase, because each failover restarts the sessions' timers. */
+    private boolean isRebalanceOverdue(ClassicGroup group) {
+        long startMillis = ports.committed().get().groupOrEmpty(group.id()).changedAtMillis();
+        return !group.members().isEmpty()
+                && group.state() != ClassicGroup.State.STABLE
+                && GroupActivity.isOverdue(ports.clock().epochMillis() - startMillis);
     }
 
     private static boolean isStalled(ClassicGroup group, ClassicSessions soft, long nowMillis) {

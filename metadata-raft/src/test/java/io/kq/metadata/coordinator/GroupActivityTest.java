@@ -70,4 +70,17 @@ class GroupActivityTest {
         slow.releases();
         assertThat(activity()).isEqualTo(WORKING);
     }
+
+    @Test
+    void aRebalanceKeepsItsAgeAcrossFailovers() {
+        stableMember(45_000);
+        new ClassicClient(shard, "b").join();
+        shard.pass(Duration.ofSeconds(8));
+        shard.failOver();
+        assertThat(activity()).isEqualTo(WORKING);
+
+        shard.pass(Duration.ofSeconds(8));
+        shard.failOver();
+        assertThat(activity()).isEqualTo(STALLED);
+    }
 }
