@@ -132,16 +132,6 @@ public final class SharePartition {
         change((now, millis) -> queue.trim(logStartOffset));
     }
 
-    /** Call it once for each fetch, before it acquires. */
-    void onFetch(AcquireRequest request) {
-        synchronized (this) {
-            if (!deferral.byKey() || !queue.onFetch(request)) {
-                return;
-            }
-        }
-        advance();
-    }
-
     /** As {@link ShareQueue#inheritedHolders}, after the last step. */
     Map<String, String> inheritedHolders() {
         return inheritedHolders;
@@ -156,10 +146,6 @@ public final class SharePartition {
         usedNanos = clock.nanoTime();
         turnedAway |= reading;
         if (reading || ended != null) {
-            return -1;
-        }
-        if (queue.hasAbandonedLocks(request)) {
-            environment.timers().submit(() -> dropInheritedLocks(request.memberId()));
             return -1;
         }
         ShareRules now = rules.get();

@@ -253,7 +253,7 @@ public final class SharePartitions {
 
     /** A failed leader may have stored locks whose records it never sent. */
     private static CompletableFuture<Void> retryNow(SharePartition partition) {
-        releaseOthers(partition, Set.of());
+        partition.inheritedHolders().keySet().forEach(partition::dropInheritedLocks);
         return partition.endBackoffs();
     }
 
@@ -353,8 +353,7 @@ public final class SharePartitions {
 
     private static void releaseOthers(SharePartition partition, Set<String> members) {
         partition.inheritedHolders().keySet().stream()
-                .filter(holder -> !members.contains(holder))
-                .forEach(partition::dropInheritedLocks);
+                .filter(holder -> !members.contains(holder)).forEach(partition::releaseAll);
     }
 
     private static boolean isUnused(Slot slot) {

@@ -81,13 +81,9 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
         for (int i = 0; i < logEnds.length; i++) {
             LedShare share = sources.get(i).loaded();
             logEnds[i] = share == null ? Long.MAX_VALUE : share.logEndOffset();
-            if (share != null) {
-                share.partition().onFetch(wanted);
-            }
-        }
-    }
+            } }
 
-    /** The share partitions pass on their logs' wake-ups. */
+/** The share partitions pass on their logs' wake-ups. */
     @Override
     public List<ReadReplica> replicas() {
         return List.of();

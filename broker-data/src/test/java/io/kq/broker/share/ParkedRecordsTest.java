@@ -199,7 +199,7 @@ class ParkedRecordsTest implements StatePartition.Log, Previews {
     }
 
     private List<AcquiredRange> fetch(AcquireRequest request) {
-        partition.onFetch(request);
+
         partition.nextOffset(request, logEnd);
         loop.runDue();
         long offset = partition.beginRead(request, logEnd);
@@ -399,32 +399,16 @@ class ParkedRecordsTest implements StatePartition.Log, Previews {
     }
 
     @Test
-    void aKafkaClientThatHasRenewedBeforeKeepsItsKeyWhenItFetches() {
-        order(2, offset -> 0);
-        AcquireRequest request = new AcquireRequest("a", 1, true, true);
-        fetch(request);
-        for (AcknowledgeType type : List.of(AcknowledgeType.RENEW, AcknowledgeType.ACCEPT)) {
-            partition.acknowledge("a", List.of(new Acknowledgement(0, 0, type))).join();
-        }
-        assertThat(fetch(request)).hasSize(1);
-        failOver();
-        assertThat(fetchAsKafka("a")).isEmpty();
-    }
-
-    @Test
-    void aKafkaClientFreesItsKeyByFetchingUnlessItPrefetches() {
+    void aKafkaClientKeepsItsKeyWhenItFetchesFromTheNextLeader() {
         backoff = Backoff.OFF;
-        order(4, offset -> offset / 2);
-        assertThat(fetchAsKafka("serial")).hasSize(1);
-        assertThat(fetchAsKafka("prefetching")).hasSize(1);
-        assertThat(fetchAsKafka("prefetching")).isEmpty();
+        order(3, offset -> offset / 2);
+        assertThat(fetchAsKafka("threaded")).containsExactly(new AcquiredRange(0, 0, 1));
         failOver();
         pass(29_000);
-
-        assertThat(fetchAsKafka("prefetching")).isEmpty();
-        assertThat(fetchAsKafka("serial")).containsExactly(new AcquiredRange(0, 0, 1));
+        assertThat(fetchAsKafka("threaded")).containsExactly(new AcquiredRange(2, 2, 1));
+        assertThat(fetch(9)).isEmpty();
         pass(1_000);
-        assertThat(fetch(9)).containsExactly(new AcquiredRange(2, 2, 2));
+        assertThat(fetch(9)).containsExactly(new AcquiredRange(0, 0, 2));
     }
 
     @Test

@@ -190,18 +190,22 @@ final class ShareSimulation {
         }
     }
 
-    /**
-     * As by the first fetch of a Kafka client. The simulated fetches with key order are those of
-     * gRPC.
-     */
+    /** As an operator does once the member has stopped its jobs. */
     private void abandon(Leader leader, String member) {
-        leader.partition().advance();
-        if (!leader.workloads().containsKey(member)
-                && leader.partition().inheritedHolders().containsKey(member)) {
-            leader.partition().dropInheritedLocks(member);
-            history.at(leader.epoch()).withdrawn(member);
+        if (dropInheritedLocks(leader, member)) {
             history.interrupted(member);
         }
+    }
+
+    private boolean dropInheritedLocks(Leader leader, String member) {
+        leader.partition().advance();
+        if (leader.workloads().containsKey(member)
+                || !leader.partition().inheritedHolders().containsKey(member)) {
+            return false;
+        }
+        leader.partition().dropInheritedLocks(member);
+        history.at(leader.epoch()).withdrawn(member);
+        return true;
     }
 
     private void produce() {
@@ -352,12 +356,15 @@ final class ShareSimulation {
         SharePartition partition = leader.partition();
         partition.trim(log.logStartOffset());
         String member = member();
+        if (bug == PlantedBug.FETCH_DROPS_INHERITED_LOCKS) {
+            dropInheritedLocks(leader, member);
+        }
         AcquireRequest request =
                 new AcquireRequest(
                                 member,
                                 1 + random.nextInt(10),
                                 random.nextInt(2) == 0,
-                                random.nextInt(2) == 0 && !rules.deferral().byKey())
+                                random.nextInt(2) == 0)
                         .pacedBy(leader.workloads().computeIfAbsent(member, id -> new Workload()));
         long offset = partition.beginRead(request, log.end());
         if (offset < 0) {

@@ -263,7 +263,7 @@ class JobOrderAndTimeIT {
                                 "share.ordering",
                                 "key",
                                 "share.record.lock.duration.ms",
-                                "50000"));
+                                "600000"));
         ShareConfig config = ShareConfig.of("slow", queue.name());
         var kafka = kafkaWorker(queue, Map.of("group.id", "slow"));
         try (var grpc = KqShareConsumer.open(queue.client(), config);
@@ -290,20 +290,23 @@ class JobOrderAndTimeIT {
             assertThat(next.record().offset()).isEqualTo(10);
             kafka.acknowledge(second);
             List<Long> offsets = new ArrayList<>();
-            eventually(
-                    "the next job of the Kafka consumer's key",
-                    () -> {
-                        var jobs = kafka.poll(POLL);
-                        jobs.forEach(kafka::acknowledge);
-                        jobs.forEach(job -> offsets.add(job.offset()));
-                        return offsets.contains(11L);
-                    });
-        } finally {
+            // Its fetches do not show the new leader that the job is over.
+eventually("jobs of other keys", () -> !accept(kafka, offsets).isEmpty());
+assertThat(offsets).doesNotContain(1L);
+admin.shareGroups().endBackoffs("slow").join();
+eventually("the next job of the Kafka consumer's key", () -> accept(kafka, offsets).contains(11L));
+} finally {
             kafka.close(Duration.ZERO);
         }
     }
 
-    /** Every seventh job fails once. Returns how many different jobs have run. */
+    /** Adds the offsets of one poll to {@code offsets}, and returns that. */
+private static List<Long> accept(KafkaShareConsumer<String, String> worker, List<Long> offsets) {
+ for (ConsumerRecord<String, String> job : worker.poll(POLL)) { worker.acknowledge(job); offsets.add(job.offset()); }
+ return offsets;
+}
+
+/** Every seventh job fails once. Returns how many different jobs have run. */
     private static long work(
             KafkaShareConsumer<String, String> worker,
             List<ConsumerRecord<String, String>> runs,

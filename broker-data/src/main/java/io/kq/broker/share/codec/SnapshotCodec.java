@@ -15,6 +15,7 @@ import io.kq.internal.v1.StoredShareSnapshot;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,15 +68,8 @@ public final class SnapshotCodec {
                     .addRanges(last);
             previousEnd = range.end();
         }
-        for (Lock lock : locks.keySet()) {
-            ShareSnapshot.Holder holder = requireNonNull(snapshot.holders().get(lock.memberId()));
-            proto.addLocksBuilder()
-                    .setMemberId(lock.memberId())
-                    .setDeadlineMs(lock.deadlineMillis())
-                    .setConcurrent(holder.concurrent())
-                    .setPrincipal(holder.principal());
-        }
-        if (snapshot.ranges().stream().anyMatch(range -> range.losses().count() > 0)) {
+        addLocks(proto, locks.keySet(), snapshot.holders());
+if (snapshot.ranges().stream().anyMatch(range -> range.losses().count() > 0)) {
             snapshot.ranges()
                     .forEach(
                             range ->
@@ -84,6 +78,17 @@ public final class SnapshotCodec {
         }
         return proto.build().toByteArray();
     }
+
+private static void addLocks(StoredShareSnapshot.Builder proto, Collection<Lock> locks, Map<String, String> holders) {
+ long deadline = 0;
+ String principal = "";
+ for (Lock lock : locks) {
+  StoredShareLock.Builder stored = proto.addLocksBuilder().setMemberId(lock.memberId()).setDeadlineDeltaMs(lock.deadlineMillis() - deadline);
+  deadline = lock.deadlineMillis();
+  String own = requireNonNull(holders.get(lock.memberId()));
+  if (!own.equals(principal)) { stored.setPrincipal(own); principal = own; }
+ }
+}
 
     /**
      * Reads a snapshot that satisfies the state machine's invariants.
@@ -99,7 +104,8 @@ public final class SnapshotCodec {
         }
         long endOffset = within(proto.getEndOffset(), 0, Long.MAX_VALUE, "end offset");
         within(proto.getRangesCount() % NUMBERS_PER_RANGE, 0, 0, "list of ranges");
-        List<Range> ranges = new ArrayList<>();
+        List<Lock> locks = locks(proto);
+List<Range> ranges = new ArrayList<>();
         long end = 0;
         long room = ShareQueue.UNFINISHED_MAX;
         for (int i = 0; i < proto.getRangesCount(); i += NUMBERS_PER_RANGE) {
@@ -124,7 +130,7 @@ public final class SnapshotCodec {
                             state.followsDelivery() ? 1 : 0,
                             Short.MAX_VALUE,
                             "delivery count");
-            Lock lock = lock(proto, state, proto.getRanges(i + 4));
+            Lock lock = lock(locks, state, proto.getRanges(i + 4));
             end = start + count;
             room -= count;
             Losses losses = losses(proto, ranges.size(), deliveries);
@@ -151,29 +157,32 @@ public final class SnapshotCodec {
     }
 
     /** Without a member, unless the state is acquired. */
-    private static Lock lock(StoredShareSnapshot proto, State state, long number) {
+    private static Lock lock(List<Lock> locks, State state, long number) {
         if (state != State.ACQUIRED) {
             return new Lock(
                     "", within(number, 0, state == State.WAITING ? Long.MAX_VALUE : 0, "due time"));
         }
-        StoredShareLock lock =
-                proto.getLocks((int) within(number, 0, proto.getLocksCount() - 1, "lock"));
-        if (lock.getMemberId().isEmpty()) {
-            throw damaged("lock holder");
-        }
-        return new Lock(
-                lock.getMemberId(),
-                within(lock.getDeadlineMs(), 0, Long.MAX_VALUE, "lock deadline"));
-    }
+        return locks.get((int) within(number, 0, locks.size() - 1, "lock")); }
 
-    private static Map<String, ShareSnapshot.Holder> holders(StoredShareSnapshot proto) {
-        Map<String, ShareSnapshot.Holder> holders = new HashMap<>();
-        for (StoredShareLock lock : proto.getLocksList()) {
-            holders.put(
-                    lock.getMemberId(),
-                    new ShareSnapshot.Holder(lock.getPrincipal(), lock.getConcurrent()));
-        }
-        return holders;
+private static List<Lock> locks(StoredShareSnapshot proto) {
+ List<Lock> locks = new ArrayList<>();
+ long deadline = 0;
+ for (StoredShareLock lock : proto.getLocksList()) {
+  if (lock.getMemberId().isEmpty()) { throw damaged("lock holder"); }
+  deadline = within(deadline + lock.getDeadlineDeltaMs(), 0, Long.MAX_VALUE, "lock deadline");
+  locks.add(new Lock(lock.getMemberId(), deadline));
+ }
+ return locks;
+}
+
+private static Map<String, String> holders(StoredShareSnapshot proto) {
+ Map<String, String> holders = new HashMap<>();
+ String principal = "";
+ for (StoredShareLock lock : proto.getLocksList()) {
+  principal = lock.hasPrincipal() ? lock.getPrincipal() : principal;
+  holders.put(lock.getMemberId(), principal);
+ }
+return holders;
     }
 
     private static Losses losses(StoredShareSnapshot proto, int index, long deliveries) {

@@ -41,11 +41,6 @@ public record AcquireRequest(
                 records);
     }
 
-    /** Kafka's clients acknowledge a record only to the leader that delivered it. */
-    boolean isFromKafkaClient() {
-        return acquiresMarkers;
-    }
-
     boolean first() {
         return taken == 0;
     }

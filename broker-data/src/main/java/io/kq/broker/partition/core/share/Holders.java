@@ -23,11 +23,6 @@ final class Holders {
         /** Those of its records that an earlier leader delivered. */
         private Ranges inherited = Ranges.EMPTY;
 
-        /**
-         * Whether it may fetch while it works, so that a fetch does not show its jobs to be over.
-         */
-        private boolean concurrent;
-
         Holder(Workload workload) {
             this.workload = workload;
         }
@@ -55,10 +50,10 @@ final class Holders {
     void inherit(ShareSnapshot stored) {
         stored.holders()
                 .forEach(
-                        (memberId, facts) -> {
+                        (memberId, principal) -> {
                             Holder holder = new Holder(new Workload());
-                            holder.workload.ownedBy(facts.principal());
-                            holder.concurrent = facts.concurrent();
+                            holder.workload.ownedBy(principal);
+                            
                             holder.inherited =
                                     Ranges.of(
                                             stored.ranges().stream()
@@ -96,23 +91,6 @@ final class Holders {
                 : null;
     }
 
-    /** Returns whether that is news. */
-    boolean markConcurrent(String memberId, boolean renewal) {
-        Holder holder = byMember.get(memberId);
-        if (holder == null) {
-            return false;
-        }
-        boolean news = !holder.concurrent;
-        holder.concurrent = true;
-        holder.workload.onConcurrent(renewal);
-        return news;
-    }
-
-    boolean isInheritedAndSerial(AcquireRequest request) {
-        Holder holder = heir(request);
-        return holder != null && !holder.concurrent;
-    }
-
     List<AcquiredRange> inheritedBy(String memberId) {
         Holder holder = byMember.get(memberId);
         return (holder == null ? Ranges.EMPTY : holder.inherited)
@@ -132,22 +110,15 @@ final class Holders {
                                 Map.Entry::getKey, one -> one.getValue().workload.principal()));
     }
 
-    Map<String, ShareSnapshot.Holder> asStored() {
-        Map<String, ShareSnapshot.Holder> all = new HashMap<>();
-        byMember.forEach(
-                (id, holder) ->
-                        all.put(
-                                id,
-                                new ShareSnapshot.Holder(
-                                        holder.workload.principal(), holder.concurrent)));
-        return all;
+    Map<String, String> principals() { Map<String, String> all = new HashMap<>(); byMember.forEach((id, holder) -> all.put(id, holder.workload.principal()));
+return all;
     }
 
     void onAcquired(Range held, Workload workload, long nowMillis) {
         Holder holder = byMember.computeIfAbsent(held.holder(), id -> new Holder(workload));
         holder.count += held.count();
         holder.workload.onAcquired(held, nowMillis);
-        holder.concurrent |= holder.workload.isConcurrent();
+        
     }
 
     /** The ranges are those of one member. */

@@ -249,9 +249,6 @@ public final class ShareQueue {
             }
         }
         commit(rewrite.finish(), change);
-        if (acknowledgements.stream().anyMatch(one -> one.type() == AcknowledgeType.RENEW)) {
-            holders.markConcurrent(memberId, true);
-        }
         late.locks().forEach(lock -> holders.forgetExpired(memberId, lock));
     }
 
@@ -295,26 +292,6 @@ public final class ShareQueue {
                                     : one);
         }
         records.relock(rewrite.finish());
-    }
-
-    /** Notes the start of a fetch, and returns whether that must be stored. */
-    public boolean onFetch(AcquireRequest request) {
-        boolean news =
-                request.isFromKafkaClient()
-                        && holders.inheritedBy(request.memberId()).isEmpty()
-                        && holders.markConcurrent(request.memberId(), false);
-        if (news) {
-            records.relock(records.ranges());
-        }
-        return news;
-    }
-
-    /**
-     * Whether this fetch shows that its member is done with the records of an earlier leader, and
-     * will not acknowledge them.
-     */
-    public boolean hasAbandonedLocks(AcquireRequest request) {
-        return request.isFromKafkaClient() && holders.isInheritedAndSerial(request);
     }
 
     /** The members that hold records which an earlier leader delivered, and their principals. */
@@ -370,7 +347,7 @@ public final class ShareQueue {
                 records.parked().recordCount(),
                 records.parked().round(),
                 chosenDelays,
-                records.storesLocks() ? holders.asStored() : Map.of());
+                records.storesLocks() ? holders.principals() : Map.of());
     }
 
     private Range asStored(Range range) {

@@ -14,7 +14,7 @@ import java.util.Map;
  * @param retryRound counts how often all backoffs were ended
  * @param chosenDelays whether members have chosen retry delays since the group's backoff was last
  *     on
- * @param holders of the acquired ranges, by member id
+ * @param holders the principals of the acquired ranges' members, by member id; empty: not known
  */
 public record ShareSnapshot(
         long endOffset,
@@ -24,15 +24,7 @@ public record ShareSnapshot(
         long parked,
         long retryRound,
         boolean chosenDelays,
-        Map<String, Holder> holders) {
-
-    /**
-     * A member with stored locks.
-     *
-     * @param principal empty: not known
-     * @param concurrent whether it fetches or renews while it holds records
-     */
-    public record Holder(String principal, boolean concurrent) {}
+        Map<String, String> holders) {
 
     public ShareSnapshot {
         ranges = List.copyOf(ranges);

@@ -10,9 +10,6 @@ import java.util.List;
  */
 public final class Workload {
 
-    /** Kafka's consumer fetches ahead now and then by a race, so that is soon forgotten. */
-    private static final int PREFETCH_REMEMBERED = 3;
-
     private final Pace pace = new Pace();
     private final Reservation reservation;
     private long held;
@@ -24,12 +21,8 @@ public final class Workload {
 
     private long isolatedFetches;
     private volatile String principal = "";
-    private boolean renews;
-
-    /** How often it may still start from holding nothing, and count as one that fetches ahead. */
-    private int prefetchCredit;
-
-    // The measurement in progress.
+    
+// The measurement in progress.
     private long sinceMillis;
     private long acknowledged;
 
@@ -63,16 +56,6 @@ public final class Workload {
 
     String principal() {
         return principal;
-    }
-
-    /** Whether it was seen to renew or fetch while it works. */
-    synchronized boolean isConcurrent() {
-        return renews || prefetchCredit > 0;
-    }
-
-    synchronized void onConcurrent(boolean renewal) {
-        renews |= renewal;
-        prefetchCredit = PREFETCH_REMEMBERED;
     }
 
     /** How many records its next fetch may get. */
@@ -110,7 +93,6 @@ public final class Workload {
         if (held == 0) {
             pace.idled(nowMillis - sinceMillis);
             delivered = 0;
-            prefetchCredit = Math.max(0, prefetchCredit - 1);
             acknowledged = 0;
             sinceMillis = nowMillis;
         }
