@@ -337,6 +337,18 @@ class QueueCheckTest {
         isGoodOrBreaks(waits, "Q7", counted(0, 0, 3));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOrderedJobRunsAgainOnlyAfterItsLockHasEnded(boolean ended) throws IOException {
+        log.add(new QueueEvent.Configured(0, "group", 2, 0, true));
+        long value = subscribe(true);
+        int running = deliver(value);
+        counts.put(value, ended ? 1 : 0);
+        settle(value, ACCEPT);
+        answer(running, ACCEPT, Result.UNKNOWN);
+        isGoodOrBreaks(ended, "Q7", counted(0, 0, 0));
+    }
+
     private static void isGoodOrBreaks(boolean good, String rule, Verdict verdict) {
         if (good) {
             isGood(verdict);

@@ -93,7 +93,11 @@ record Schedule(
             features.add(kafka.get(Math.floorMod(seed, kafka.size())));
         }
         TransactionClient[] clients = TransactionClient.values();
-        return new Schedule(seed, features, clients[random.nextInt(clients.length)], operations);
+        TransactionClient client = clients[random.nextInt(clients.length)];
+        if (completed(features, operations).contains(Feature.QUEUES) && random.nextBoolean()) {
+            features.add(Feature.ORDERED_QUEUE);
+        }
+        return new Schedule(seed, features, client, operations);
     }
 
     /** Shuffles the operations, and deals them to the seeds of a cycle. */

@@ -50,6 +50,14 @@ class ScheduleTest {
     }
 
     @Test
+    void someSeedsWithQueuesHaveTheOrderedOne() {
+        assertThat(seeds(0, Schedule.SEEDS_PER_CYCLE, true))
+                .filteredOn(one -> one.has(Feature.ORDERED_QUEUE))
+                .isNotEmpty()
+                .allMatch(one -> one.has(Feature.QUEUES));
+    }
+
+    @Test
     void aScheduleIsRepeatedByItsSeedAndByItsPrintedArguments() {
         for (Schedule schedule : seeds(0, 100, true)) {
             assertThat(parse("--seed=" + schedule.seed(), true)).isEqualTo(schedule);

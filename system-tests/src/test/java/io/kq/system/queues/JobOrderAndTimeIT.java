@@ -291,22 +291,28 @@ class JobOrderAndTimeIT {
             kafka.acknowledge(second);
             List<Long> offsets = new ArrayList<>();
             // Its fetches do not show the new leader that the job is over.
-eventually("jobs of other keys", () -> !accept(kafka, offsets).isEmpty());
-assertThat(offsets).doesNotContain(1L);
-admin.shareGroups().endBackoffs("slow").join();
-eventually("the next job of the Kafka consumer's key", () -> accept(kafka, offsets).contains(11L));
-} finally {
+            eventually("jobs of other keys", () -> !accept(kafka, offsets).isEmpty());
+            assertThat(offsets).doesNotContain(1L);
+            admin.shareGroups().endBackoffs("slow").join();
+            eventually(
+                    "the next job of the Kafka consumer's key",
+                    () -> accept(kafka, offsets).contains(11L));
+        } finally {
             kafka.close(Duration.ZERO);
         }
     }
 
     /** Adds the offsets of one poll to {@code offsets}, and returns that. */
-private static List<Long> accept(KafkaShareConsumer<String, String> worker, List<Long> offsets) {
- for (ConsumerRecord<String, String> job : worker.poll(POLL)) { worker.acknowledge(job); offsets.add(job.offset()); }
- return offsets;
-}
+    private static List<Long> accept(
+            KafkaShareConsumer<String, String> worker, List<Long> offsets) {
+        for (ConsumerRecord<String, String> job : worker.poll(POLL)) {
+            worker.acknowledge(job);
+            offsets.add(job.offset());
+        }
+        return offsets;
+    }
 
-/** Every seventh job fails once. Returns how many different jobs have run. */
+    /** Every seventh job fails once. Returns how many different jobs have run. */
     private static long work(
             KafkaShareConsumer<String, String> worker,
             List<ConsumerRecord<String, String>> runs,

@@ -17,6 +17,10 @@ import java.util.Map;
 /**
  * Q7: with order per key, a record is delivered only when the one before it with its key is
  * finished. As in Q2, only a later request or a confirmed acknowledgement proves that it was not.
+ *
+ * <p>Nor does a job run beside itself, unless its lock has expired or its session has ended. A
+ * client cannot tell when its lock began, but both of these and a release raise the delivery count.
+ * So a count that is repeated shows a lock that was dropped under its worker.
  */
 record KeysInOrder(TransactionHistory log, QueueHistory history, Findings findings)
         implements Rule {
@@ -29,6 +33,7 @@ record KeysInOrder(TransactionHistory log, QueueHistory history, Findings findin
                             .filter(Configured::byKey)
                             .isPresent()) {
                 check(queue);
+                queue.records().forEach(this::checkLocks);
             }
         }
     }
@@ -48,6 +53,16 @@ record KeysInOrder(TransactionHistory log, QueueHistory history, Findings findin
                         own.get(0),
                         before,
                         queue.deliveriesOf(before));
+            }
+        }
+    }
+
+    private void checkLocks(List<Delivery> ofRecord) {
+        Map<Integer, Delivery> byCount = new HashMap<>();
+        for (Delivery one : ofRecord) {
+            Delivery same = byCount.put(one.delivered().count(), one);
+            if (same != null) {
+                findings.violation("Q7", "%s was delivered during the lock of %s", one, same);
             }
         }
     }
