@@ -1,5 +1,6 @@
 package io.kq.benchmark.compare.cluster;
 
+import io.kq.protocol.ShareStateTopic;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
@@ -21,9 +23,11 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TopicExistsException;
@@ -169,8 +173,12 @@ public final class Topics {
     }
 
     private List<TopicPartitionInfo> partitions(String topic) throws InterruptedException {
+        return describe(topic).partitions();
+    }
+
+    private TopicDescription describe(String topic) throws InterruptedException {
         var described = call(() -> admin.describeTopics(List.of(topic)).allTopicNames().get());
-        return described.values().iterator().next().partitions();
+        return described.values().iterator().next();
     }
 
     /** The sum of the topic's high watermarks. */
@@ -195,7 +203,34 @@ public final class Topics {
 
     /** The same with further group configs. */
     public String newShareGroup(Map<String, String> configs) throws InterruptedException {
-        ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, newName());
+        return configured(newName(), configs);
+    }
+
+    /**
+     * The same for a group whose state of {@code topic} kq stores at this node. A queue saves a
+     * round trip if that is its own leader. Some share group must have fetched before.
+     */
+    public String newShareGroup(Map<String, String> configs, String topic, int stateLeader)
+            throws InterruptedException {
+        String group = newName();
+        while (shareStateLeader(group, topic) != stateLeader) {
+            group = newName();
+        }
+        return configured(group, configs);
+    }
+
+    /** The kq node that stores the group's state of partition 0, by the state topic's format. */
+    public int shareStateLeader(String group, String topic) throws InterruptedException {
+        Uuid id = describe(topic).topicId();
+        String key =
+                group + ":" + new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits());
+        List<TopicPartitionInfo> states = partitions(ShareStateTopic.NAME);
+        return states.get(Math.floorMod(key.hashCode(), states.size())).leader().id();
+    }
+
+    private String configured(String name, Map<String, String> configs)
+            throws InterruptedException {
+        ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, name);
         set(group, "share.auto.offset.reset", "earliest");
         for (Map.Entry<String, String> config : configs.entrySet()) {
             set(group, config.getKey(), config.getValue());

@@ -2,6 +2,7 @@ package io.kq.benchmark.compare.load;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kq.benchmark.compare.cluster.Topics;
 import io.kq.protocol.DeliveryTime;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -19,6 +20,18 @@ record Jobs(Round round, String topic, String group) {
                 round,
                 round.topics().create(1, leader),
                 round.topics().newShareGroup(groupConfigs));
+    }
+
+    /**
+     * Another queue whose records and state have the same leaders. This one must have been read.
+     */
+    Jobs twin(Map<String, String> groupConfigs) throws InterruptedException {
+        Topics topics = round.topics();
+        String other = topics.create(1, topics.leader(topic));
+        return new Jobs(
+                round,
+                other,
+                topics.newShareGroup(groupConfigs, other, topics.shareStateLeader(group, topic)));
     }
 
     ProducerRecord<byte[], byte[]> plain(int index) {

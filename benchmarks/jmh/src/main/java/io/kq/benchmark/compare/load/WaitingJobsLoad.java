@@ -10,8 +10,8 @@ import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 
 /**
  * One worker takes new jobs from a partition in which a million wait, and in turn from an empty one
- * with the same configs. Figures: the {@code ratio} of the rates, and the seconds from a kill of
- * the leader to the next {@code delivery}.
+ * with the same configs and leaders. Figures: the {@code ratio} of the rates, and the seconds from
+ * a kill of the leader to the next {@code delivery}.
  *
  * @param scheduled whether they wait for different times; otherwise they are in backoff
  */
@@ -33,7 +33,6 @@ public record WaitingJobsLoad(boolean scheduled) implements Load {
                                 Integer.toString(HOUR_MILLIS));
         int leader = (round.topics().activeController() + 1) % Cluster.NODES;
         Jobs full = Jobs.create(round, leader, configs);
-        Jobs empty = Jobs.create(round, leader, configs);
         long firstDue = System.currentTimeMillis() + HOUR_MILLIS;
         full.send(
                 WAITING,
@@ -43,20 +42,10 @@ public record WaitingJobsLoad(boolean scheduled) implements Load {
                                 : full.plain(i));
         int perTurn = 10_000 * (int) round.length().toSeconds();
         full.send((TURNS + 3) * perTurn, full::plain);
-        empty.send((TURNS + 3) * perTurn, empty::plain);
         Map<String, Double> figures = new HashMap<>();
-        try (Worker beside = new Worker(full, WAITING);
-                Worker alone = new Worker(empty, 0)) {
+        try (Worker beside = new Worker(full, WAITING)) {
             beside.accept(perTurn);
-            alone.accept(perTurn);
-            double besideSeconds = 0;
-            double aloneSeconds = 0;
-            for (int i = 0; i < TURNS; i++) {
-                besideSeconds += beside.accept(perTurn);
-                aloneSeconds += alone.accept(perTurn);
-            }
-            figures.put("rate", (double) TURNS * perTurn / besideSeconds);
-            figures.put("ratio", aloneSeconds / besideSeconds);
+            figures.putAll(compare(beside, full.twin(configs), perTurn));
             long killNanos = System.nanoTime();
             round.cluster().kill(leader);
             // More than the client can have fetched before the kill.
@@ -66,6 +55,27 @@ public record WaitingJobsLoad(boolean scheduled) implements Load {
         round.cluster().startNodes();
         round.topics().awaitInSync(full.topic());
         return figures;
+    }
+
+    private static Map<String, Double> compare(Worker beside, Jobs empty, int perTurn)
+            throws InterruptedException {
+        empty.send((TURNS + 3) * perTurn, empty::plain);
+        try (Worker alone = new Worker(empty, 0)) {
+            alone.accept(perTurn);
+            double besideSeconds = 0;
+            double aloneSeconds = 0;
+            // In this order, neither gains from nodes that are still getting faster.
+            for (int i = 0; i < TURNS; i += 2) {
+                besideSeconds += beside.accept(perTurn);
+                aloneSeconds += alone.accept(perTurn) + alone.accept(perTurn);
+                besideSeconds += beside.accept(perTurn);
+            }
+            return Map.of(
+                    "rate",
+                    (double) TURNS * perTurn / besideSeconds,
+                    "ratio",
+                    aloneSeconds / besideSeconds);
+        }
     }
 
     /** Releases the jobs before an offset, and accepts the others. */
