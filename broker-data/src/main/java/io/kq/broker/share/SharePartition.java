@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -149,12 +150,19 @@ public final class SharePartition {
             return -1;
         }
         ShareRules now = rules.get();
+        queue.onLogEnd(logEnd);
         long offset = queue.nextFetchOffset(request, now, room(), time.millis());
         if (!now.deferral().equals(deferral)
                 || (offset < 0 && request.workload().reservation().isPaused())) {
             alarm.arm(usedNanos + MemberReservation.RECHECK.toNanos(), usedNanos);
         }
         return offset < logEnd ? offset : -1;
+    }
+
+    /** As {@link ShareQueue#isStale}, for a fetch that began then. */
+    synchronized boolean isStale(long startNanos) {
+        return queue.isStale(
+                rules.get(), TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - startNanos));
     }
 
     /** The same, and unless it is -1, keeps other fetches waiting until {@link #endRead}. */

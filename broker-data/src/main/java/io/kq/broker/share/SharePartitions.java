@@ -353,7 +353,8 @@ public final class SharePartitions {
 
     private static void releaseOthers(SharePartition partition, Set<String> members) {
         partition.inheritedHolders().keySet().stream()
-                .filter(holder -> !members.contains(holder)).forEach(partition::releaseAll);
+                .filter(holder -> !members.contains(holder))
+                .forEach(partition::releaseAll);
     }
 
     private static boolean isUnused(Slot slot) {

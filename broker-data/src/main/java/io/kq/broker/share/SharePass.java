@@ -11,6 +11,7 @@ import io.kq.protocol.TopicIdPartition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,9 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
     private final int bytesMin;
     private final int bytesMax;
 
+    /** When the fetch began, if its client fetches from all leaders at once. */
+    private final OptionalLong fannedOutNanos;
+
     /** Of each source, when the fetch began. */
     private final long[] logEnds;
 
@@ -73,6 +77,16 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
 
     /** With a {@code recordsMax} of 0 it acquires nothing, and ends when it could. */
     public SharePass(List<Source> sources, AcquireRequest wanted, int bytesMin, int bytesMax) {
+        this(sources, wanted, bytesMin, bytesMax, OptionalLong.empty());
+    }
+
+    public SharePass(
+            List<Source> sources,
+            AcquireRequest wanted,
+            int bytesMin,
+            int bytesMax,
+            OptionalLong fannedOutNanos) {
+        this.fannedOutNanos = fannedOutNanos;
         this.sources = sources;
         this.wanted = wanted;
         this.bytesMin = Math.min(bytesMin, bytesMax);
@@ -81,9 +95,10 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
         for (int i = 0; i < logEnds.length; i++) {
             LedShare share = sources.get(i).loaded();
             logEnds[i] = share == null ? Long.MAX_VALUE : share.logEndOffset();
-            } }
+        }
+    }
 
-/** The share partitions pass on their logs' wake-ups. */
+    /** The share partitions pass on their logs' wake-ups. */
     @Override
     public List<ReadReplica> replicas() {
         return List.of();
@@ -158,6 +173,9 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
         if (!last && bytesMin > 1 && !hasEnoughBytes(inBackground)) {
             return Optional.empty();
         }
+        if (isStale()) {
+            return Optional.of(List.of());
+        }
         List<Taken> taken = acquire(inBackground);
         if (!taken.isEmpty() || last) {
             return Optional.of(taken);
@@ -168,6 +186,26 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
             poll.onAdvanced();
         }
         return Optional.empty();
+    }
+
+    /**
+     * Whether new records would go to a member that may be busy by now. It gets an empty response
+     * instead, and fetches again at once if it is still idle.
+     */
+    private boolean isStale() {
+        if (fannedOutNanos.isEmpty() || bytesMin > 1 || currentWatcher() == null) {
+            return false;
+        }
+        for (int i = 0; i < logEnds.length; i++) {
+            LedShare share = sources.get(i).loaded();
+            if (share != null
+                    && share.logEndOffset() > logEnds[i]
+                    && share.partition().isStale(fannedOutNanos.getAsLong())
+                    && share.nextOffset(wanted) >= 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean isWorthRereading(Source source) {

@@ -69,7 +69,7 @@ public final class SnapshotCodec {
             previousEnd = range.end();
         }
         addLocks(proto, locks.keySet(), snapshot.holders());
-if (snapshot.ranges().stream().anyMatch(range -> range.losses().count() > 0)) {
+        if (snapshot.ranges().stream().anyMatch(range -> range.losses().count() > 0)) {
             snapshot.ranges()
                     .forEach(
                             range ->
@@ -79,16 +79,25 @@ if (snapshot.ranges().stream().anyMatch(range -> range.losses().count() > 0)) {
         return proto.build().toByteArray();
     }
 
-private static void addLocks(StoredShareSnapshot.Builder proto, Collection<Lock> locks, Map<String, String> holders) {
- long deadline = 0;
- String principal = "";
- for (Lock lock : locks) {
-  StoredShareLock.Builder stored = proto.addLocksBuilder().setMemberId(lock.memberId()).setDeadlineDeltaMs(lock.deadlineMillis() - deadline);
-  deadline = lock.deadlineMillis();
-  String own = requireNonNull(holders.get(lock.memberId()));
-  if (!own.equals(principal)) { stored.setPrincipal(own); principal = own; }
- }
-}
+    private static void addLocks(
+            StoredShareSnapshot.Builder proto,
+            Collection<Lock> locks,
+            Map<String, String> holders) {
+        long deadline = 0;
+        String principal = "";
+        for (Lock lock : locks) {
+            StoredShareLock.Builder stored =
+                    proto.addLocksBuilder()
+                            .setMemberId(lock.memberId())
+                            .setDeadlineDeltaMs(lock.deadlineMillis() - deadline);
+            deadline = lock.deadlineMillis();
+            String own = requireNonNull(holders.get(lock.memberId()));
+            if (!own.equals(principal)) {
+                stored.setPrincipal(own);
+                principal = own;
+            }
+        }
+    }
 
     /**
      * Reads a snapshot that satisfies the state machine's invariants.
@@ -105,7 +114,7 @@ private static void addLocks(StoredShareSnapshot.Builder proto, Collection<Lock>
         long endOffset = within(proto.getEndOffset(), 0, Long.MAX_VALUE, "end offset");
         within(proto.getRangesCount() % NUMBERS_PER_RANGE, 0, 0, "list of ranges");
         List<Lock> locks = locks(proto);
-List<Range> ranges = new ArrayList<>();
+        List<Range> ranges = new ArrayList<>();
         long end = 0;
         long room = ShareQueue.UNFINISHED_MAX;
         for (int i = 0; i < proto.getRangesCount(); i += NUMBERS_PER_RANGE) {
@@ -162,27 +171,35 @@ List<Range> ranges = new ArrayList<>();
             return new Lock(
                     "", within(number, 0, state == State.WAITING ? Long.MAX_VALUE : 0, "due time"));
         }
-        return locks.get((int) within(number, 0, locks.size() - 1, "lock")); }
+        return locks.get((int) within(number, 0, locks.size() - 1, "lock"));
+    }
 
-private static List<Lock> locks(StoredShareSnapshot proto) {
- List<Lock> locks = new ArrayList<>();
- long deadline = 0;
- for (StoredShareLock lock : proto.getLocksList()) {
-  if (lock.getMemberId().isEmpty()) { throw damaged("lock holder"); }
-  deadline = within(deadline + lock.getDeadlineDeltaMs(), 0, Long.MAX_VALUE, "lock deadline");
-  locks.add(new Lock(lock.getMemberId(), deadline));
- }
- return locks;
-}
+    private static List<Lock> locks(StoredShareSnapshot proto) {
+        List<Lock> locks = new ArrayList<>();
+        long deadline = 0;
+        for (StoredShareLock lock : proto.getLocksList()) {
+            if (lock.getMemberId().isEmpty()) {
+                throw damaged("lock holder");
+            }
+            deadline =
+                    within(
+                            deadline + lock.getDeadlineDeltaMs(),
+                            0,
+                            Long.MAX_VALUE,
+                            "lock deadline");
+            locks.add(new Lock(lock.getMemberId(), deadline));
+        }
+        return locks;
+    }
 
-private static Map<String, String> holders(StoredShareSnapshot proto) {
- Map<String, String> holders = new HashMap<>();
- String principal = "";
- for (StoredShareLock lock : proto.getLocksList()) {
-  principal = lock.hasPrincipal() ? lock.getPrincipal() : principal;
-  holders.put(lock.getMemberId(), principal);
- }
-return holders;
+    private static Map<String, String> holders(StoredShareSnapshot proto) {
+        Map<String, String> holders = new HashMap<>();
+        String principal = "";
+        for (StoredShareLock lock : proto.getLocksList()) {
+            principal = lock.hasPrincipal() ? lock.getPrincipal() : principal;
+            holders.put(lock.getMemberId(), principal);
+        }
+        return holders;
     }
 
     private static Losses losses(StoredShareSnapshot proto, int index, long deliveries) {

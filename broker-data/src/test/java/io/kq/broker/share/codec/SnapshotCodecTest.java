@@ -49,8 +49,9 @@ class SnapshotCodecTest {
             ranges.add(new Range(start, end, state, deliveries, 0, holder, due, losses));
         }
         ShareTotals totals = new ShareTotals(random.nextInt(1 << 30), 1, 2, 3, random.nextInt(9));
-        Map<String, String> holders = new HashMap<>(); ranges.forEach(one -> holders.put(one.holder(), "User:x".repeat(random.nextInt(3))));
-holders.remove("");
+        Map<String, String> holders = new HashMap<>();
+        ranges.forEach(one -> holders.put(one.holder(), "User:x".repeat(random.nextInt(3))));
+        holders.remove("");
         return new ShareSnapshot(
                 end + random.nextInt(3), random.nextInt(99), ranges, totals, 0, 0, false, holders);
     }

@@ -1,6 +1,7 @@
 package io.kq.broker.kafka.share;
 
 import io.kq.broker.kafka.ApiHandler;
+import io.kq.broker.kafka.ClientSoftware;
 import io.kq.broker.kafka.ErrorMapping;
 import io.kq.broker.kafka.KafkaRequest;
 import io.kq.broker.kafka.Reply;
@@ -56,7 +57,7 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData> {
         MemberRequest member =
                 new MemberRequest(
                         shares, request, body.groupId(), body.memberId(), body.isRenewAck());
-        ShareFetchLimits limits = limits(body);
+        ShareFetchLimits limits = limits(body, ClientSoftware.of(request.connection()));
         List<TopicIdPartition> named = named(body, member);
         List<TopicIdPartition> forgotten = forgotten(body);
         ShareSession session = null;
@@ -167,7 +168,7 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData> {
         return forgotten;
     }
 
-    private static ShareFetchLimits limits(ShareFetchRequestData body) {
+    private static ShareFetchLimits limits(ShareFetchRequestData body, ClientSoftware client) {
         byte mode = body.shareAcquireMode();
         if (mode != BATCH_OPTIMIZED && mode != RECORD_LIMIT) {
             throw invalid("The acquire mode must be 0 or 1, not " + mode + ".");
@@ -184,7 +185,8 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData> {
                 body.minBytes(),
                 Math.min(body.maxBytes(), RESPONSE_BYTES_MAX),
                 Duration.ofMillis(Math.max(0, Math.min(body.maxWaitMs(), WAIT_MILLIS_MAX))),
-                true);
+                true,
+                client.isJava() && mode == BATCH_OPTIMIZED);
     }
 
     private static RejectedException invalid(String message) {

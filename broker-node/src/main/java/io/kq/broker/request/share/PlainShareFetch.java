@@ -58,7 +58,7 @@ public record PlainShareFetch(ShareRequests shares, PartitionReads reads) {
             int bytesMax,
             Duration waitMax) {
         ShareFetchLimits limits =
-                new ShareFetchLimits(recordsMax, true, 1, bytesMax, waitMax, false);
+                new ShareFetchLimits(recordsMax, true, 1, bytesMax, waitMax, false, false);
         CompletableFuture<ShareFetchResult> fetch =
                 shares.session(member).fetch(member.context(), partitions, limits);
         CompletableFuture<Result> result = new CompletableFuture<>();

@@ -10,6 +10,8 @@ import java.time.Duration;
  * @param bytesMax exceeded only by the first batch
  * @param acquiresMarkers whether the member acquires transaction markers, and acknowledges them as
  *     gaps. Otherwise the node skips them.
+ * @param fannedOut whether the client fetches from all leaders at once, and starts to work on the
+ *     first response
  */
 public record ShareFetchLimits(
         int recordsMax,
@@ -17,4 +19,5 @@ public record ShareFetchLimits(
         int bytesMin,
         int bytesMax,
         Duration waitMax,
-        boolean acquiresMarkers) {}
+        boolean acquiresMarkers,
+        boolean fannedOut) {}

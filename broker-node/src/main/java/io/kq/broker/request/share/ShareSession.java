@@ -29,6 +29,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -224,7 +225,10 @@ public final class ShareSession {
                                 limits.exact(),
                                 limits.acquiresMarkers()),
                         limits.bytesMin(),
-                        Math.max(1, Math.min(limits.bytesMax(), context.fetchBytesMax())));
+                        Math.max(1, Math.min(limits.bytesMax(), context.fetchBytesMax())),
+                        limits.fannedOut()
+                                ? OptionalLong.of(host.clock().nanoTime())
+                                : OptionalLong.empty());
         CompletableFuture<ShareFetchResult> result =
                 fetch.start(pass, empty ? Duration.ZERO : limits.waitMax());
         var unused = result.thenAccept(fetched -> forgetFailed(fetched.reads()));

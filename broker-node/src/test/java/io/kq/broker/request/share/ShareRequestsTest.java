@@ -112,7 +112,8 @@ class ShareRequestsTest {
                 .fetch(
                         context,
                         List.of(jobs),
-                        new ShareFetchLimits(recordsMax, false, bytesMin, 1 << 20, LONG, false));
+                        new ShareFetchLimits(
+                                recordsMax, false, bytesMin, 1 << 20, LONG, false, false));
     }
 
     private CompletableFuture<ShareFetchResult> startFetch(String member) {
@@ -199,14 +200,16 @@ class ShareRequestsTest {
 
         assertThat(acknowledge("a", 0, 0, ACCEPT)).isEmpty();
         assertThat(backlog().acquired()).isOne();
-        shares.cleanUp(); assertAcquired(startFetch("b"), 1, 1, 2);
+        shares.cleanUp();
+        assertAcquired(startFetch("b"), 1, 1, 2);
 
         stop();
         startNode();
         eventually("the inherited lock", () -> backlog().acquired() == 1);
         assertThatThrownBy(() -> shares.release(new Member(root, GROUP, "b", "User:other")))
                 .hasMessageContaining("another principal");
-        shares.endBackoffs(GROUP, starts).join(); assertAcquired(startFetch("c"), 1, 1, 2);
+        shares.endBackoffs(GROUP, starts).join();
+        assertAcquired(startFetch("c"), 1, 1, 2);
     }
 
     @Test

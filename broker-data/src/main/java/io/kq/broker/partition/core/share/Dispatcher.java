@@ -13,6 +13,9 @@ final class Dispatcher {
     /** A candidate that has not asked for this long is busy, and another may be idle. */
     private static final long CANDIDATE_MILLIS = 500;
 
+    /** For each member, so that a partition causes at most 200 repeated fetches a second. */
+    private static final long FRESH_MILLIS = 5;
+
     private final Map<String, Long> askedMillis = new HashMap<>();
     private long sweptMillis;
 
@@ -62,6 +65,19 @@ final class Dispatcher {
                             workload.portion(ready / members, even, request.taken(), nowMillis));
         }
         return new Allowance(recordsMax, highest, request.first());
+    }
+
+    /**
+     * Whether the member of a fetch that has waited so long may have started a job of another
+     * broker, while another member is idle.
+     */
+    boolean isStale(ShareRules rules, long waitedMillis) {
+        Fairness fairness = rules.fairness();
+        int members = askedMillis.size();
+        return fairness != null
+                && fairness.spread()
+                && members > 1
+                && waitedMillis >= members * FRESH_MILLIS;
     }
 
     private int onAsked(String memberId, long nowMillis) {

@@ -53,7 +53,7 @@ final class Holders {
                         (memberId, principal) -> {
                             Holder holder = new Holder(new Workload());
                             holder.workload.ownedBy(principal);
-                            
+
                             holder.inherited =
                                     Ranges.of(
                                             stored.ranges().stream()
@@ -110,15 +110,16 @@ final class Holders {
                                 Map.Entry::getKey, one -> one.getValue().workload.principal()));
     }
 
-    Map<String, String> principals() { Map<String, String> all = new HashMap<>(); byMember.forEach((id, holder) -> all.put(id, holder.workload.principal()));
-return all;
+    Map<String, String> principals() {
+        Map<String, String> all = new HashMap<>();
+        byMember.forEach((id, holder) -> all.put(id, holder.workload.principal()));
+        return all;
     }
 
     void onAcquired(Range held, Workload workload, long nowMillis) {
         Holder holder = byMember.computeIfAbsent(held.holder(), id -> new Holder(workload));
         holder.count += held.count();
         holder.workload.onAcquired(held, nowMillis);
-        
     }
 
     /** The ranges are those of one member. */

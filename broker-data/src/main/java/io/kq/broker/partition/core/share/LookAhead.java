@@ -24,7 +24,7 @@ final class LookAhead {
     private static final int READY_RECORDS = 1_000;
 
     private static final int READY_RANGES = 48;
-    private static final int ORDERED_READY_RANGES = 128;
+
     private static final int ENTRIES_MIN = 32;
     private static final int ENTRIES_MAX = 4_096;
     private static final int ENTRY_BYTES = 160;
@@ -48,6 +48,11 @@ final class LookAhead {
     /** Whether a limit keeps it from reading on. */
     boolean isFull() {
         return isHeldUp() || keysFull;
+    }
+
+    /** Whether it has stopped before records that no key can block. */
+    boolean hasMoreReady() {
+        return keys == null && isHeldUp();
     }
 
     private boolean isHeldUp() {
@@ -109,9 +114,7 @@ final class LookAhead {
             previewed.removeFirst();
         }
         long recordsWanted = isFarEnough(ranges) ? 0 : READY_RECORDS - ranges.available();
-        long rangesWanted =
-                (keys == null ? READY_RANGES : ORDERED_READY_RANGES)
-                        - ranges.list().stream().filter(Range::isFresh).count();
+        long rangesWanted = READY_RANGES - ranges.list().stream().filter(Range::isFresh).count();
         long locksLeft = rules.unfinishedMax() - ranges.unfinished();
         List<Range> taken = new ArrayList<>();
         long readyEnd = -1;

@@ -36,6 +36,9 @@ public final class ShareQueue {
     /** Of the last {@link #advance}. */
     private long agedMillis;
 
+    /** As far as it is known. */
+    private long logEnd;
+
     private ShareTotals totals;
 
     /** Switching the backoff off ends all waits once, but not those that members choose later. */
@@ -128,6 +131,11 @@ public final class ShareQueue {
         }
     }
 
+    /** Deliveries are sized by the whole backlog, of which a fetch reads only a little. */
+    public void onLogEnd(long offset) {
+        logEnd = offset;
+    }
+
     /**
      * Where the next fetch reads; -1 if the limits allow no acquisition.
      *
@@ -159,6 +167,11 @@ public final class ShareQueue {
                 nowMillis);
     }
 
+    /** As {@link Dispatcher#isStale}. */
+    public boolean isStale(ShareRules rules, long waitedMillis) {
+        return dispatcher.isStale(rules, waitedMillis);
+    }
+
     private boolean hasRoom(ShareRules rules, long room) {
         return records.ranges().unfinished() < rules.unfinishedMax() && records.hardRoom(room) > 0;
     }
@@ -188,10 +201,8 @@ public final class ShareQueue {
         Invariant.check(fetchOffset <= endOffset, "read %d, after %d", fetchOffset, endOffset);
         holders.adopt(request, records.ranges(), nowMillis);
         boolean admitted = rules.deferral().looksAhead();
-        long undelivered =
-                admitted
-                        ? 0
-                        : Math.max(0, batches.get(batches.size() - 1).nextOffset() - endOffset);
+        long knownEnd = Math.max(logEnd, batches.get(batches.size() - 1).nextOffset());
+        long undelivered = records.continuesReady() ? Math.max(0, knownEnd - endOffset) : 0;
         Allowance allowance = allow(request, undelivered, rules, nowMillis);
         Acquisition pass = new Acquisition(request, batches, rules, allowance, nowMillis);
         Rewrite rewrite = new Rewrite(records.ranges());

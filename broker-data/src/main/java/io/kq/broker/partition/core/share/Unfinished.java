@@ -225,6 +225,11 @@ final class Unfinished {
         return lookAhead;
     }
 
+    /** Whether the records after the end offset are likely to be deliverable. */
+    boolean continuesReady() {
+        return lookAhead == null || lookAhead.hasMoreReady();
+    }
+
     /** The ranges whose available records may be acquired. */
     Ranges deliverable(ShareRules rules) {
         return lookAhead(rules) != null && unordered ? Ranges.EMPTY : ranges;

@@ -21,8 +21,8 @@ public final class Workload {
 
     private long isolatedFetches;
     private volatile String principal = "";
-    
-// The measurement in progress.
+
+    // The measurement in progress.
     private long sinceMillis;
     private long acknowledged;
 

@@ -103,6 +103,20 @@ class FairDeliverySimulationTest {
     }
 
     @Test
+    void aBusyWorkerGetsNoJobFromItsFetchesAtOtherBrokers() {
+        List<Job> jobs = jobs(41, i -> new Job(i == 0 ? 20_000 : 10, 0, false));
+        for (int burstMillis = 50; burstMillis < 700; burstMillis += 50) {
+            WorkerSimulation done =
+                    new WorkerSimulation(0, jobs, 3, 4, 5, true)
+                            .withBurst(1, burstMillis)
+                            .run(4, 0);
+            assertThat(IntStream.range(1, 41).filter(i -> done.finishedMillis(i) > 2_000))
+                    .as("with the short jobs after %d ms", burstMillis)
+                    .isEmpty();
+        }
+    }
+
+    @Test
     void aRecordThatNeedsAResponseToItselfHoldsBackNoOther() {
         ShareRules rules =
                 new ShareRules(

@@ -208,10 +208,20 @@ final class WorkerSimulation {
                 poll();
             }
             for (int broker = 0; broker < brokers.size(); broker++) {
-                if (now < fetchEndMillis[broker] && fetch(broker)) {
+                if (now < fetchEndMillis[broker] && (isStale(broker) || fetch(broker))) {
                     fetchEndMillis[broker] = 0;
                 }
             }
+        }
+
+        /**
+         * Whether the burst ends its fetch without records. An idle worker's fetch is always new.
+         */
+        private boolean isStale(int broker) {
+            long waitedMillis = now - (fetchEndMillis[broker] - FETCH_WAIT_MILLIS);
+            return now == burstMillis
+                    && broker < queues.size()
+                    && queues.get(broker).isStale(rules(broker), waitedMillis);
         }
 
         private void poll() {
