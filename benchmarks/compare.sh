@@ -18,7 +18,7 @@
 #   --quick          one round of one second, without warm-up and without keeping memory full. Later options override it.
 #   --baseline DIR   compare with the kq distribution in DIR (0.3.0 or newer) instead of Kafka. Give both class archives, or neither.
 #   --kq-only        start no second cluster
-#   --jobs           the same, with the workloads of slow, scheduled and ordered jobs instead of the usual ones
+#   --jobs           the same, with only the queue workloads, and further ones of slow, scheduled and ordered jobs
 #   --starved        only a failover of the controller, with all nodes at nice 19 beside busy CPUs. It needs root.
 #   --profile DIR    write a flight recording of each kq node and workload to DIR
 #

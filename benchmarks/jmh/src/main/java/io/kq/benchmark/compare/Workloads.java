@@ -147,8 +147,12 @@ final class Workloads {
                         .row("p99", "Queue delivery latency, p99", MILLISECONDS));
     }
 
-    /** What Kafka's queues lack, so kq runs alone. */
+    /** kq runs alone. The usual rows come first, and warm up its nodes. */
     static List<Workload> jobs() {
+        return Stream.concat(queues().stream(), beyondKafka().stream()).toList();
+    }
+
+    private static List<Workload> beyondKafka() {
         return List.of(
                 Workload.of("slow-jobs", new SlowJobsLoad())
                         .warmUpWeight(0)
