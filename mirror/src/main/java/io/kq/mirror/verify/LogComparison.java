@@ -7,8 +7,10 @@ import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.record.RecordReader;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongConsumer;
 
@@ -26,6 +28,9 @@ final class LogComparison {
 
     /** By the digest of a key, its newest record if only one side has that. */
     private final Map<UUID, Unmatched> unmatched = new HashMap<>();
+
+    /** The same for tombstones. The other side must not end with a value of their keys. */
+    private final Map<UUID, Unmatched> tombstones = new HashMap<>();
 
     /** If there are too many such keys, each of several passes takes a share of them. */
     private int passCount = 1;
@@ -60,8 +65,9 @@ final class LogComparison {
     Optional<String> firstDifference() {
         while (pass < passCount) {
             unmatched.clear();
+            tombstones.clear();
             Optional<String> difference = runPass();
-            if (unmatched.size() > rules.keysMax()) {
+            if (isFull()) {
                 passCount *= 4;
                 pass = 0;
             } else if (difference.isPresent()) {
@@ -73,10 +79,14 @@ final class LogComparison {
         return Optional.empty();
     }
 
+    private boolean isFull() {
+        return unmatched.size() + tombstones.size() > rules.keysMax();
+    }
+
     private Optional<String> runPass() {
         RecordStream source = new RecordStream(sourceLog, 0);
         RecordStream copy = new RecordStream(copyLog, source.startOffset());
-        while (unmatched.size() <= rules.keysMax()) {
+        while (!isFull()) {
             if (unmatched.isEmpty() && skipIdenticalBatch(source, copy)) {
                 continue;
             }
@@ -92,10 +102,43 @@ final class LogComparison {
             }
             progress.accept(offset);
         }
+        if (isFull()) {
+            return Optional.empty();
+        }
         return unmatched.values().stream()
                 .filter(one -> one.offset() >= source.startOffset())
                 .min(Comparator.comparingLong(Unmatched::offset))
-                .map(one -> one.describe() + ", and has the last value of its key");
+                .map(one -> one.describe() + ", and has the last value of its key")
+                .or(() -> lostTombstone(copyLog, true))
+                .or(() -> lostTombstone(sourceLog, false));
+    }
+
+    /**
+     * Reads the side that lacks tombstones again, because the keys of equal records are not kept.
+     */
+    private Optional<String> lostTombstone(RecordStream.Reader lacking, boolean onSource) {
+        if (tombstones.values().stream().noneMatch(one -> one.onSource() == onSource)) {
+            return Optional.empty();
+        }
+        Set<Unmatched> lost = new HashSet<>();
+        RecordStream side = new RecordStream(lacking, 0);
+        while (!side.hasEnded() && (side.offset() < rules.endOffset() || !lost.isEmpty())) {
+            Unmatched tombstone = keyOf(side).map(tombstones::get).orElse(null);
+            if (tombstone != null
+                    && tombstone.onSource() == onSource
+                    && side.offset() >= side.startOffset()) {
+                if (side.record().hasValue() && side.offset() < tombstone.offset()) {
+                    lost.add(tombstone);
+                } else {
+                    lost.remove(tombstone);
+                }
+            }
+            progress.accept(rules.endOffset());
+            side.skipRecord();
+        }
+        return lost.stream()
+                .min(Comparator.comparingLong(Unmatched::offset))
+                .map(one -> one.describe() + ", and deletes its key");
     }
 
     private boolean skipIdenticalBatch(RecordStream source, RecordStream copy) {
@@ -155,19 +198,27 @@ final class LogComparison {
     }
 
     private void track(RecordStream side, Optional<Unmatched> alone) {
-        RecordReader record = side.record();
-        if (record.isControl() || side.isAborted() || !record.hasKey()) {
+        UUID key = keyOf(side).orElse(null);
+        if (key == null || Math.floorMod(key.hashCode(), passCount) != pass) {
             return;
         }
-        UUID key = UUID.nameUUIDFromBytes(requireNonNull(record.key()));
+        tombstones.remove(key);
         if (alone.isEmpty()) {
             unmatched.remove(key);
-        } else if (record.hasValue() && Math.floorMod(key.hashCode(), passCount) == pass) {
+        } else if (side.record().hasValue()) {
             unmatched.put(key, alone.get());
-        } else if (unmatched.containsKey(key)
-                && unmatched.get(key).onSource() == alone.get().onSource()) {
-            // A tombstone that the other side has removed, together with the records before it.
+        } else if (!unmatched.containsKey(key)
+                || unmatched.get(key).onSource() == alone.get().onSource()) {
             unmatched.remove(key);
+            tombstones.put(key, alone.get());
         }
+    }
+
+    /** The digest of the current record's key; empty if the record replaces no other. */
+    private static Optional<UUID> keyOf(RecordStream side) {
+        RecordReader record = side.record();
+        return record.isControl() || side.isAborted() || !record.hasKey()
+                ? Optional.empty()
+                : Optional.of(UUID.nameUUIDFromBytes(requireNonNull(record.key())));
     }
 }

@@ -87,4 +87,17 @@ class CopyComparisonTest {
                 .as("a missed tombstone")
                 .startsWith("offset 2 is not on the source");
     }
+
+    @Test
+    void aTombstoneMayBeGoneOnlyTogetherWithTheValueThatItDeletes() {
+        String all = "a=1 b=1 c=1 a b c z=1";
+        SimulatedSource lost = log(all).removeBatchAt(0).removeBatchAt(3).removeBatchAt(4);
+
+        assertThat(compare(log(all), lost, true))
+                .contains("offset 4 is missing here, and deletes its key");
+        assertThat(compare(lost, log(all), true))
+                .contains("offset 4 is not on the source, and deletes its key");
+        assertThat(compare(log(all), lost.removeBatchAt(1), true)).isEmpty();
+        assertThat(compare(log("a=1 a a=2"), log("a=1 a a=2").removeBatchAt(1), true)).isEmpty();
+    }
 }
