@@ -72,6 +72,7 @@ import io.kq.broker.tiering.TieredStorage;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.balancer.Balancer;
+import io.kq.metadata.decision.MirrorDecisions;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import java.util.List;
@@ -336,7 +337,11 @@ record NodeServices(
             NodeTransactions transactions,
             BrokerLifecycle lifecycle,
             StopSequence stop) {
-        ProducerIds producerIds = new ControllerProducerIds(controller, lifecycle::brokerEpoch);
+        ProducerIds producerIds =
+                new ControllerProducerIds(
+                        controller,
+                        lifecycle::brokerEpoch,
+                        () -> MirrorDecisions.lowestProducerId(knowledge.source().image()));
         partitions
                 .readRouting()
                 .setRackAware(config.settings().get(NodeKeys.REPLICA_SELECTOR).equals("rack"));

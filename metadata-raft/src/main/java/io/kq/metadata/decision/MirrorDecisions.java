@@ -35,6 +35,12 @@ public record MirrorDecisions(TopicDecisions topics) {
      */
     static final int EPOCH_GAP = 1_000_000;
 
+    /** No cluster counts this far from 0. */
+    private static final long PRODUCER_ID_FLOOR = 1L << 40;
+
+    /** Keeps them below the ids of a restored cluster. */
+    private static final long PRODUCER_ID_SPREAD = 1L << 46;
+
     public Decision<Boolean> decide(MirrorOperation operation, MetadataImage image, Turn turn) {
         FeatureLevel.require(
                 FeatureLevel.METADATA_0_4, image.cluster().metadataVersion(), "Mirroring");
@@ -42,6 +48,10 @@ public record MirrorDecisions(TopicDecisions topics) {
         if (operation instanceof MirrorOperation.PutLink put) {
             checkLink(put.link(), image);
             records.add(new MirrorChanged(put.link()));
+            if (lowestProducerId(image) == 0) {
+                long first = PRODUCER_ID_FLOOR + put.link().salt() % PRODUCER_ID_SPREAD;
+                records.add(new MetadataRecord.ProducerIdsAllocated(first, 0, 0));
+            }
         } else if (operation instanceof MirrorOperation.CreateCopy create) {
             records.addAll(create(create, image, turn));
         } else if (operation instanceof MirrorOperation.Adopt adopt) {
@@ -56,6 +66,15 @@ public record MirrorDecisions(TopicDecisions topics) {
                     .forEach(note -> records.add(new MirrorChanged(note)));
         }
         return Decision.of(records, !records.isEmpty());
+    }
+
+    /**
+     * Brokers give out no lower producer id. The first mirror moves the ids to a random place,
+     * because the source's producers keep theirs if they arrive by a DNS change. Of two producers
+     * with one id, records would be dropped as duplicates.
+     */
+    public static long lowestProducerId(MetadataImage image) {
+        return image.nextProducerId() < PRODUCER_ID_FLOOR ? 0 : PRODUCER_ID_FLOOR;
     }
 
     private static boolean isNew(MirrorNote note, MirrorsImage mirrors) {

@@ -127,4 +127,20 @@ class MirrorDecisionsTest {
         setLevel(7);
         assertThatThrownBy(() -> move(State.PROMOTING)).hasMessageContaining("metadata.version 8");
     }
+
+    @Test
+    void producerIdsLeaveTheSourcesRangeWithTheFirstMirror() {
+        long first = image.nextProducerId();
+        apply(
+                new MirrorOperation.PutLink(
+                        new MirrorLink(
+                                "other",
+                                "source",
+                                2,
+                                MirrorSelection.ALL,
+                                MirrorLink.State.ACTIVE,
+                                0)));
+
+        assertThat(first).isBetween(1L << 40, 1L << 47).isEqualTo(image.nextProducerId());
+    }
 }

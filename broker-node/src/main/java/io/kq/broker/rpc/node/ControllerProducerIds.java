@@ -28,6 +28,9 @@ public final class ControllerProducerIds implements ProducerIds {
     private final ControllerCalls controller;
     private final LongSupplier brokerEpoch;
 
+    /** A block below this id is dropped. */
+    private final LongSupplier lowestId;
+
     /** Next id to be given, and the end of the block it is of. Guarded by this. */
     private long nextId;
 
@@ -40,16 +43,18 @@ public final class ControllerProducerIds implements ProducerIds {
     private boolean asking;
 
     /** Ids for a broker whose epoch is {@code brokerEpoch}, negative before it is registered. */
-    public ControllerProducerIds(ControllerCalls controller, LongSupplier brokerEpoch) {
+    public ControllerProducerIds(
+            ControllerCalls controller, LongSupplier brokerEpoch, LongSupplier lowestId) {
         this.controller = controller;
         this.brokerEpoch = brokerEpoch;
+        this.lowestId = lowestId;
     }
 
     @Override
     public CompletableFuture<Long> next() {
         CompletableFuture<Long> future = new CompletableFuture<>();
         synchronized (this) {
-            if (nextId < endId) {
+            if (nextId < endId && nextId >= lowestId.getAsLong()) {
                 future.complete(nextId++);
                 return future;
             }
