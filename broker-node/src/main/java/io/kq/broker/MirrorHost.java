@@ -15,6 +15,7 @@ import io.kq.runtime.Clock;
 import io.kq.runtime.heap.MemoryPlan;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -27,6 +28,7 @@ import java.util.function.Supplier;
 public record MirrorHost(
         int nodeId,
         Path configDirectory,
+        List<Path> dataDirectories,
         Duration syncInterval,
         boolean hasObjectStore,
         MetadataSource metadata,

@@ -39,6 +39,7 @@ final class NodeMirrors {
                 new MirrorHost(
                         node.config().nodeId(),
                         Path.of(directory.get()).toAbsolutePath(),
+                        node.config().dataDirectories(),
                         settings.get(MirrorKeys.SYNC_INTERVAL),
                         tiering.remote().isPresent(),
                         node.knowledge().source(),

@@ -124,20 +124,26 @@ final class BrokerFetcher implements Worker.Loop {
                 throw e;
             }
             fetches.forEach(fetch -> suspects.add(fetch.copy()));
-            if (fetches.size() == 1 && connection.exceededLimit()) {
-                fetches.get(0)
-                        .copy()
-                        .stop(
-                                "The source's batch at offset "
-                                        + fetches.get(0).position().offset()
-                                        + " is above the limit of "
-                                        + MessageLimits.BATCH_BYTES_MAX
-                                        + " bytes.");
+            // Several keep their offsets: a retry would fetch the batch before the large one.
+            if (fetches.size() == 1) {
+                reject(fetches.get(0), connection.exceededLimit(), e.getMessage());
             }
-            fetches.forEach(fetch -> fetch.copy().onFailed(fetch, e.getMessage()));
         } finally {
             connection.release();
         }
+    }
+
+    private static void reject(Fetch fetch, boolean exceedsLimit, String why) {
+        if (exceedsLimit) {
+            fetch.copy()
+                    .stop(
+                            "The source's batch at offset "
+                                    + fetch.position().offset()
+                                    + " is above the limit of "
+                                    + MessageLimits.BATCH_BYTES_MAX
+                                    + " bytes.");
+        }
+        fetch.copy().onFailed(fetch, why);
     }
 
     private void deliver(Fetch fetch, Fetched fetched, long askedNanos) {

@@ -11,17 +11,21 @@ import io.kq.broker.partition.ack.AckListener;
 import io.kq.broker.partition.ack.Acks;
 import io.kq.broker.partition.ack.Offer;
 import io.kq.broker.request.log.OpenTransaction;
+import io.kq.log.PartitionLog;
 import io.kq.log.PartitionLog.AppendOutcome;
+import io.kq.log.disk.DiskSpace;
 import io.kq.log.producer.AppendOrigin;
 import io.kq.log.producer.ProducerState;
 import io.kq.log.remote.read.RemoteMissException;
 import io.kq.log.slice.LogSlice;
+import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.mirror.MirroredTopic;
 import io.kq.protocol.record.BatchBytes;
+import io.kq.protocol.tier.TierPointer;
 import io.kq.runtime.Bugs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -45,6 +49,11 @@ public final class LedLog implements CopyLog {
 
     private static final int BATCHES_PER_WRITE = 256;
     private static final int TRAILING_PLACEHOLDERS_MAX = 64;
+
+    /** Twice what starts an upload at once. */
+    private static final long UPLOAD_BACKLOG_BYTES = 128 << 20;
+
+    private static final int DISK_FREE_PERCENT_MIN = 20;
 
     private final MirrorHost host;
     private final PartitionLeader leader;
@@ -174,6 +183,29 @@ public final class LedLog implements CopyLog {
 
     boolean awaitsFollowers() {
         return unreplicatedBytes.get() > UNREPLICATED_BYTES_MAX;
+    }
+
+    /** A tiered backlog can be larger than the disks, which other topics need too. */
+    boolean awaitsUploads() {
+        MetadataImage image = host.image();
+        PartitionLog log = leader.log();
+        if (image.topic(leader.topicId()).filter(TopicImage::isTiered).isEmpty()
+                || log.sizeBytes() < UPLOAD_BACKLOG_BYTES
+                || host.dataDirectories().stream()
+                        .map(DiskSpace::of)
+                        .noneMatch(LedLog::isFilling)) {
+            return false;
+        }
+        long uploaded =
+                image.tiers().pointer(log.partition()).map(TierPointer::endOffset).orElse(0L);
+        // An open transaction is uploaded only after its marker has been fetched.
+        long stable = leader.reads().committedWatermarks().lastStableOffset();
+        return log.bytesFrom(Math.max(uploaded, log.logStartOffset())) - log.bytesFrom(stable)
+                > UPLOAD_BACKLOG_BYTES;
+    }
+
+    private static boolean isFilling(DiskSpace disk) {
+        return disk.isKnown() && disk.freeBytes() < disk.totalBytes() / 100 * DISK_FREE_PERCENT_MIN;
     }
 
     @Override

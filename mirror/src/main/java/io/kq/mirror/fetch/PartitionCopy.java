@@ -121,6 +121,10 @@ final class PartitionCopy {
             cursor.recheck();
         }
         try {
+            if (log.awaitsUploads()) {
+                retry("A disk is filling, so the copy waits for its uploads.");
+                return Optional.empty();
+            }
             latest =
                     new Fetch(
                             this,
