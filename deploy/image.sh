@@ -15,6 +15,7 @@ umask 022
 
 modules=java.logging,java.management,java.naming,java.sql,java.xml
 modules+=,jdk.crypto.ec,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported
+modules+=,java.security.jgss # a mirror's Kafka client needs it for every SASL mechanism
 programs=(bash env grep readlink sleep) # of the launcher, and of preStop in k8s/base/statefulset.yaml
 
 refuse() {
