@@ -1,13 +1,14 @@
 package io.kq.mirror;
 
 import static io.kq.runtime.Eventually.eventually;
+import static org.apache.kafka.common.acl.AclPermissionType.ALLOW;
+import static org.apache.kafka.common.acl.AclPermissionType.DENY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.broker.kafka.testing.KafkaCluster;
 import io.kq.client.KqAdmin;
 import io.kq.protocol.mirror.MirrorCommand;
-import io.kq.protocol.mirror.MirrorPartition;
 import io.kq.protocol.mirror.MirrorSelection;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -24,6 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Migrates from real brokers. {@code system-tests/mirror.sh} fetches them and runs this. */
 class KafkaSourceScenario {
+
+    private static final MirrorCommand PREVIEW =
+            new MirrorCommand.Create(MirrorSelection.ALL, false, false, true);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -53,6 +64,8 @@ class KafkaSourceScenario {
                     migration.fill();
                     previewWithoutRights(kafka, app, operator);
                     source.writeFile(directory, "old");
+                    assertThat(operator.run(PREVIEW).warnings())
+                            .anyMatch(line -> line.startsWith("User 'app' cannot log in"));
                     migration.copy(MirrorSelection.ALL);
                     if (kafka.usesZooKeeper()) {
                         copyOldFormats(source, target, operator);
@@ -68,6 +81,9 @@ class KafkaSourceScenario {
                                                     "fenced"))
                             .hasCauseInstanceOf(TopicAuthorizationException.class);
                     assertThat(app.values("orders")).contains("f5");
+                    if (version.startsWith("4.")) {
+                        stopAlone(source, app, target, new Operator(admin, "local"));
+                    }
                 }
             }
         }
@@ -75,14 +91,14 @@ class KafkaSourceScenario {
 
     private void previewWithoutRights(ApacheKafka kafka, Side app, Operator operator)
             throws IOException {
-        MirrorCommand preview = new MirrorCommand.Create(MirrorSelection.ALL, false, false, true);
+
         app.writeFile(directory, "old");
-        assertThat(String.join("\n", operator.run(preview).differences()))
+        assertThat(String.join("\n", operator.run(PREVIEW).differences()))
                 .contains("read the ACLs", "read the quotas", "CLUSTER_AUTHORIZATION_FAILED");
         Files.write(
                 directory.resolve("old.properties"),
                 kafka.client("unknown").entrySet().stream().map(Object::toString).toList());
-        assertThatThrownBy(() -> operator.run(preview))
+        assertThatThrownBy(() -> operator.run(PREVIEW))
                 .hasMessageContaining("Authentication failed")
                 .hasMessageNotContaining("secret");
     }
@@ -124,14 +140,70 @@ class KafkaSourceScenario {
         eventually("it has a leader", () -> source.end("reborn") == 0);
         source.write("reborn", "new", "newer");
         operator.resume();
-        assertThat(
-                        operator.await(
-                                        "reborn",
-                                        one -> one.state() == MirrorPartition.State.STOPPED)
-                                .detail())
-                .contains("recreated");
+        assertThat(operator.awaitStop("reborn")).contains("recreated");
         assertThat(target.values("reborn")).containsExactly("old");
         operator.run(new MirrorCommand.Resync(List.of("reborn")));
         operator.awaitEnd("reborn", 2);
+    }
+
+    /** A denied topic and an oversized batch, for a principal that is no super user. */
+    private void stopAlone(Side source, Side app, Side target, Operator operator) throws Exception {
+        int size = 56 << 20;
+        source.admin()
+                .createAcls(
+                        Stream.of(AclOperation.DESCRIBE, AclOperation.DESCRIBE_CONFIGS)
+                                .flatMap(
+                                        operation ->
+                                                Stream.of(
+                                                        acl(
+                                                                ResourceType.CLUSTER,
+                                                                "kafka-cluster",
+                                                                operation,
+                                                                ALLOW),
+                                                        acl(
+                                                                ResourceType.GROUP,
+                                                                "*",
+                                                                operation,
+                                                                ALLOW)))
+                                .toList())
+                .all()
+                .get();
+        for (String topic : List.of("t-denied", "t-large", "t-other")) {
+            source.create(topic, Map.of("max.message.bytes", Integer.toString(2 * size)));
+            source.write(topic, "first");
+        }
+        app.writeFile(directory, operator.mirror());
+        assertThat(operator.create(MirrorSelection.ofTopics("t-.*")).differences()).isEmpty();
+        operator.awaitEnd("t-large", 1);
+
+        AclBinding denial = acl(ResourceType.TOPIC, "t-denied", AclOperation.READ, DENY);
+        source.admin().createAcls(List.of(denial)).all().get();
+        source.write(
+                Map.of("max.request.size", 2 * size, "buffer.memory", 2 * size),
+                "t-large",
+                "x".repeat(size));
+        source.write("t-other", "second");
+        assertThat(operator.awaitStop("t-large")).contains("offset 1 is above the limit");
+        assertThat(operator.awaitStop("t-denied")).contains("denies reading");
+        source.write("t-denied", "second");
+        source.commit("t-readers", "t-other", 2);
+        operator.awaitEnd("t-other", 2);
+        operator.awaitFinding("mirror_stopped");
+        eventually(
+                "offsets do not wait for the stopped copies",
+                () -> target.committed("t-readers", "t-other") == 2);
+
+        source.admin().deleteAcls(List.of(denial.toFilter())).all().get();
+        source.deleteBefore("t-large", 2);
+        operator.resume();
+        operator.awaitEnd("t-denied", 2);
+        operator.awaitEnd("t-large", 2);
+    }
+
+    private static AclBinding acl(
+            ResourceType type, String name, AclOperation operation, AclPermissionType permission) {
+        return new AclBinding(
+                new ResourcePattern(type, name, PatternType.LITERAL),
+                new AccessControlEntry("User:app", "*", operation, permission));
     }
 }

@@ -80,7 +80,7 @@ class MirrorClusterScenario {
                         .extracting(MirrorPartition::endOffset)
                         .containsExactly(7L);
             }
-            // The first producer ids of both clusters are equal.
+
             target.write(TOPIC, "d", "e");
             assertThat(target.values(TOPIC)).containsExactly("a", "b", "c", "d", "e");
             assertThat(target.committed("billing", TOPIC)).isEqualTo(2);

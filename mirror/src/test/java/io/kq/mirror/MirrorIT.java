@@ -26,11 +26,13 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -52,7 +54,7 @@ class MirrorIT {
     private static String registry;
 
     @BeforeAll
-    static void start() {
+    static void start() throws IOException {
         registry = "127.0.0.1:" + FreePorts.row(1);
         east =
                 Operator.startNodes(
@@ -60,13 +62,28 @@ class MirrorIT {
                         1,
                         directory,
                         "log.retention=30d",
+                        objectStore("east"),
+                        "remote.upload.interval=100ms",
+                        "log.retention.check.interval.ms=1s",
                         "log.cleaner.backoff.ms=100",
                         "admin.listener=" + registry);
-        west = Operator.startNodes(directory.resolve("west"), 1, directory);
+        west =
+                Operator.startNodes(
+                        directory.resolve("west"),
+                        1,
+                        directory,
+                        objectStore("west"),
+                        "remote.upload.interval=100ms",
+                        "log.retention.check.interval.ms=1s");
         source = Side.of(east);
         target = Side.of(west);
         eastAdmin = Operator.connect(east);
         westAdmin = Operator.connect(west);
+    }
+
+    private static String objectStore(String name) throws IOException {
+        return "remote.storage.url="
+                + Files.createDirectory(directory.resolve(name + "-bucket")).toUri();
     }
 
     @AfterAll
@@ -232,6 +249,83 @@ class MirrorIT {
         assertThat(source.values("t-dr")).containsExactly("before", "after", "back");
         assertThat(source.committed("t-readers", "t-dr")).isEqualTo(2);
         back.run(new MirrorCommand.Delete(true));
+    }
+
+    @Test
+    void aTieredTopicIsReadFromItsStoreAndTieredAgain() throws Exception {
+        source.create(
+                "t-tier",
+                Map.of(
+                        "remote.storage.enable",
+                        "true",
+                        "segment.bytes",
+                        "4096",
+                        "local.retention.bytes",
+                        "1"));
+        for (String letter : List.of("a", "b", "c", "d")) {
+            source.write(Map.of(), "t-tier", letter.repeat(3000));
+        }
+        source.deleteBefore("t-tier", 1);
+        eventually(
+                "the source's disk has only the last record",
+                () -> source.offset("t-tier", OffsetSpec.earliestLocal()) >= 3);
+
+        Operator operator = mirror("tier");
+        eventually(
+                "so has the copy's",
+                () -> target.offset("t-tier", OffsetSpec.earliestLocal()) >= 3);
+        assertThat(operator.verify()).isEmpty();
+        source.deleteBefore("t-tier", 2);
+        eventually(
+                "the log start is followed",
+                () -> target.offset("t-tier", OffsetSpec.earliest()) == 2);
+        assertThat(target.contents("t-tier")).isEqualTo(source.contents("t-tier"));
+        operator.run(new MirrorCommand.Delete(true));
+    }
+
+    @Test
+    void deletedRecordsCanBeKeptAndThoseNeverCopiedAreReported() throws Exception {
+        source.create("t-keep", Map.of());
+        source.write("t-keep", "kept");
+        source.writeFile(directory, "keep");
+        Operator operator = new Operator(westAdmin, "keep");
+        operator.create(
+                new MirrorSelection(
+                        List.of("t-keep"),
+                        List.of(),
+                        List.of(),
+                        List.of(".*"),
+                        EnumSet.allOf(Part.class),
+                        true,
+                        1 << 20));
+        operator.awaitEnd("t-keep", 1);
+
+        operator.run(new MirrorCommand.Pause());
+        source.write("t-keep", "missed");
+        source.write("t-keep", "later");
+        source.deleteBefore("t-keep", 2);
+        operator.resume();
+        operator.awaitEnd("t-keep", 3);
+        eventually(
+                "the gap is reported",
+                () -> operator.describe().problems().toString().contains("offsets 1 to 1"));
+        assertThat(target.values("t-keep")).containsExactly("kept", "later");
+        operator.run(new MirrorCommand.Delete(true));
+    }
+
+    @Test
+    void aCopiedDeadLetterTopicDoesNotGetTheNodesRights() throws Exception {
+        String key = "errors.deadletterqueue.topic.name";
+        source.set(ConfigResource.Type.GROUP, "t-jobs", key, "dlq.jobs");
+        Operator operator = mirror("letters");
+        MirrorCommand verify = new MirrorCommand.Verify(List.of());
+
+        assertThat(target.config(ConfigResource.Type.GROUP, "t-jobs", key)).isEqualTo("dlq.jobs");
+        assertThat(operator.run(verify).warnings())
+                .anyMatch(line -> line.contains("User:kq-mirror"));
+        target.set(ConfigResource.Type.GROUP, "t-jobs", key, "dlq.jobs");
+        assertThat(operator.run(verify).warnings()).isEmpty();
+        operator.run(new MirrorCommand.Delete(false));
     }
 
     @Test

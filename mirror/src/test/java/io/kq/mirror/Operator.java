@@ -96,6 +96,11 @@ record Operator(KqAdmin admin, String mirror) {
         var unused = await(topic, one -> one.endOffset() == offset);
     }
 
+    /** Returns the reason. */
+    String awaitStop(String topic) {
+        return await(topic, one -> one.state() == MirrorPartition.State.STOPPED).detail();
+    }
+
     void awaitFinding(String code) {
         eventually(
                 "health shows " + code,

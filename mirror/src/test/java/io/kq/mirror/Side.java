@@ -18,6 +18,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -175,6 +176,10 @@ final class Side implements AutoCloseable {
                                                                         one.headers())
                                                                 .toString()))
                 .toList();
+    }
+
+    void deleteBefore(String topic, long offset) throws Exception {
+        admin.deleteRecords(Map.of(first(topic), RecordsToDelete.beforeOffset(offset))).all().get();
     }
 
     void commit(String group, String topic, long offset) throws Exception {

@@ -154,10 +154,10 @@ record Cutover(Job job, List<String> named) {
                                         .withSourceEnd(one)
                                         .in(MirrorPartition.State.FAILED_OVER, one.detail())));
         Report report = new Report();
-        if (stopped) {
+        if (stopped || CutoverCheck.isOutrun(copies, groupsAgeMillis)) {
             report.warn(
-                    "Group offsets did not wait for the stopped partitions, so output that is"
-                            + " missing there is not produced again.");
+                    "Group offsets do not wait for stopped or long unavailable partitions, so"
+                            + " output that is missing there may not be produced again.");
         }
         report.warn(
                 "Each partition lacks its LAG, and may lack what the source received in its last"

@@ -4,6 +4,7 @@ import io.kq.broker.MirrorHost;
 import io.kq.broker.health.Finding;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
+import io.kq.mirror.sync.GroupSnapshot;
 import io.kq.mirror.sync.Leaders;
 import io.kq.mirror.sync.LinkSync;
 import io.kq.protocol.TopicPartition;
@@ -13,6 +14,7 @@ import io.kq.protocol.mirror.MirrorPartition;
 import io.kq.protocol.mirror.MirrorPartition.State;
 import io.kq.protocol.mirror.MirroredTopic;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -34,8 +36,12 @@ final class LinkStatus {
         problems = latest;
     }
 
-    void setSourceEnds(Map<TopicPartition, Long> latest) {
-        sourceEnds = latest;
+    /** An unavailable partition keeps its last known end. */
+    void setSourceEnds(GroupSnapshot latest) {
+        Map<TopicPartition, Long> ends = new HashMap<>(sourceEnds);
+        ends.keySet().retainAll(latest.unavailable());
+        ends.putAll(latest.ends());
+        sourceEnds = ends;
     }
 
     void setFindings(List<Finding> latest) {

@@ -4,6 +4,7 @@ import io.kq.metadata.image.TopicImage;
 import io.kq.mirror.source.SourceAcls;
 import io.kq.mirror.source.SourceConnection;
 import io.kq.mirror.source.SourceException;
+import io.kq.mirror.source.SourceGroup;
 import io.kq.mirror.sync.GroupSnapshot;
 import io.kq.mirror.sync.GroupSync;
 import io.kq.mirror.sync.Report;
@@ -80,12 +81,14 @@ final class Promotion {
         Round first = job.round(Round.Mode.APPLY, command.topics());
         job.status().sync().allRules(first, false);
         cutover.unseal();
+        watchEnds();
         require(first.report().differences().stream().findFirst());
         require(job.await(deadlineNanos, () -> CutoverCheck.notFollowing(runningCopies())));
-        checkGroups(first);
+        job.status().sync().holdingGroups(first, () -> checkGroups(first));
         if (command.fence()) {
             new Fence(job).add(cutover.topics());
             quiet = QUIET_FENCED;
+            movedNanos = job.target().nanoTime();
         }
         require(job.await(deadlineNanos, this::attempt));
         Set<AclBinding> acls = job.target().image().acls().bindings();
@@ -101,35 +104,22 @@ final class Promotion {
 
     /** Finds the groups that this cluster's own consumers keep from being copied. */
     private void checkGroups(Round round) {
-        job.status()
-                .sync()
-                .holdingGroups(
-                        round,
-                        () -> {
-                            GroupSnapshot snapshot = new GroupSync(round).snapshot(false);
-                            require(
-                                    job.await(
-                                            deadlineNanos,
-                                            () -> {
-                                                List<MirrorPartition> copies = runningCopies();
-                                                Optional<String> awaited =
-                                                        snapshot.awaited(copies)
-                                                                .map(
-                                                                        copy ->
-                                                                                copy.partition()
-                                                                                        + " is behind"
-                                                                                        + " or has"
-                                                                                        + " an open"
-                                                                                        + " transaction.");
-                                                if (awaited.isEmpty()) {
-                                                    job.status()
-                                                            .sync()
-                                                            .groups(round, snapshot, copies);
-                                                }
-                                                return awaited;
-                                            }));
-                        });
+        GroupSnapshot snapshot = new GroupSync(round).snapshot(false);
+        require(
+                snapshot.unavailable().stream()
+                        .findAny()
+                        .map(partition -> partition + " is unavailable on the source."));
+        require(job.await(deadlineNanos, () -> applyOnceReached(round, snapshot)));
         require(round.report().differences().stream().findFirst());
+    }
+
+    private Optional<String> applyOnceReached(Round round, GroupSnapshot snapshot) {
+        List<MirrorPartition> copies = runningCopies();
+        Optional<String> awaited = CutoverCheck.awaitedBy(snapshot, copies);
+        if (awaited.isEmpty()) {
+            job.status().sync().groups(round, snapshot, copies);
+        }
+        return awaited;
     }
 
     private List<MirrorPartition> runningCopies() {
@@ -144,21 +134,25 @@ final class Promotion {
 
     private Optional<String> attempt() {
         try {
-            Map<TopicPartition, Long> ends = sourceEnds();
-            if (!ends.equals(lastEnds)) {
-                lastEnds = ends;
-                movedNanos = job.target().nanoTime();
-            }
+            watchEnds();
             if (job.target().nanoTime() - movedNanos < quiet.toNanos()) {
                 return Optional.of(
                         "The source has not been without writes for " + quiet.toSeconds() + " s.");
             }
             List<MirrorPartition> copies = runningCopies();
             return CutoverCheck.notFollowing(copies)
-                    .or(() -> CutoverCheck.incomplete(copies, ends))
+                    .or(() -> CutoverCheck.incomplete(copies, lastEnds))
                     .or(this::commit);
         } catch (SourceException e) {
             return Optional.ofNullable(e.getMessage());
+        }
+    }
+
+    private void watchEnds() {
+        Map<TopicPartition, Long> ends = sourceEnds();
+        if (!ends.equals(lastEnds)) {
+            lastEnds = ends;
+            movedNanos = job.target().nanoTime();
         }
     }
 
@@ -193,39 +187,27 @@ final class Promotion {
     }
 
     private Optional<String> syncGroups(Round round, List<MirrorPartition> copies) {
+        job.status().sync().holdingGroups(round, () -> applyFinalOffsets(round, copies));
+        return report.differences().stream().findFirst();
+    }
+
+    private void applyFinalOffsets(Round round, List<MirrorPartition> copies) {
+        GroupSnapshot snapshot = new GroupSync(round).snapshot(true);
+        CutoverCheck.incomplete(copies, snapshot.ends())
+                .ifPresentOrElse(
+                        report::differs, () -> job.status().sync().groups(round, snapshot, copies));
+
         Set<TopicPartition> promoted =
                 copies.stream().map(MirrorPartition::partition).collect(Collectors.toSet());
-        job.status()
-                .sync()
-                .holdingGroups(
-                        round,
-                        () -> {
-                            GroupSnapshot snapshot = new GroupSync(round).snapshot(true);
-                            CutoverCheck.incomplete(copies, snapshot.ends())
-                                    .ifPresentOrElse(
-                                            report::differs,
-                                            () ->
-                                                    job.status()
-                                                            .sync()
-                                                            .groups(round, snapshot, copies));
-                            snapshot.groups().stream()
-                                    .filter(
-                                            group ->
-                                                    group.active()
-                                                            && !Collections.disjoint(
-                                                                    promoted,
-                                                                    group.positions().keySet()))
-                                    .forEach(
-                                            group ->
-                                                    report.warn(
-                                                            "Group '"
-                                                                    + group.id()
-                                                                    + "' still has members on the"
-                                                                    + " source, and may repeat here"
-                                                                    + " what they read from now"
-                                                                    + " on."));
-                        });
-        return report.differences().stream().findFirst();
+        for (SourceGroup group : snapshot.groups()) {
+            if (group.active() && !Collections.disjoint(promoted, group.positions().keySet())) {
+                report.warn(
+                        "Group '"
+                                + group.id()
+                                + "' still has members on the source, and may repeat here what they"
+                                + " read from now on.");
+            }
+        }
     }
 
     private void require(Optional<String> blocker) {

@@ -128,8 +128,11 @@ final class SyncLoop implements Worker.Loop {
 
     private void syncGroups(Round round) {
         GroupSnapshot newest = new GroupSync(round).snapshot(false);
-        status.setSourceEnds(newest.ends());
-        List<MirrorPartition> copies = target.describe(target.readOnlyTopics(List.of()));
+        status.setSourceEnds(newest);
+        List<MirrorPartition> copies =
+                target.describe(target.readOnlyTopics(List.of())).stream()
+                        .map(status::withSourceEnd)
+                        .toList();
         if (newest.awaited(copies).isEmpty()) {
             pending = null;
             status.sync().groups(round, newest, copies);

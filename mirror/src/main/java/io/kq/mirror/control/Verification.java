@@ -81,13 +81,10 @@ record Verification(Job job, List<String> named) {
                         job.deadline(timeout),
                         () -> {
                             copies.clear();
-                            copies.addAll(target.describe(target.readOnlyTopics(List.of())));
-                            return snapshot.awaited(copies)
-                                    .map(
-                                            copy ->
-                                                    copy.partition()
-                                                            + " is behind or has an open"
-                                                            + " transaction.");
+                            target.describe(target.readOnlyTopics(List.of())).stream()
+                                    .map(job.status()::withSourceEnd)
+                                    .forEach(copies::add);
+                            return CutoverCheck.awaitedBy(snapshot, copies);
                         });
         List<TopicImage> topics = target.topics(named);
         Map<TopicPartition, Long> ends =

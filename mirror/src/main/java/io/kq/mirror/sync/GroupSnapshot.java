@@ -3,20 +3,29 @@ package io.kq.mirror.sync;
 import io.kq.mirror.source.SourceGroup;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.mirror.MirrorPartition;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * The source's group offsets, and its log ends as read after them. The ends cover all output of the
  * work that the offsets stand for. So once the copies have reached them, a failed-over pipeline
  * repeats work, and loses none. Pure.
  *
+ * @param unavailable the partitions whose ends the source did not tell
  * @param takenNanos before the offsets were read
  */
 public record GroupSnapshot(
-        List<SourceGroup> groups, Map<TopicPartition, Long> ends, long takenNanos) {
+        List<SourceGroup> groups,
+        Map<TopicPartition, Long> ends,
+        Set<TopicPartition> unavailable,
+        long takenNanos) {
+
+    /** Longer than an election on the source. Health reports the partition from then on. */
+    public static final Duration OUTAGE_GRACE = Duration.ofSeconds(30);
 
     /**
      * The first copy that lacks records or markers from before the snapshot. A stopped one is not
@@ -25,17 +34,29 @@ public record GroupSnapshot(
     public Optional<MirrorPartition> awaited(List<MirrorPartition> copies) {
         return copies.stream()
                 .filter(copy -> copy.state() != MirrorPartition.State.STOPPED)
-                .filter(
-                        copy ->
-                                ends.containsKey(copy.partition())
-                                        && copy.stableOffset() < ends.get(copy.partition()))
+                .filter(this::isBehind)
                 .findFirst();
     }
 
-    /** False if the source has lost records since: the copies might never reach the earlier one. */
+    /** During a long outage of its original, a copy needs only what that was last seen to have. */
+    private boolean isBehind(MirrorPartition copy) {
+        if (unavailable.contains(copy.partition())) {
+            return copy.lagMillis() <= OUTAGE_GRACE.toMillis()
+                    || copy.lag() != 0
+                    || copy.stableOffset() < copy.endOffset();
+        }
+        Long end = ends.get(copy.partition());
+        return end != null && copy.stableOffset() < end;
+    }
+
+    /**
+     * False if the source has lost records or regained a partition since: the copies might never
+     * reach the earlier one.
+     */
     public boolean continues(GroupSnapshot earlier) {
-        return earlier.ends.entrySet().stream()
-                .allMatch(end -> ends.getOrDefault(end.getKey(), -1L) >= end.getValue());
+        return unavailable.containsAll(earlier.unavailable)
+                && earlier.ends.entrySet().stream()
+                        .allMatch(end -> ends.getOrDefault(end.getKey(), -1L) >= end.getValue());
     }
 
     /**

@@ -1,29 +1,21 @@
 package io.kq.mirror.sync;
 
-import static java.util.Objects.requireNonNull;
-
-import io.kq.broker.config.GroupConfig;
-import io.kq.broker.request.admin.ConfigEdit;
-import io.kq.broker.request.admin.ConfigResource;
 import io.kq.broker.request.group.GroupOffsets;
 import io.kq.broker.request.group.NamedPartition;
 import io.kq.broker.request.group.PartitionOffset;
 import io.kq.broker.request.group.ShareGroupOffsets;
 import io.kq.broker.request.group.ShareOffset;
-import io.kq.metadata.image.GroupConfigsImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.mirror.source.SourceCluster;
-import io.kq.mirror.source.SourceException;
 import io.kq.mirror.source.SourceGroup;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
-import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.TopicPartition;
-import io.kq.protocol.mirror.MirrorNote;
 import io.kq.protocol.mirror.MirrorPartition;
 import io.kq.protocol.mirror.MirroredTopic;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,13 +27,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Copies the offsets and configs of consumer groups and share groups. It overwrites no local
- * progress.
- */
+/** Copies the offsets of consumer groups and share groups. It overwrites no local progress. */
 public record GroupSync(Round round) {
-
-    private record ConfigKey(String group, String name) {}
 
     /** An offset that the source implies here. */
     private record Wanted(MirroredTopic topic, PartitionOffset at) {}
@@ -60,25 +47,19 @@ public record GroupSync(Round round) {
             reportPendingOffsets(groups);
         }
         List<TopicImage> topics = topics().stream().filter(this::hasOriginal).toList();
-        Set<String> stopped = round.target().noted(MirrorNote.Kind.STOP);
+
         Map<TopicPartition, Long> ends =
                 round.source()
                         .connection()
                         .endOffsets(round.cluster(), Target.partitionsOf(topics));
-        for (TopicImage topic : topics) {
-            for (TopicPartition partition : Target.partitionsOf(List.of(topic))) {
-                // It may have output of the work that the offsets stand for.
-                if (topic.isReadOnly()
-                        && !ends.containsKey(partition)
-                        && !stopped.contains(
-                                new TopicIdPartition(topic.id(), partition.partition())
-                                        .toString())) {
-                    throw new SourceException(
-                            "Partition " + partition + " is unavailable on the source.");
-                }
+        Set<TopicPartition> unavailable = new HashSet<>();
+        for (TopicPartition partition :
+                Target.partitionsOf(topics.stream().filter(TopicImage::isReadOnly).toList())) {
+            if (!ends.containsKey(partition)) {
+                unavailable.add(partition);
             }
         }
-        return new GroupSnapshot(groups, ends, now);
+        return new GroupSnapshot(groups, ends, unavailable, now);
     }
 
     /** Kafka's admin client omits an unstable offset without an error. A plain read has it. */
@@ -294,64 +275,5 @@ public record GroupSync(Round round) {
             }
             throw e;
         }
-    }
-
-    void configs() {
-        Map<ConfigKey, String> source = new HashMap<>();
-        Map<ConfigKey, String> local = new HashMap<>();
-        GroupConfigsImage image = round.target().image().groupConfigs();
-        var described =
-                round.source()
-                        .admin()
-                        .groupConfigs(
-                                Names.groups(round.link().selection()),
-                                image.byGroup().keySet(),
-                                round.report()::differs);
-        described.forEach(
-                (group, configs) -> {
-                    image.of(group)
-                            .forEach((name, value) -> local.put(new ConfigKey(group, name), value));
-                    for (String name : configs.own()) {
-                        try {
-                            source.put(
-                                    new ConfigKey(group, name),
-                                    GroupConfig.require(name)
-                                            .normalize(requireNonNull(configs.values().get(name))));
-                        } catch (RejectedException e) {
-                            round.report()
-                                    .warn(
-                                            "Group '"
-                                                    + group
-                                                    + "' has a config that kq does not take: "
-                                                    + e.getMessage());
-                        }
-                    }
-                });
-        new OwnedEntries<ConfigKey, String>(
-                        round,
-                        MirrorNote.Kind.GROUP_CONFIG,
-                        source,
-                        local,
-                        key -> "The config " + key.name() + " of group '" + key.group() + "'",
-                        this::write)
-                .sync();
-    }
-
-    private void write(ConfigKey key, Optional<String> value) {
-        Target target = round.target();
-        ConfigEdit edit =
-                value.map(text -> ConfigEdit.set(key.name(), text))
-                        .orElse(ConfigEdit.delete(key.name()));
-        target.await(
-                target.host()
-                        .requests()
-                        .admin()
-                        .configs()
-                        .alter(
-                                target.context(),
-                                target.newRequestId(),
-                                new ConfigResource(ConfigResource.Type.GROUP, key.group()),
-                                List.of(edit),
-                                false));
     }
 }

@@ -37,7 +37,7 @@ public final class LinkSync {
                 round,
                 () -> {
                     aclsThenTopics(round, true, adopts);
-                    round.attempt("The group configs", new GroupSync(round)::configs);
+                    round.attempt("The group configs", new GroupConfigSync(round)::sync);
                     round.part(Part.QUOTAS, new AccessSync(round)::quotas);
                     round.part(Part.USERS, new UserSync(round)::sync);
                     round.part(Part.SCHEMAS, new SchemaSync(round)::sync);

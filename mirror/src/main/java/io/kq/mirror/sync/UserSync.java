@@ -6,13 +6,17 @@ import io.kq.metadata.decision.AlterScramCredentials;
 import io.kq.metadata.image.UsersImage;
 import io.kq.mirror.source.SourceException;
 import io.kq.mirror.source.SourceFile;
+import io.kq.protocol.acl.AclPermission;
+import io.kq.protocol.acl.Principal;
 import io.kq.protocol.mirror.MirrorNote;
 import io.kq.protocol.scram.ScramCredential;
 import io.kq.protocol.scram.ScramMechanism;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Copies the SCRAM credentials of a kq source. Kafka does not return them, so its users are only
@@ -31,7 +35,7 @@ record UserSync(Round round) {
         }
         try {
             UsersImage local = round.target().image().users();
-            round.source().admin().users().stream()
+            Stream.concat(round.source().admin().users().stream(), plainUsers())
                     .filter(user -> local.of(user).isEmpty())
                     .sorted()
                     .forEach(
@@ -46,6 +50,18 @@ record UserSync(Round round) {
         } catch (SourceException e) {
             round.report().warn(e.getMessage());
         }
+    }
+
+    /** The users of SASL/PLAIN are in the brokers' files, so only their ACLs show them. */
+    private Stream<String> plainUsers() {
+        if (!round.source().file().find("sasl.mechanism").equals(Optional.of("PLAIN"))) {
+            return Stream.empty();
+        }
+        return round.source().admin().acls().stream()
+                .flatMap(acls -> acls.bindings().stream())
+                .filter(acl -> acl.permission() == AclPermission.ALLOW)
+                .map(acl -> acl.principal().name())
+                .filter(user -> !user.equals("*") && !user.equals(Principal.ANONYMOUS.name()));
     }
 
     private void copy() {

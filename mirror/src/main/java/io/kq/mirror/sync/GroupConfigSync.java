@@ -1,0 +1,128 @@
+package io.kq.mirror.sync;
+
+import static java.util.Objects.requireNonNull;
+
+import io.kq.broker.config.GroupConfig;
+import io.kq.broker.request.admin.ConfigEdit;
+import io.kq.broker.request.admin.ConfigResource;
+import io.kq.broker.share.codec.DeadLetterAuthor;
+import io.kq.metadata.image.GroupConfigsImage;
+import io.kq.mirror.source.SourceAdmin;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.acl.AclClient;
+import io.kq.protocol.acl.Principal;
+import io.kq.protocol.mirror.MirrorNote;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Follows the configs of the source's groups. */
+record GroupConfigSync(Round round) {
+
+    /**
+     * A dead letter holds only what the user who chose its topic may read. The source does not tell
+     * who that was, so this user stands in.
+     */
+    private static final AclClient AUTHOR =
+            new AclClient(Principal.parse("User:kq-mirror"), "", false);
+
+    private static final String DEAD_LETTER_TOPIC = GroupConfig.DEAD_LETTER_TOPIC.key();
+
+    private record ConfigKey(String group, String name) {}
+
+    void sync() {
+        Map<ConfigKey, String> source = new HashMap<>();
+        Map<ConfigKey, String> local = new HashMap<>();
+        GroupConfigsImage image = round.target().image().groupConfigs();
+        Map<String, SourceAdmin.Configs> described =
+                round.source()
+                        .admin()
+                        .groupConfigs(
+                                Names.groups(round.link().selection()),
+                                image.byGroup().keySet(),
+                                round.report()::differs);
+        described.forEach(
+                (group, configs) -> {
+                    image.of(group)
+                            .forEach((name, value) -> local.put(new ConfigKey(group, name), value));
+                    source.putAll(translate(group, configs));
+                    if (configs.own().contains(DEAD_LETTER_TOPIC) && enforcesAcls()) {
+                        warnOfAuthor(group, image.of(group));
+                    }
+                });
+        new OwnedEntries<>(
+                        round,
+                        MirrorNote.Kind.GROUP_CONFIG,
+                        source,
+                        local,
+                        key -> "The config " + key.name() + " of group '" + key.group() + "'",
+                        this::write)
+                .sync();
+    }
+
+    private Map<ConfigKey, String> translate(String group, SourceAdmin.Configs configs) {
+        Map<ConfigKey, String> values = new HashMap<>();
+        for (String name : configs.own()) {
+            try {
+                values.put(
+                        new ConfigKey(group, name),
+                        GroupConfig.require(name)
+                                .normalize(requireNonNull(configs.values().get(name))));
+            } catch (RejectedException e) {
+                round.report()
+                        .warn(
+                                "Group '"
+                                        + group
+                                        + "' has a config that kq does not take: "
+                                        + e.getMessage());
+            }
+        }
+        return values;
+    }
+
+    private void warnOfAuthor(String group, Map<String, String> local) {
+        if (!local.containsKey(DEAD_LETTER_TOPIC)
+                || DeadLetterAuthor.of(local).equals(Optional.of(AUTHOR))) {
+            round.report()
+                    .warn(
+                            "The dead letters of group '"
+                                    + group
+                                    + "' hold only records that "
+                                    + AUTHOR.principal()
+                                    + " may read, until you set its "
+                                    + DEAD_LETTER_TOPIC
+                                    + " again here.");
+        }
+    }
+
+    private boolean enforcesAcls() {
+        return round.target().host().requests().security().acls().isEnforced();
+    }
+
+    private void write(ConfigKey key, Optional<String> value) {
+        List<ConfigEdit> edits = new ArrayList<>();
+        edits.add(
+                value.map(text -> ConfigEdit.set(key.name(), text))
+                        .orElse(ConfigEdit.delete(key.name())));
+        boolean directsCopies =
+                key.name().equals(DEAD_LETTER_TOPIC)
+                        || key.name().equals(GroupConfig.DEAD_LETTER_COPY.key());
+        if (directsCopies && enforcesAcls()) {
+            edits.add(ConfigEdit.set(DeadLetterAuthor.KEY, DeadLetterAuthor.format(AUTHOR)));
+        }
+        Target target = round.target();
+        target.await(
+                target.host()
+                        .requests()
+                        .admin()
+                        .configs()
+                        .alter(
+                                target.context(),
+                                target.newRequestId(),
+                                new ConfigResource(ConfigResource.Type.GROUP, key.group()),
+                                edits,
+                                false));
+    }
+}
