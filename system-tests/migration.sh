@@ -7,7 +7,7 @@
 #              the translated file and the imported users and ACLs. Fails on any difference.
 #   guide      Replays the commands of docs/migration.md, and moves Streams, a Connect sink and a queue.
 #
-# Env: SKIP_BUILD=1 uses the last build.
+# Env: NO_BUILD=1 uses the last build.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -21,7 +21,7 @@ case ${1-} in
     ;;
 esac
 
-[[ ${SKIP_BUILD-} ]] || mvn -B -q -Dfast -DskipTests -pl deploy,system-tests -am package
+[[ ${NO_BUILD-}${SKIP_BUILD-} ]] || mvn -B -q -Dfast -DskipTests -pl deploy,system-tests -am package
 jars=$PWD/system-tests/target/kafka.classpath
 if [[ ! $jars -nt examples/systems/pom.xml || ! $jars -nt system-tests/migration.sh ]]; then
   mvn -B -q -f examples/systems/pom.xml -Pmirror,streams,connect dependency:build-classpath -Dmdep.outputFile="$jars"

@@ -3,7 +3,7 @@
 #
 #   system-tests/mirror.sh [--fetch] [VERSION...]      (default: 2.7.2 3.9.1 4.3.1; --fetch only downloads)
 #
-# Env: SKIP_BUILD=1 uses the last build.
+# Env: NO_BUILD=1 uses the last build.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -34,5 +34,5 @@ POM
 done
 [[ $only_fetch ]] && exit
 
-[[ ${SKIP_BUILD-} ]] || mvn -B -q -Dfast -DskipTests -pl mirror -am package
+[[ ${NO_BUILD-}${SKIP_BUILD-} ]] || mvn -B -q -Dfast -DskipTests -pl mirror -am package
 exec .ci/junit "-Dkq.kafka.jars=$jars" "-Dkq.kafka.versions=$*" KafkaSourceScenario

@@ -34,7 +34,8 @@ final class Credentials {
                 shell,
                 System.getProperty("java.home")
                         + "/bin/keytool -J-XX:TieredStopAtLevel=1 -genkeypair -keyalg EC -alias"
-                        + " broker -dname CN=broker -ext san=ip:127.0.0.1,ip:127.0.0.2 -keystore"
+                        + " broker -dname CN=broker -ext"
+                        + " san=ip:127.0.0.1,ip:127.0.0.2,ip:127.0.0.3,ip:127.0.0.4 -keystore"
                         + " broker.p12 -storepass "
                         + STORE_PASSWORD);
         Path directory = shell.directory();

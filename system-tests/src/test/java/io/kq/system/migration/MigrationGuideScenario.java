@@ -12,15 +12,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,9 +93,10 @@ class MigrationGuideScenario {
 
             int cutover = page.indexOf("## Cutover");
             applications.startOn(KAFKA + ":" + ports.base(), kafka);
-            player.play(page.substring(0, cutover));
+            SoftAssertions outputs = new SoftAssertions();
+            outputs.check(() -> player.play(page.substring(0, cutover)));
             applications.stopOn(KAFKA + ":" + ports.base());
-            player.play(page.substring(cutover));
+            outputs.check(() -> player.play(page.substring(cutover)));
             applications.finishOn(KQ + ":" + ports.base());
 
             produce(internal(KQ), "internal after");
@@ -108,8 +113,10 @@ class MigrationGuideScenario {
                             "external after");
             try (Admin kq = Admin.create(internal(KQ))) {
                 assertThat(KafkaContents.describe(kq)).isEqualTo(KafkaContents.describe(kafka));
+                assertSamePermissions(kq);
             }
-            assertSamePermissions();
+            assertAuditedWithoutCredentials();
+            outputs.assertAll();
             assertThat(broker.isAlive()).as("Kafka is still a standby").isTrue();
         }
     }
@@ -122,7 +129,27 @@ class MigrationGuideScenario {
         Files.writeString(directory.resolve("broker.properties"), ports.real(listing) + ONE_BROKER);
     }
 
-    private void assertSamePermissions() throws IOException {
+    private void assertAuditedWithoutCredentials() throws IOException {
+        StringBuilder audit = new StringBuilder();
+        for (String logs : List.of("logs-2", "logs-3", "logs-4")) {
+            try (Stream<Path> files = Files.list(directory.resolve(logs))) {
+                for (Path file : files.toList()) {
+                    String text = Files.readString(file);
+                    assertThat(text).doesNotContain(Login.passwordOf("admin"));
+                    audit.append(file.endsWith("audit.log") ? text : "");
+                }
+            }
+        }
+        assertThat(audit).containsPattern("(?i)StartMirrorTask.*old.*PROMOTE");
+    }
+
+    private void assertSamePermissions(Admin kq) throws Exception {
+        Map<String, String> leaders = new HashMap<>();
+        for (TopicDescription topic :
+                kq.describeTopics(Probe.TOPICS).allTopicNames().get().values()) {
+            assertThat(topic.partitions().get(0).replicas()).hasSize(3);
+            leaders.put(topic.name(), topic.partitions().get(0).leader().host());
+        }
         for (Login login :
                 List.of(
                         Login.ANONYMOUS,
@@ -130,10 +157,25 @@ class MigrationGuideScenario {
                         Login.password("SCRAM-SHA-512", "alice", "wrong"),
                         Login.password("SCRAM-SHA-512", "guest"),
                         Login.password("PLAIN", "alice"))) {
-            assertThat(Probe.permissions(external(KQ, login)))
+            assertThat(permissionsOnKq(login, leaders))
                     .as(login.name())
                     .isEqualTo(Probe.permissions(external(KAFKA, login)));
         }
+    }
+
+    /** Takes the result of an action on a topic from that topic's leader. */
+    private Map<String, String> permissionsOnKq(Login login, Map<String, String> leaders)
+            throws IOException {
+        Map<String, String> all = new HashMap<>(Probe.permissions(external(KQ, login)));
+        for (Map.Entry<String, String> leader : leaders.entrySet()) {
+            Map<String, String> there = Probe.permissions(external(leader.getValue(), login));
+            all.replaceAll(
+                    (action, result) ->
+                            action.endsWith(" " + leader.getKey())
+                                    ? there.getOrDefault(action, "rejected")
+                                    : result);
+        }
+        return all;
     }
 
     private static void produce(Map<String, Object> client, String value) throws Exception {

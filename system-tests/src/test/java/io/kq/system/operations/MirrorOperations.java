@@ -3,6 +3,7 @@ package io.kq.system.operations;
 import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.client.KqAdmin;
 import io.kq.protocol.mirror.MirrorCommand;
 import io.kq.protocol.mirror.MirrorDescription;
 import io.kq.protocol.mirror.MirrorPartition;
@@ -18,16 +19,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -47,9 +58,12 @@ final class MirrorOperations implements AutoCloseable {
     private static final String PROMOTED = "mirror-promoted";
     private static final String FAILED_OVER = "mirror-failed-over";
     private static final String GROUP = "mirror-readers";
+    private static final MirrorCommand PROMOTE =
+            new MirrorCommand.Promote(List.of(PROMOTED), true, TIMEOUT);
 
     private final ClusterUnderLoad load;
     private final Cluster source;
+    private final Admin sourceAdmin;
     private final KafkaProducer<String, String> producer;
 
     /** What a read_committed consumer of both topics must see. */
@@ -58,19 +72,26 @@ final class MirrorOperations implements AutoCloseable {
     private MirrorOperations(ClusterUnderLoad load, Cluster source) {
         this.load = load;
         this.source = source;
-        this.producer =
+        this.producer = transactional(source, "mirror-writer");
+        this.sourceAdmin = Admin.create(Map.of("bootstrap.servers", source.bootstrap()));
+    }
+
+    private static KafkaProducer<String, String> transactional(Cluster cluster, String id) {
+        KafkaProducer<String, String> producer =
                 new KafkaProducer<>(
                         Map.of(
                                 "bootstrap.servers",
-                                source.bootstrap(),
+                                cluster.bootstrap(),
                                 "transactional.id",
-                                "mirror-writer",
+                                id,
                                 "transaction.timeout.ms",
                                 600_000,
                                 "max.block.ms",
                                 TIMEOUT.toMillis()),
                         new StringSerializer(),
                         new StringSerializer());
+        producer.initTransactions();
+        return producer;
     }
 
     private static void perform(ClusterUnderLoad load, Testbed testbed, NodeProcess victim)
@@ -83,7 +104,11 @@ final class MirrorOperations implements AutoCloseable {
                                 "num.partitions",
                                 Integer.toString(Schedule.NODES),
                                 "coordination.shards",
-                                "1"))) {
+                                "1",
+                                "authorization.enabled",
+                                "true",
+                                "super.users",
+                                "User:ANONYMOUS"))) {
             source.startDeadNodes();
             Files.writeString(
                     testbed.directory().resolve(MIRROR + ".properties"),
@@ -97,7 +122,17 @@ final class MirrorOperations implements AutoCloseable {
     }
 
     private void copy(NodeProcess victim) {
-        producer.initTransactions();
+        AclBinding readers =
+                new AclBinding(
+                        new ResourcePattern(ResourceType.TOPIC, PROMOTED, PatternType.LITERAL),
+                        new AccessControlEntry(
+                                "User:*", "*", AclOperation.READ, AclPermissionType.ALLOW));
+        sourceAdmin
+                .createAcls(List.of(readers))
+                .all()
+                .toCompletionStage()
+                .toCompletableFuture()
+                .join();
         transact(true);
         run(new MirrorCommand.Create(MirrorSelection.ALL, false, false, false)).join();
         load.begin("kill -9 of a mirror's leader and of its source", victim);
@@ -132,34 +167,70 @@ final class MirrorOperations implements AutoCloseable {
         verify();
     }
 
-    /** A transaction with only an offset keeps the promotion in its last step, with sealed logs. */
+    /** An open transaction holds the first step, and one with only an offset the last. */
     private void promote() {
-        producer.beginTransaction();
-        try (KafkaConsumer<String, String> reader = consumer(source)) {
-            reader.commitSync(Map.of(new TopicPartition(PROMOTED, 0), new OffsetAndMetadata(0)));
-            producer.sendOffsetsToTransaction(
-                    Map.of(new TopicPartition(PROMOTED, 0), new OffsetAndMetadata(1)),
-                    reader.groupMetadata());
+        try (KafkaProducer<String, String> holder = transactional(source, "mirror-holder");
+                KafkaConsumer<String, String> reader = consumer(source)) {
+            TopicPartition first = new TopicPartition(PROMOTED, 0);
+            reader.commitSync(Map.of(first, new OffsetAndMetadata(0)));
+            holder.beginTransaction();
+            holder.sendOffsetsToTransaction(
+                    Map.of(first, new OffsetAndMetadata(1)), reader.groupMetadata());
+            producer.beginTransaction();
+            committed.addAll(sendToAll(producer, "during the promotion"));
+
+            interruptPromotion("waits for the copies", () -> true);
+            load.awaitHealed();
+            producer.commitTransaction();
+            interruptPromotion(
+                    "has fenced the source",
+                    () -> sourceAdmin.describeAcls(AclBindingFilter.ANY).values().get().size() > 1);
+            load.awaitHealed();
+            interruptPromotion("has sealed the logs", this::freezeIfSealed);
+            holder.commitTransaction();
         }
-        CompletableFuture<MirrorTask> waiting = new CompletableFuture<>();
-        MirrorCommand command = new MirrorCommand.Promote(List.of(PROMOTED), false, TIMEOUT);
-        CompletableFuture<MirrorTask> promotion =
-                load.admin().mirrors().run(MIRROR, command, waiting::complete);
-        CompletableFuture.anyOf(waiting, promotion).join();
-        killController("while a promotion waits", () -> {});
-        eventually(
-                "the logs are sealed",
-                TIMEOUT,
-                () -> promotion.isDone() || describe().count(MirrorPartition.State.SEALED) > 0);
-        assertThat(promotion).isNotDone();
-        killController("while a promotion has sealed the logs", producer::commitTransaction);
-        promotion.join();
+        repeat(PROMOTE);
+        load.awaitHealed();
         try (KafkaConsumer<String, String> reader = consumer(load.cluster())) {
             assertThat(reader.committed(Set.of(new TopicPartition(PROMOTED, 0))).values())
                     .extracting(OffsetAndMetadata::offset)
                     .containsExactly(1L);
         }
         verify();
+    }
+
+    private void interruptPromotion(String step, Callable<Boolean> reached) {
+        NodeProcess controller = load.controller();
+        CompletableFuture<MirrorTask> promotion = begin(load.admin(), PROMOTE);
+        eventually("the promotion " + step, TIMEOUT, () -> promotion.isDone() || reached.call());
+        assertThat(promotion).isNotDone();
+
+        load.begin("kill -9 of the controller and the source when a promotion " + step, controller);
+        controller.kill();
+        source.node(0).kill();
+        promotion.cancel(false);
+        source.node(0).start();
+        load.awaitFailover(controller);
+        controller.start();
+        source.node(0).awaitReady();
+        awaitRestart(controller);
+    }
+
+    /** Each attempt unseals the logs again, unless it is waiting for the source. */
+    private boolean freezeIfSealed() {
+        if (!isSealed()) {
+            return false;
+        }
+        source.node(0).pause();
+        if (isSealed()) {
+            return true;
+        }
+        source.node(0).resume();
+        return false;
+    }
+
+    private boolean isSealed() {
+        return describe().count(MirrorPartition.State.SEALED) > 0;
     }
 
     private void failOver() {
@@ -172,9 +243,25 @@ final class MirrorOperations implements AutoCloseable {
                         describe().partitions().stream()
                                 .anyMatch(one -> one.stableOffset() < one.endOffset()));
         source.node(0).kill();
-        CompletableFuture<MirrorTask> failover =
-                run(new MirrorCommand.Failover(List.of(), TIMEOUT));
-        killController("during a failover", failover::join);
+        NodeProcess controller = load.controller();
+        NodeProcess other = load.cluster().node((controller.id() + 1) % Schedule.NODES);
+        MirrorCommand command = new MirrorCommand.Failover(List.of(), TIMEOUT);
+        load.begin("kill -9 of the controller during a failover", controller);
+        try (KqAdmin direct =
+                KqAdmin.open(
+                        load.plan().client(List.of(controller.address()), "failover", TIMEOUT))) {
+            // The abort marker waits for this replica.
+            other.pause();
+            CompletableFuture<MirrorTask> failover = begin(direct, command);
+            controller.kill();
+            other.resume();
+            assertThat(failover.cancel(false)).as("it was under way: %s", failover).isTrue();
+        }
+        load.awaitFailover(controller);
+        controller.start();
+        repeat(command);
+        awaitRestart(controller);
+        load.awaitHealed();
         try (KafkaProducer<String, String> moved =
                 new KafkaProducer<>(
                         Map.of("bootstrap.servers", load.cluster().bootstrap()),
@@ -186,16 +273,23 @@ final class MirrorOperations implements AutoCloseable {
         run(new MirrorCommand.Delete(false)).join();
     }
 
-    private void killController(String when, Runnable meanwhile) {
-        NodeProcess controller = load.controller();
-        load.begin("kill -9 of the controller " + when, controller);
-        controller.kill();
-        load.awaitFailover(controller);
-        controller.start();
-        meanwhile.run();
+    /** Returns when the command has run for a second. */
+    private static CompletableFuture<MirrorTask> begin(KqAdmin admin, MirrorCommand command) {
+        CompletableFuture<MirrorTask> running = new CompletableFuture<>();
+        CompletableFuture<MirrorTask> result =
+                admin.mirrors().run(MIRROR, command, running::complete);
+        CompletableFuture.anyOf(running, result).join();
+        return result;
+    }
+
+    /** As an operator does after an interruption. */
+    private void repeat(MirrorCommand command) {
+        eventually(command + " succeeds", TIMEOUT, () -> run(command).join().done());
+    }
+
+    private void awaitRestart(NodeProcess controller) {
         controller.awaitReady();
         load.tookEffect("another controller took over");
-        load.awaitHealed();
     }
 
     private void transact(boolean commits) {
@@ -295,5 +389,6 @@ final class MirrorOperations implements AutoCloseable {
     @Override
     public void close() {
         producer.close(Duration.ZERO);
+        sourceAdmin.close(Duration.ZERO);
     }
 }

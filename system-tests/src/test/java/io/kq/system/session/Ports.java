@@ -18,7 +18,7 @@ public record Ports(int base) {
     private static final int COUNT = 100;
 
     private static final Pattern ADDRESS =
-            Pattern.compile("(127\\.0\\.0\\.[12]|localhost):(\\d{4,5})\\b");
+            Pattern.compile("(127\\.0\\.0\\.[1-4]|localhost):(\\d{4,5})\\b");
 
     /** A range in which nothing listens, and that no other test gets. */
     public static Ports free() {
