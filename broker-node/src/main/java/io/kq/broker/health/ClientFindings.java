@@ -25,6 +25,11 @@ final class ClientFindings {
 
     private Duration sampled = Duration.ZERO;
     private Optional<Duration> outageSince = Optional.empty();
+
+    /** The sum of the outages that clients have had no time to recover from, and their end. */
+    private Duration earlierOutages = Duration.ZERO;
+
+    private Duration outageEnded = Duration.ZERO;
     private GroupActivity groups = GroupActivity.NONE;
     private Duration aftermathUntil = Duration.ZERO;
     private Duration resumingUntil = Duration.ZERO;
@@ -51,14 +56,18 @@ final class ClientFindings {
         sampled = now;
         groups = coordinated;
         if (outageSince.isPresent()) {
+            Duration length = earlierOutages.plus(now.minus(outageSince.get()));
             // A restart ends in two steps: first the quorum returns, and then the partitions do.
-            if (now.minus(outageSince.get()).compareTo(WorkAge.OVERDUE) >= 0
-                    || isBefore(resumingUntil)) {
+            if (length.compareTo(WorkAge.OVERDUE) >= 0 || isBefore(resumingUntil)) {
                 resumingUntil = now.plus(RESUMPTION);
             }
             if (!outage) {
                 aftermathUntil = now.plus(AFTERMATH);
+                earlierOutages = length;
+                outageEnded = now;
             }
+        } else if (!isBefore(outageEnded.plus(RESUMPTION))) {
+            earlierOutages = Duration.ZERO;
         }
         if (groups.stalled() > 0 && isBefore(aftermathUntil)) {
             stalledUntil = now.plus(RESUMPTION);

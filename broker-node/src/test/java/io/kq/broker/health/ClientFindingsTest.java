@@ -59,6 +59,17 @@ class ClientFindingsTest {
     }
 
     @Test
+    void shortOutagesAddUpUnlessClientsCanResumeBetweenThem() {
+        after(10, true, WORKING);
+        after(25, false, WORKING);
+        after(10, true, WORKING);
+        assertThat(after(3, false, WORKING)).isEmpty();
+
+        after(6, true, WORKING);
+        assertThat(after(1, false, WORKING)).containsExactly(FindingKind.CLIENTS_RESUMING);
+    }
+
+    @Test
     void anOutageIncludesTheTimeBeforeTheStart() {
         findings.restartedAfterOutage(Duration.ofMinutes(-5));
 
