@@ -35,6 +35,12 @@ public final class TlsCredentials {
     /** The only one that kq speaks, unless a client listener has other {@link TlsVersions}. */
     public static final String VERSION = "TLSv1.3";
 
+    /**
+     * The JDK links each resumed session to the one that it came from, so a lasting connection
+     * retains the sessions of all later ones until they can no longer be resumed: a day by default.
+     */
+    private static final long NODE_RESUMPTION_SECONDS = 600;
+
     /** One for the same files, so that clients who share connections can see that they may. */
     private static final Map<Use, TlsCredentials> LOADED = new ConcurrentHashMap<>();
 
@@ -192,7 +198,10 @@ public final class TlsCredentials {
 
     /** For a server that only nodes may connect to. */
     public SslContext forNodes() throws SSLException {
-        return serverBuilder(keys, ClientAuth.REQUIRE).trustManager(nodes).build();
+        return serverBuilder(keys, ClientAuth.REQUIRE)
+                .trustManager(nodes)
+                .sessionTimeout(NODE_RESUMPTION_SECONDS)
+                .build();
     }
 
     /** For a client of nodes, who shows a certificate if it has one. */
@@ -202,7 +211,7 @@ public final class TlsCredentials {
 
     /** For a node that connects to others. */
     public SslContext toNodes() throws SSLException {
-        return clientBuilder().trustManager(nodes).build();
+        return clientBuilder().trustManager(nodes).sessionTimeout(NODE_RESUMPTION_SECONDS).build();
     }
 
     private static SslContextBuilder serverBuilder(KeyManager keys, ClientAuth auth) {
