@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Benchmarks consumer groups on three combined nodes with one coordination shard: a rebalance of 200 members over 1,000 partitions;
+# Benchmarks consumer groups on three combined nodes with one coordination shard:
 # offset commits of 100 groups at a steady rate and topic creation, separately and together; and coordinator failover.
 # Results are printed and stored in benchmarks/results/groups.txt. For a comparison with Kafka, use benchmarks/compare.sh.
 #
@@ -51,14 +51,9 @@ say() { printf '%s\n' "$*" | tee -a "$results"; }
 probe() { java -Xmx2g -XX:TieredStopAtLevel=1 -cp "$class_path" "io.kq.benchmark.$@"; }
 
 start_cluster
-"$KQ" topics --create --topic thousand --partitions 1000 --replication-factor 1 > /dev/null
 "$KQ" topics --create --topic one --partitions 1 --replication-factor 1 > /dev/null
 : > "$results"
 say "# $(date -u +%Y-%m-%d), $(git -C "$root" rev-parse --short HEAD), $(nproc) processors, $rounds rounds"
-say "# Rebalance of 200 new members, then of one more, on a new cluster: seconds, and partitions moved"
-for ((round = 1; round <= rounds; round++)); do
-  probe compare.KqProduct "$KQ_BOOTSTRAP_SERVER" crowd thousand "crowd-$round" 200 | tee -a "$results"
-done
 say "# Latency of 20,000 commits/s (100 groups, 4 connections) and of topic creation, after a four-minute warm-up"
 # For so long the optimizing compilers of three nodes on two processors are at work.
 java -Xmx2g -cp "$class_path" io.kq.benchmark.group.Commits "$all" one 100 20000 5 20 "$rounds" | tee -a "$results"
