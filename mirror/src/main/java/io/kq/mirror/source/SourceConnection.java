@@ -226,26 +226,16 @@ public final class SourceConnection implements AutoCloseable {
         return offsets(routes, ListOffsetsRequest.EARLIEST_TIMESTAMP);
     }
 
-    /** The same for the high watermarks. A leader that cannot be reached is left out. */
+    /**
+     * The same for the high watermarks. Fails if a leader is unreachable: it may still take writes.
+     */
     public Map<TopicPartition, Long> endOffsets(
             SourceCluster cluster, Collection<TopicPartition> partitions) {
-        Map<Broker, Map<TopicPartition, Route>> byLeader = new HashMap<>();
-        for (TopicPartition partition : partitions) {
-            Route route = cluster.route(partition).orElse(null);
-            if (route != null) {
-                byLeader.computeIfAbsent(route.leader(), leader -> new HashMap<>())
-                        .put(partition, route);
-            }
-        }
-        Map<TopicPartition, Long> ends = new HashMap<>();
-        for (Map<TopicPartition, Route> routes : byLeader.values()) {
-            try {
-                ends.putAll(offsets(routes, ListOffsetsRequest.LATEST_TIMESTAMP));
-            } catch (SourceException unreachable) {
-                // Its partitions' fetchers report the cause.
-            }
-        }
-        return ends;
+        Map<TopicPartition, Route> routes = new HashMap<>();
+        partitions.forEach(
+                partition ->
+                        cluster.route(partition).ifPresent(route -> routes.put(partition, route)));
+        return offsets(routes, ListOffsetsRequest.LATEST_TIMESTAMP);
     }
 
     private Map<TopicPartition, Long> offsets(Map<TopicPartition, Route> routes, long timestamp) {
