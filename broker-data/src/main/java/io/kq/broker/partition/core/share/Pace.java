@@ -15,6 +15,9 @@ final class Pace {
     /** Beside other members, a fetch is at most this part of the member's recent work. */
     private static final int RECENT_PARTS = 8;
 
+    /** Or this multiple of that work, if it may be running its jobs in parallel. */
+    private static final int PARALLEL_GROWTH = 2;
+
     /** Or this part of its share of the backlog, which keeps the others busy meanwhile. */
     private static final int BACKLOG_PARTS = 16;
 
@@ -45,11 +48,9 @@ final class Pace {
      */
     long portion(long backlog, long idleMillis) {
         boolean mayBeParallel = !serial && shortestMillis >= QUICK_MILLIS;
-        return mayBeParallel
-                ? window
-                : Math.max(
-                        1,
-                        Math.max(recentAfter(idleMillis) / RECENT_PARTS, backlog / BACKLOG_PARTS));
+        long done = recentAfter(idleMillis);
+        long earned = mayBeParallel ? done * PARALLEL_GROWTH : done / RECENT_PARTS;
+        return Math.max(1, Math.max(earned, backlog / BACKLOG_PARTS));
     }
 
     boolean isSlow() {

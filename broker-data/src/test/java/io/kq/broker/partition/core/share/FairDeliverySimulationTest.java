@@ -116,6 +116,15 @@ class FairDeliverySimulationTest {
         }
     }
 
+    /** Single jobs have not shown whether the workers run several in parallel. */
+    @Test
+    void aBurstAfterAPauseStartsWithOneJobForEachWorker() {
+        List<Job> jobs = jobs(45, i -> new Job(i == 4 ? 20_000 : 100, 0, false));
+        WorkerSimulation done =
+                new WorkerSimulation(0, jobs, 1, 1, 5, true).withBurst(4, 2_000).run(4, 0);
+        assertThat(IntStream.range(5, 45).filter(i -> done.finishedMillis(i) > 5_000)).isEmpty();
+    }
+
     @Test
     void aRecordThatNeedsAResponseToItselfHoldsBackNoOther() {
         ShareRules rules =
@@ -194,5 +203,6 @@ class FairDeliverySimulationTest {
             pace.measured(pace.window(), 3_000 + pace.window(), 30_000);
         }
         assertThat(pace.window()).isGreaterThan(500);
+        assertThat(pace.portion(0, 0)).isGreaterThan(500);
     }
 }
