@@ -196,7 +196,18 @@ final class LogCompactor {
             throw services.disk()
                     .syncFailed(StorageFaultException.of("replace segments in", directory, e));
         }
+        recordSealedSize();
         return true;
+    }
+
+    /** With an outdated size, the start after a crash would read all sealed segments. */
+    private void recordSealedSize() {
+        try {
+            checkpointing.write();
+        } catch (IOException e) {
+            // Not thrown, because the swap is complete.
+            services.disk().failed(StorageFaultException.of("checkpoint", directory, e));
+        }
     }
 
     /** After a crash, recovery deletes the segments that the replacement's name covers. */

@@ -266,6 +266,9 @@ public final class LogRecovery {
         if (first >= active) {
             return;
         }
+        LOG.warn(
+                "Sealed segments changed since the last checkpoint, checking them log={}",
+                directory);
         Segment begin = segments.get(first);
         SegmentWalk walk = new SegmentWalk(startOf(begin, -1), tableAt(begin), snapshots);
         walk.run(segments.subList(first, active), tailOf(known), nowMillis);
