@@ -347,8 +347,7 @@ class CompactionTest {
         }
         List<SegmentOnDisk> whole = segments(directory);
         Files.delete(whole.get(2).file());
-        // A good stop would have the opening miss it.
-        Files.delete(new StoreLayout(directory).cleanMarker());
+        TestStore.crashWithOldCheckpoint(directory);
         List<String> left = fileNames(directory);
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();

@@ -9,8 +9,6 @@ import io.kq.log.inspection.Defect;
 import io.kq.log.inspection.LogInspection;
 import io.kq.log.inspection.PartitionOnDisk;
 import io.kq.log.inspection.SegmentOnDisk;
-import io.kq.log.layout.Checkpoint;
-import io.kq.log.layout.PartitionCheckpoint;
 import io.kq.log.layout.StoreLayout;
 import io.kq.log.slice.LogSlice;
 import io.kq.protocol.ErrorCode;
@@ -21,7 +19,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
@@ -238,16 +235,6 @@ class QuarantineTest {
         Files.delete(new StoreLayout(directory).cleanMarker());
     }
 
-    /** The checkpoints of older versions lack the size of the sealed segments. */
-    private void dieWithOldCheckpoint() throws IOException {
-        dieUncleanly();
-        Path file = new StoreLayout(directory).checkpoint();
-        var entries = new HashMap<>(Checkpoint.read(file).orElseThrow().partitions());
-        entries.replaceAll(
-                (id, entry) -> entry.withSealedBytes(PartitionCheckpoint.SEALED_UNKNOWN));
-        Files.writeString(file, new Checkpoint(entries).toText());
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void openingAfterACrashFindsALostSegment(boolean lastSealed) throws IOException {
@@ -298,7 +285,7 @@ class QuarantineTest {
         Path next = segments.get(2).file();
         long gone = segments.get(1).baseOffset();
         Files.delete(segments.get(1).file());
-        dieWithOldCheckpoint();
+        TestStore.crashWithOldCheckpoint(directory);
         String problem = "expected a segment for offset " + gone;
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
@@ -315,7 +302,7 @@ class QuarantineTest {
     void aSegmentThatVanishedIsNotPassedOverByASearchByTime() throws IOException {
         long gone = segments.get(1).baseOffset();
         Files.delete(segments.get(1).file());
-        dieWithOldCheckpoint();
+        TestStore.crashWithOldCheckpoint(directory);
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             refused(
@@ -327,7 +314,7 @@ class QuarantineTest {
     @Test
     void aSegmentThatVanishedIsMetWhereALostIndexIsMadeAnew() throws IOException {
         Files.delete(segments.get(1).file());
-        dieWithOldCheckpoint();
+        TestStore.crashWithOldCheckpoint(directory);
         TornTailTest.erase(directory.resolve("index"));
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();

@@ -6,6 +6,9 @@ import io.kq.log.disk.DiskHealth;
 import io.kq.log.disk.DiskReserve;
 import io.kq.log.disk.DiskSpace;
 import io.kq.log.io.LogFiles;
+import io.kq.log.layout.Checkpoint;
+import io.kq.log.layout.PartitionCheckpoint;
+import io.kq.log.layout.StoreLayout;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.runtime.ManualClock;
 import io.kq.runtime.ManualEventLoop;
@@ -16,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -118,5 +122,15 @@ final class TestStore implements AutoCloseable {
         } catch (NoSuchFileException gone) {
             Files.deleteIfExists(target);
         }
+    }
+
+    /** Older checkpoints lack the sealed size, so the next start misses a lost segment. */
+    static void crashWithOldCheckpoint(Path directory) throws IOException {
+        Files.delete(new StoreLayout(directory).cleanMarker());
+        Path file = new StoreLayout(directory).checkpoint();
+        var entries = new HashMap<>(Checkpoint.read(file).orElseThrow().partitions());
+        entries.replaceAll(
+                (id, entry) -> entry.withSealedBytes(PartitionCheckpoint.SEALED_UNKNOWN));
+        Files.writeString(file, new Checkpoint(entries).toText());
     }
 }
