@@ -66,6 +66,8 @@ public final class SoakMain {
             // Each sample pauses a node for a full collection, which must not cause a failover.
             node.set("metadata.election.timeout", "5s");
             node.set("broker.session.timeout", "30s");
+            // The default. Tombstones stay for a day, and would fill a small segment in minutes.
+            node.set("share.coordinator.state.topic.segment.bytes", "16777216");
             // By default, abandoned producers are kept for days.
             node.set("producer.id.expiration.ms", "60000");
             node.set("transactional.id.expiration.ms", "60000");
@@ -91,10 +93,10 @@ public final class SoakMain {
             sampleFor(length, repeater);
             repeater.finish();
         }
-        testbed.kq("cluster health");
         int exitCode =
                 ScheduleRun.print(
                         Map.of("resources after the rounds " + rounds, levelling.verdict()));
+        testbed.kq("cluster health");
         if (length.compareTo(CONCLUSIVE) < 0) {
             System.out.println("void    a soak counts from " + CONCLUSIVE.toSeconds() + " s on");
             return 3;
