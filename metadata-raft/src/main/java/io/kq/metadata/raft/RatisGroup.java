@@ -40,6 +40,7 @@ import org.apache.ratis.protocol.exceptions.SetConfigurationException;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.LifeCycle;
 import org.slf4j.Logger;
@@ -227,18 +228,25 @@ public final class RatisGroup {
     }
 
     /** Only a leader hears all voters, a follower only its leader. */
-    private static boolean isUp(DivisionInfo info, RaftPeerId peer) {
+    private boolean isUp(DivisionInfo info, RaftPeerId peer) {
         return info.isLeader()
                 ? silence(info, peer).compareTo(UP) < 0
                 : peer.equals(info.getLeaderId());
     }
 
-    /** How long this leader has not heard a voter. */
-    private static Duration silence(DivisionInfo info, RaftPeerId peer) {
+    /**
+     * How long this leader has not heard a voter; zero within the election timeout, which spaces
+     * the heartbeats of an idle group.
+     */
+    private Duration silence(DivisionInfo info, RaftPeerId peer) {
         for (ServerRpcProto follower :
                 info.getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {
             if (follower.getId().getId().equals(peer.toByteString())) {
-                return Duration.ofMillis(follower.getLastRpcElapsedTimeMs());
+                long millis = follower.getLastRpcElapsedTimeMs();
+                long timeoutMillis =
+                        RaftServerConfigKeys.Rpc.timeoutMin(server.getProperties(), line -> {})
+                                .toLong(TimeUnit.MILLISECONDS);
+                return Duration.ofMillis(millis < timeoutMillis ? 0 : millis);
             }
         }
         return Duration.ofMillis(Long.MAX_VALUE);

@@ -109,6 +109,25 @@ class LostAcknowledgementIT {
                 () -> leader.image().cluster().lastBatchSequence() == 1);
     }
 
+    @Test
+    @Tag("slow")
+    void theQuietBetweenSlowHeartbeatsIsNoLoss() throws Exception {
+        Duration electionTimeout = Duration.ofSeconds(5);
+        RatisGroup leader = start(electionTimeout).metadata();
+        eventually("a ready leader", Duration.ofSeconds(60), () -> leader.readyTerm().isPresent());
+
+        List<RatisGroup.VoterView> seen = new ArrayList<>();
+        long endNanos = System.nanoTime() + electionTimeout.toNanos();
+        eventually(
+                "two heartbeat intervals",
+                () -> {
+                    seen.addAll(leader.view().voters());
+                    return System.nanoTime() - endNanos >= 0;
+                });
+
+        assertThat(seen).extracting(RatisGroup.VoterView::up).containsOnly(true);
+    }
+
     /** Returns voter 0, which alone stands for election. */
     private RatisQuorum start(Duration electionTimeout) throws IOException {
         start(1, Duration.ofHours(1));
