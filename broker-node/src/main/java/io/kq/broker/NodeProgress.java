@@ -5,6 +5,7 @@ import io.kq.broker.census.PartitionCensus;
 import io.kq.broker.health.ClientWatch;
 import io.kq.broker.health.ReplicationWatch;
 import io.kq.broker.health.WorkFindings;
+import io.kq.broker.membership.BrokerLifecycle;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.rpc.GrpcServices;
 import io.kq.broker.rpc.probe.ClusterProbe;
@@ -19,11 +20,13 @@ final class NodeProgress {
 
     private NodeProgress() {}
 
-    static NodeFeature feature(NodeServices node, PartitionRegistry partitions) {
+    static NodeFeature feature(
+            NodeServices node, PartitionRegistry partitions, BrokerLifecycle lifecycle) {
         WorkMonitor work = node.born().work();
         work.register(
                 WorkKind.RAFT_COMMIT,
                 () -> node.knowledge().quorum().flatMap(MetadataQuorum::oldestCommit));
+        work.register(WorkKind.CONTROLLER_SESSION, lifecycle::unstableFor);
         ReplicationWatch replication =
                 new ReplicationWatch(
                         new PartitionCensus(

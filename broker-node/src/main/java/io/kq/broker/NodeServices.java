@@ -148,7 +148,7 @@ record NodeServices(
                         .plus(groupFeature(requests))
                         .plus(transactionFeature(requests))
                         .plus(securityFeature(requests).withHealth(access::addFindings))
-                        .plus(NodeProgress.feature(this, partitions))
+                        .plus(NodeProgress.feature(this, partitions, lifecycle))
                         .plus(NodeMirrors.start(this, partitions, tiering, requests, stop))
                         .plus(adminFeature(requests, balancer, storage, partitions, lifecycle))
                         .plus(NodeQueues.feature(this, groups, shares, logOperations, stop))

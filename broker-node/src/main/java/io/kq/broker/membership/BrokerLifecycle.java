@@ -11,7 +11,9 @@ import io.kq.runtime.Backoff;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.FaultHandler;
+import io.kq.runtime.work.WorkAge;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;
@@ -47,6 +49,7 @@ public final class BrokerLifecycle {
     private final Clock clock;
     private final FaultHandler faults;
     private final ControllerLoss loss;
+    private final SessionLosses sessionLosses = new SessionLosses();
     private final CompletableFuture<Void> active = new CompletableFuture<>();
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
 
@@ -332,6 +335,7 @@ public final class BrokerLifecycle {
         }
         if (why.code() == ErrorCode.UNREACHABLE && registeredNumber == number) {
             loss.onLost(sessionNodeId);
+            sessionLosses.add(clock.nanoTime());
         }
         if (!draining) {
             become(BrokerState.NO_SESSION);
@@ -351,6 +355,11 @@ public final class BrokerLifecycle {
                     why.getMessage());
         }
         loop.schedule(BACKOFF.delay(failures++), () -> reconnect(number));
+    }
+
+    /** Empty unless the session keeps breaking. Any thread. */
+    public Optional<WorkAge> unstableFor() {
+        return sessionLosses.age(clock.nanoTime());
     }
 
     private void reconnect(int number) {

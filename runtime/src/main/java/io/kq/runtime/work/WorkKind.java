@@ -10,6 +10,9 @@ public enum WorkKind {
     RAFT_COMMIT(
             "a Raft commit",
             "That Raft group accepts no metadata changes, offset commits or transactions."),
+    CONTROLLER_SESSION(
+            "a stable connection to the controller",
+            "Clients whose connections break as often cannot finish a request."),
     METADATA_FEED("the metadata feed", "The node serves stale metadata."),
     REPLICATION(
             "the in-sync replicas of a partition",

@@ -34,19 +34,23 @@ record NetworkOperations(ClusterUnderLoad load, Shell shell) {
     private static final Duration CLIENT_CUT = Duration.ofSeconds(6);
 
     void resetRaft() {
-        reset("resets of the Raft connections", ports(load.cluster().nodes(), RAFT));
+        reset("resets of the Raft connections", ports(load.cluster().nodes(), RAFT), RESETS);
     }
 
+    /** For longer than health may stay green beside a stuck client. */
     void resetAll() {
-        reset("resets of all connections", ports(load.cluster().nodes(), RAFT, NODE, CLIENT));
+        reset(
+                "resets of all connections",
+                ports(load.cluster().nodes(), RAFT, NODE, CLIENT),
+                3 * RESETS);
     }
 
-    private void reset(String name, List<String> ports) {
+    private void reset(String name, List<String> ports, int times) {
         load.begin(name);
         String filter =
                 ports.stream().map(port -> "sport = :" + port).collect(Collectors.joining(" or "));
         long count = 0;
-        for (int i = 0; i < RESETS; i++) {
+        for (int i = 0; i < times; i++) {
             count +=
                     Host.output(shell, "ss -KHtn state established '( " + filter + " )'")
                             .lines()
