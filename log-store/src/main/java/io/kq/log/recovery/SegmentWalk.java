@@ -150,9 +150,9 @@ final class SegmentWalk {
         return segment.baseOffset() < durable.segmentBaseOffset() ? segment.sizeBytes() : 0;
     }
 
-    private static void requireTorn(
-            Segment segment, long position, String problem, LogTail durable) {
-        if (segment.baseOffset() < durable.segmentBaseOffset()
+    /** After a gap, the tail is still in the segment before it. */
+    private void requireTorn(Segment segment, long position, String problem, LogTail durable) {
+        if (tail.segmentBaseOffset() < durable.segmentBaseOffset()
                 || position < knownBytes(segment, durable)) {
             throw Damage.at(segment.path(), position, problem);
         }
