@@ -246,6 +246,27 @@ class QuarantineTest {
         }
     }
 
+    /** The last segment's producer snapshot shows that everything before it was synced. */
+    @Test
+    void aGapBeforeASnapshotIsNoTornTail() throws IOException {
+        try (TestStore test = new TestStore(directory)) {
+            PartitionLog log = test.open();
+            for (int i = 0; i < BATCHES; i++) {
+                log.append(Batches.of("later " + i), 0, NOW);
+            }
+            test.runBackground();
+        }
+        segments = LogInspection.segments(onDisk());
+        SegmentOnDisk lost = segments.get(segments.size() - 2);
+        Files.delete(lost.file());
+        Files.delete(new StoreLayout(directory).checkpoint());
+        dieUncleanly();
+        try (TestStore test = new TestStore(directory)) {
+            refused(test::open, "expected a segment for offset " + lost.baseOffset());
+        }
+        assertThat(segments.get(segments.size() - 1).file()).exists();
+    }
+
     @Test
     void openingAfterACrashFindsAShortenedSegment() throws IOException {
         Path file = segments.get(1).file();
