@@ -169,6 +169,8 @@ class ClusterBackupIT {
             node.start();
             eventually("health names the object", () -> node.health().contains(lost));
             assertOnlyCopyStays(node, "large");
+            // Without a point of its own, the age runs from the node's first look at the store.
+            eventually("the points are listed", () -> node.points().getPointsCount() > 0);
             assertThat(node.health()).doesNotContain(STALE);
             node.advanceWallClock(Duration.ofMinutes(6));
             eventually("health misses the points", () -> node.health().contains(STALE));
