@@ -9,6 +9,7 @@ import io.kq.broker.move.StaleEndpoints;
 import io.kq.broker.rpc.EventLoops;
 import io.kq.broker.rpc.NodeChannels;
 import io.kq.metadata.MetadataSource;
+import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.runtime.Clock;
@@ -46,6 +47,9 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
     /** Nobody waits for a connection that was not asked for within this time. */
     private static final Duration DEMAND_GAP_MAX = Duration.ofSeconds(10);
 
+    /** In place of the broker epoch of a node that is fenced or not registered. */
+    private static final long DOWN = -1;
+
     private final MetadataSource metadata;
     private final StaleEndpoints stale;
     private final Map<Integer, HostPort> configured;
@@ -68,12 +72,27 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
         private final HostPort address;
         private final ManagedChannel channel;
         private volatile long redialledNanos;
+
+        /** The node's broker epoch when the channel was last asked for. */
+        private volatile long liveEpoch;
+
         private volatile @Nullable Demand unmet;
 
-        Entry(HostPort address, ManagedChannel channel, long nowNanos) {
+        Entry(HostPort address, ManagedChannel channel, long liveEpoch, long nowNanos) {
             this.address = address;
             this.channel = channel;
+            this.liveEpoch = liveEpoch;
             this.redialledNanos = nowNanos;
+        }
+
+        /**
+         * Whether the node has moved, or is back since the channel failed. Such a channel fails all
+         * calls until it has reconnected, whereas a new one holds them for its first attempt.
+         */
+        boolean isOutdated(HostPort currentAddress, long currentEpoch) {
+            boolean back = currentEpoch != DOWN && currentEpoch != liveEpoch;
+            return !address.equals(currentAddress)
+                    || (back && channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE);
         }
     }
 
@@ -115,9 +134,12 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
         if (address == null) {
             return Optional.empty();
         }
+        long epoch = liveEpochOf(key.nodeId());
         Entry entry = entries.get(key);
-        if (entry == null || !entry.address.equals(address)) {
-            entry = entries.compute(key, (same, old) -> replaced(old, address));
+        if (entry == null || entry.isOutdated(address, epoch)) {
+            entry = entries.compute(key, (same, old) -> replaced(old, address, epoch));
+        } else if (entry.liveEpoch != epoch) {
+            entry.liveEpoch = epoch;
         }
         redialIfBroken(entry);
         recordDemand(key.nodeId(), entry);
@@ -173,15 +195,23 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
         return registered.orElse(configured.get(nodeId));
     }
 
-    private Entry replaced(@Nullable Entry old, HostPort address) {
+    private long liveEpochOf(int nodeId) {
+        return metadata.image()
+                .broker(nodeId)
+                .filter(broker -> !broker.fenced())
+                .map(BrokerImage::brokerEpoch)
+                .orElse(DOWN);
+    }
+
+    private Entry replaced(@Nullable Entry old, HostPort address, long epoch) {
         if (old != null) {
-            if (old.address.equals(address)) {
+            if (!old.isOutdated(address, epoch)) {
                 return old;
             }
             // What still runs on it ends by itself: the node is not there any more.
             old.channel.shutdown();
         }
-        return new Entry(address, open(address), clock.nanoTime());
+        return new Entry(address, open(address), epoch, clock.nanoTime());
     }
 
     /**
