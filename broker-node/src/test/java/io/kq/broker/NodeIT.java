@@ -1,5 +1,6 @@
 package io.kq.broker;
 
+import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -287,8 +288,9 @@ class NodeIT {
 
     @Test
     void loneNodeIsHealthy() {
-        assertThat(cluster().getHealth(GetHealthRequest.getDefaultInstance()).getHealthy())
-                .isTrue();
+        eventually(
+                "the shards have leaders",
+                () -> cluster().getHealth(GetHealthRequest.getDefaultInstance()).getHealthy());
         for (String service : List.of("", "kq.v1.LogService", "kq.metadata")) {
             assertThat(
                             HealthGrpc.newBlockingStub(node.channel())

@@ -117,7 +117,7 @@ class ClosedClusterIT {
         Shell node =
                 outsider.with("KQ_TLS_CERT", file("node-0.pem"))
                         .with("KQ_TLS_KEY", file("node-0.key"));
-        run(node, "kq cluster health -q");
+        eventually("it is healthy", () -> node.run("kq cluster health -q").exitCode() == 0);
         run(node, "kq acls --add --allow-principal User:carol --consumer --topic orders --group c");
         refused(
                 withCertificate("alice"),

@@ -1,5 +1,6 @@
 package io.kq.system;
 
+import static io.kq.runtime.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -90,7 +91,8 @@ class NodePortIT {
     @AfterAll
     static void stop() {
         Shell shell = Shell.in(directory).against(cluster).embeddingCommands();
-        assertThat(shell.run("kq cluster health").exitCode()).isZero();
+        // The shards of a node that has just started may still be electing their leaders.
+        eventually("it is healthy", () -> shell.run("kq cluster health").exitCode() == 0);
         assertThat(shell.run("kq cluster brokers").out().lines()).hasSize(2);
         channel.shutdownNow();
         var unused = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);

@@ -168,7 +168,8 @@ class OperatorIT {
         node.start();
         node.awaitReady();
         awaitWhole(4, 3);
-        assertThat(shell.run("kq cluster health").exitCode()).isZero();
+        // The node that reports health may learn of the full ISRs later than the one just asked.
+        eventually("it is healthy", () -> shell.run("kq cluster health").exitCode() == 0);
     }
 
     private void decommission(NodeProcess node) {
