@@ -45,10 +45,12 @@ class BrokerOnlyNodesIT {
                 long atKill = endOf(shell);
                 eventually("writing goes on", BOUND, () -> endOf(shell) > atKill + 100);
 
-                NodeProcess leader = cluster.node(metadataLeader(shell));
+                NodeProcess leader = cluster.node(awaitMetadataLeader(shell));
                 leader.kill();
                 eventually(
-                        "another voter leads", BOUND, () -> metadataLeader(shell) != leader.id());
+                        "another voter leads",
+                        BOUND,
+                        () -> awaitMetadataLeader(shell) != leader.id());
                 Ran produced = producer.awaitRan();
                 assertThat(produced.err()).doesNotContain("error:");
                 assertThat(produced.exitCode()).isZero();
@@ -91,6 +93,12 @@ class BrokerOnlyNodesIT {
         assertThat(read.out().strip()).isEqualTo("3000");
         Ran described = shell.run("kq groups --describe --group g -o json");
         assertThat(described.out()).contains("\"lag\":0").doesNotContain("\"lag\":1");
+    }
+
+    private static int awaitMetadataLeader(Shell shell) {
+        int[] leader = {-1};
+        eventually("a metadata leader", BOUND, () -> (leader[0] = metadataLeader(shell)) >= 0);
+        return leader[0];
     }
 
     private static int metadataLeader(Shell shell) {

@@ -132,7 +132,11 @@ class ClusterIT {
     }
 
     private NodeProcess controller() {
-        return nodes.get(clusterOf(nodes.get(0)).getQuorum().getLeaderId());
+        int[] leader = {-1};
+        eventually(
+                "node 0 knows the controller",
+                () -> (leader[0] = clusterOf(nodes.get(0)).getQuorum().getLeaderId()) >= 0);
+        return nodes.get(leader[0]);
     }
 
     private NodeProcess other(NodeProcess than) {

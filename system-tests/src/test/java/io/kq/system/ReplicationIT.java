@@ -137,9 +137,12 @@ class ReplicationIT {
 
     private void awaitEqualCopies() {
         eventually(
-                "equal copies",
-                () -> cluster.nodes().stream().map(this::segmentsOf).distinct().count() == 1);
-        assertThat(segmentsOf(cluster.node(0))).isNotEmpty();
+                "equal copies that are not empty",
+                () -> {
+                    List<String> copies =
+                            cluster.nodes().stream().map(this::segmentsOf).distinct().toList();
+                    return copies.size() == 1 && !copies.get(0).isEmpty();
+                });
     }
 
     @Test

@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
@@ -240,7 +241,18 @@ class DedicatedControllersIT {
         String subject = "s" + schemas.size();
         SchemaDefinition schema =
                 SchemaDefinition.of(SchemaType.JSON, "{\"title\":\"" + subject + "\"}");
-        int id = admin.schemas().register(NewSchema.of(subject, schema)).join().id();
+        // A new leader first loads the schema libraries, which can outlast one call on a busy
+        // machine. Registering a schema again returns the same id.
+        AtomicInteger registered = new AtomicInteger();
+        eventually(
+                subject + " is registered",
+                TIMEOUT,
+                () -> {
+                    registered.set(
+                            admin.schemas().register(NewSchema.of(subject, schema)).join().id());
+                    return true;
+                });
+        int id = registered.get();
         assertThat(schemas.put(id, schema)).as("an earlier schema with id " + id).isNull();
     }
 
