@@ -86,6 +86,8 @@ final class Applications implements AutoCloseable {
 
     /** Leaves an event waiting for each of them. */
     void stopOn(String address) throws InterruptedException {
+        // The positions move after the first sync, so the promotion must copy them again.
+        consume(address, sent.get());
         processes.forEach(Window::interrupt);
         processes.forEach(Window::awaitEnd);
         traffic.shutdown();

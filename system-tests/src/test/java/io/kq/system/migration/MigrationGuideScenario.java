@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -77,8 +79,10 @@ class MigrationGuideScenario {
         String page = Files.readString(Path.of("..", PAGE));
         Shell shell =
                 Shell.in(directory)
+                        .with("KQ_JVM_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC")
                         .with("KAFKA_PASSWORD", Login.passwordOf("admin"))
                         .with("KQ_BOOTSTRAP_SERVER", KQ + ":" + ports.base());
+        announce("Starting Kafka in " + directory);
         install(shell, page);
         try (Window broker = KafkaInstallation.startBroker(shell, "broker.properties");
                 Applications applications = new Applications(shell);
@@ -92,13 +96,20 @@ class MigrationGuideScenario {
             assertThat(consumeUntil(alice(KAFKA), "external before")).contains("internal before");
 
             int cutover = page.indexOf("## Cutover");
+            announce("Starting the applications on Kafka");
             applications.startOn(KAFKA + ":" + ports.base(), kafka);
             SoftAssertions outputs = new SoftAssertions();
+            outputs.setAfterAssertionErrorCollected(differs -> announce(differs.toString()));
+            announce("Following the page under traffic");
             outputs.check(() -> player.play(page.substring(0, cutover)));
+            announce("Cutting over");
             applications.stopOn(KAFKA + ":" + ports.base());
             outputs.check(() -> player.play(page.substring(cutover)));
+            outputs.assertThat(queuePosition(KQ)).isPositive().isEqualTo(queuePosition(KAFKA));
+            announce("Starting the applications on kq");
             applications.finishOn(KQ + ":" + ports.base());
 
+            announce("Comparing clients, permissions and quotas");
             produce(internal(KQ), "internal after");
             produce(alice(KQ), "external after");
             assertThat(consumeUntil(alice(KQ), "external after"))
@@ -118,6 +129,24 @@ class MigrationGuideScenario {
             assertAuditedWithoutCredentials();
             outputs.assertAll();
             assertThat(broker.isAlive()).as("Kafka is still a standby").isTrue();
+        }
+    }
+
+    private static void announce(String step) {
+        System.out.println(step);
+    }
+
+    /** The queue may repeat jobs, so its deliveries would not show a lost position. */
+    private long queuePosition(String host) throws Exception {
+        try (Admin admin = Admin.create(internal(host))) {
+            return admin
+                    .listShareGroupOffsets(Map.of("workers", new ListShareGroupOffsetsSpec()))
+                    .partitionsToOffsetInfo("workers")
+                    .get()
+                    .values()
+                    .stream()
+                    .mapToLong(SharePartitionOffsetInfo::startOffset)
+                    .sum();
         }
     }
 
