@@ -38,6 +38,11 @@ final class ApacheKafka implements AutoCloseable {
         return version.startsWith("2.");
     }
 
+    /** Whether its file has {@code allow.everyone.if.no.acl.found}, whose value it hides. */
+    boolean setsDefaultAccess() {
+        return !version.startsWith("3.");
+    }
+
     /** The users are {@code admin}, a super user, and {@code app}. */
     Map<String, String> client(String user) {
         return Map.of(
@@ -107,6 +112,7 @@ final class ApacheKafka implements AutoCloseable {
                         authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
                         """;
         return (quorum
+                        + (setsDefaultAccess() ? "allow.everyone.if.no.acl.found=false\n" : "")
                         + """
                         advertised.listeners=%1$s
                         listener.security.protocol.map=CLIENT:SASL_PLAINTEXT,BROKER:PLAINTEXT,CONTROLLER:PLAINTEXT

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
@@ -61,6 +62,7 @@ class KafkaSourceScenario {
                     Operator operator = new Operator(admin, "old");
                     Migration migration =
                             new Migration(source, target, operator, version.startsWith("4."));
+                    fenceWithoutAcls(kafka, source, target, new Operator(admin, "bare"));
                     migration.fill();
                     previewWithoutRights(kafka, app, operator);
                     source.writeFile(directory, "old");
@@ -87,6 +89,24 @@ class KafkaSourceScenario {
                 }
             }
         }
+    }
+
+    private void fenceWithoutAcls(ApacheKafka kafka, Side source, Side target, Operator operator)
+            throws Exception {
+        source.create("bare", Map.of());
+        source.writeFile(directory, operator.mirror());
+        operator.create(MirrorSelection.ALL);
+        if (kafka.setsDefaultAccess()) {
+            assertThatThrownBy(() -> operator.promote(true))
+                    .hasMessageContaining("could lock its consumers");
+        } else {
+            operator.promote(true);
+            target.admin().deleteTopics(List.of("bare")).all().get();
+        }
+        operator.run(new MirrorCommand.Delete(true));
+        assertThat(source.admin().deleteAcls(List.of(AclBindingFilter.ANY)).all().get())
+                .hasSize(kafka.setsDefaultAccess() ? 0 : 1);
+        source.admin().deleteTopics(List.of("bare")).all().get();
     }
 
     private void previewWithoutRights(ApacheKafka kafka, Side app, Operator operator)

@@ -7,8 +7,8 @@ import io.kq.protocol.acl.AclFilter;
 import io.kq.protocol.acl.NameFilter;
 import io.kq.protocol.acl.ResourceType;
 import io.kq.protocol.mirror.MirrorNote;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -30,26 +30,28 @@ record Fence(Job job) {
                                                         + " fenced. Stop its producers, and promote"
                                                         + " without --fence."))
                         .bindings();
-        List<String> fenced = new ArrayList<>();
-
-        for (TopicImage topic : topics) {
-            // Under allow.everyone.if.no.acl.found, a topic's first ACL locks its consumers out.
-            if (acls.stream()
-                    .noneMatch(AclFilter.of(ResourceType.TOPIC, topic.name(), NameFilter.MATCH))) {
-                throw Job.refusal(
-                        "Topic '"
-                                + topic.name()
-                                + "' has no ACL on the source, so a fence could lock its consumers"
-                                + " out. Allow them there, or stop the producers and promote"
-                                + " without --fence.");
-            } else if (!acls.contains(SourceAcls.fence(topic.name()))) {
-                fenced.add(topic.name());
-            }
+        List<String> fenced =
+                topics.stream()
+                        .map(TopicImage::name)
+                        .filter(topic -> !acls.contains(SourceAcls.fence(topic)))
+                        .toList();
+        Optional<String> open = fenced.stream().filter(topic -> !hasAcl(acls, topic)).findFirst();
+        if (open.isPresent() && !job.source().admin().deniesByDefault()) {
+            throw Job.refusal(
+                    "Topic '"
+                            + open.get()
+                            + "' has no ACL, and the source sets allow.everyone.if.no.acl.found,"
+                            + " so a fence could lock its consumers and the mirror out. Allow them"
+                            + " there, or stop the producers and promote without --fence.");
         }
         if (!fenced.isEmpty()) {
             job.target().note(MirrorNote.Kind.FENCE, fenced);
             job.source().admin().fence(fenced);
         }
+    }
+
+    private static boolean hasAcl(Set<AclBinding> acls, String topic) {
+        return acls.stream().anyMatch(AclFilter.of(ResourceType.TOPIC, topic, NameFilter.MATCH));
     }
 
     /** Removes it from the topics that have not had their cutover. */

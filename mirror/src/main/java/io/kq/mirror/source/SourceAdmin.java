@@ -224,6 +224,25 @@ public final class SourceAdmin implements AutoCloseable {
                 .map(SourceAcls::of);
     }
 
+    /**
+     * Whether all brokers are known to deny access to a topic without ACLs. Kafka lists the config
+     * only if it is set, and hides its value.
+     */
+    public boolean deniesByDefault() {
+        List<ConfigResource> brokers =
+                await("list the brokers", admin.describeCluster().nodes()).stream()
+                        .map(
+                                node ->
+                                        new ConfigResource(
+                                                ConfigResource.Type.BROKER, node.idString()))
+                        .toList();
+        return await("read the brokers' configs", admin.describeConfigs(brokers).all())
+                .values()
+                .stream()
+                .map(config -> config.get("allow.everyone.if.no.acl.found"))
+                .allMatch(entry -> entry == null || "false".equals(entry.value()));
+    }
+
     /** Adds the {@linkplain SourceAcls#fence fence} of each topic. */
     public void fence(List<String> topics) {
         await(
