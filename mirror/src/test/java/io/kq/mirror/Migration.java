@@ -147,6 +147,7 @@ record Migration(Side source, Side target, Operator operator, boolean queues) {
             assertThat(target.contents(topic)).as(topic).isEqualTo(source.contents(topic));
         }
         assertThat(target.values("prices")).startsWith("a", "c").endsWith("b again");
+        assertThat(target.sizeBytes("stock.replica")).as("compressed").isBetween(1L, 100_000L);
         assertThat(target.end("emptied")).isEqualTo(2);
         assertThat(target.admin().listTopics().names().get()).containsAll(ODD_NAMES);
         assertThat(target.config(TOPIC, "orders", "retention.ms")).isEqualTo("2592000000");

@@ -2,6 +2,7 @@ package io.kq.mirror;
 
 import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.broker.kafka.testing.KafkaCluster;
 import io.kq.client.KqAdmin;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -20,7 +22,7 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes copy one, while leaders, the source and the controller stop. Not part of CI. */
+/** Mirrors with several nodes on one side. {@code system-tests/mirror.sh} runs this. */
 class MirrorClusterScenario {
 
     private static final String TOPIC = "orders";
@@ -86,6 +88,68 @@ class MirrorClusterScenario {
             assertThat(target.committed("billing", TOPIC)).isEqualTo(2);
             assertThat(operator.verify()).isEmpty();
         }
+    }
+
+    @Test
+    void offsetsWaitForOutputInANewTopicAndOnAnUnreachableBroker() throws Exception {
+        try (KafkaCluster east =
+                        KafkaCluster.start(
+                                directory.resolve("east"),
+                                2,
+                                "authorization.enabled=true",
+                                "allow.everyone.if.no.acl.found=true");
+                KafkaCluster west =
+                        Operator.startNodes(
+                                directory.resolve("west"),
+                                1,
+                                directory,
+                                "mirror.sync.interval=1m");
+                Side source = Side.of(east);
+                Side target = Side.of(west);
+                KqAdmin admin = Operator.connect(west)) {
+            Operator operator = new Operator(admin, "east");
+            source.writeFile(directory, "east", "request.timeout.ms=3000");
+            createOn(source, TOPIC, 0);
+            source.write(TOPIC, "a", "b", "c");
+            source.commit("billing", TOPIC, 0);
+            operator.create(MirrorSelection.ALL);
+            assertThat(operator.verify()).isEmpty();
+            assertThatThrownBy(() -> operator.promote(true))
+                    .hasMessageContaining("could lock its consumers");
+
+            createOn(source, "invoices", 1);
+            source.write("invoices", "for a");
+            source.commit("billing", TOPIC, 1);
+            operator.run(new MirrorCommand.Verify(List.of(TOPIC)));
+            assertThat(target.committed("billing", TOPIC)).isEqualTo(1);
+            assertThat(target.end("invoices")).isEqualTo(1);
+
+            operator.run(new MirrorCommand.Pause());
+            source.write("invoices", "for b");
+            source.commit("billing", TOPIC, 2);
+            east.node(1).closePorts();
+            assertThat(operator.verify())
+                    .contains("invoices-0 is missing or unavailable on the source.");
+            east.stopWithoutDraining(List.of(1));
+            operator.resume();
+            source.write(TOPIC, "d");
+            operator.awaitEnd(TOPIC, 4);
+            eventually(
+                    "the offsets are reported",
+                    () -> operator.verify().toString().contains("held back: invoices-0"));
+
+            operator.run(new MirrorCommand.Failover(List.of(), Operator.TIMEOUT));
+            assertThat(target.values("invoices")).containsExactly("for a");
+            assertThat(target.committed("billing", TOPIC)).isEqualTo(1);
+        }
+    }
+
+    private static void createOn(Side side, String topic, int broker) throws Exception {
+        side.admin()
+                .createTopics(List.of(new NewTopic(topic, Map.of(0, List.of(broker)))))
+                .all()
+                .get();
+        eventually(topic + " has a leader", () -> side.end(topic) == 0);
     }
 
     private static TopicPartitionInfo partition(Side side) throws Exception {

@@ -145,6 +145,8 @@ class MirrorIT {
         assertThat(westAdmin.exportMetadata().join().rules().credentials())
                 .isNotEmpty()
                 .isEqualTo(eastAdmin.exportMetadata().join().rules().credentials());
+        assertThat(migration.operator().run(new MirrorCommand.Verify(List.of())).warnings())
+                .anyMatch(line -> line.startsWith("User:app has no ACL to read schemas"));
         migration.follow();
         SchemaVersion late = eastAdmin.schemas().register(schema("int")).join();
         migration.promote();
@@ -244,6 +246,9 @@ class MirrorIT {
         assertThat(back.await("t-dr-open", one -> one.state() == State.STOPPED).detail())
                 .contains("another record at offset 1");
         assertThat(source.values("t-dr-open")).containsExactly("undecided");
+        back.run(new MirrorCommand.Resync(List.of("t-dr-open")));
+        back.awaitEnd("t-dr-open", 3);
+        assertThat(source.values("t-dr-open")).containsExactly("after");
         back.run(new MirrorCommand.Promote(List.of("t-dr"), false, Operator.TIMEOUT));
         source.write("t-dr", "back");
         assertThat(source.values("t-dr")).containsExactly("before", "after", "back");

@@ -19,6 +19,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.admin.ReplicaInfo;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -176,6 +177,15 @@ final class Side implements AutoCloseable {
                                                                         one.headers())
                                                                 .toString()))
                 .toList();
+    }
+
+    /** On broker 0. */
+    long sizeBytes(String topic) throws Exception {
+        return admin.describeLogDirs(List.of(0)).allDescriptions().get().values().stream()
+                .flatMap(directories -> directories.values().stream())
+                .flatMap(directory -> Stream.ofNullable(directory.replicaInfos().get(first(topic))))
+                .mapToLong(ReplicaInfo::size)
+                .sum();
     }
 
     void deleteBefore(String topic, long offset) throws Exception {

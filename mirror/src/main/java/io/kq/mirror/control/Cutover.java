@@ -154,9 +154,9 @@ record Cutover(Job job, List<String> named) {
                                         .withSourceEnd(one)
                                         .in(MirrorPartition.State.FAILED_OVER, one.detail())));
         Report report = new Report();
-        if (stopped || CutoverCheck.isOutrun(copies, groupsAgeMillis)) {
+        if (stopped) {
             report.warn(
-                    "Group offsets do not wait for stopped or long unavailable partitions, so"
+                    "Group offsets do not wait for stopped partitions, so"
                             + " output that is missing there may not be produced again.");
         }
         report.warn(

@@ -6,7 +6,6 @@ import io.kq.protocol.mirror.MirrorPartition;
 import io.kq.protocol.mirror.MirrorPartition.State;
 import java.time.Duration;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 
@@ -76,17 +75,5 @@ final class CutoverCheck {
                                         + (snapshot.unavailable().contains(partition)
                                                 ? " is unavailable on the source."
                                                 : " is behind or has an open transaction."));
-    }
-
-    /**
-     * Whether the group offsets may have gone on without one of the copies.
-     *
-     * @param groupsAgeMillis -1 if it is unknown: then they may be as new as the newest copy
-     */
-    static boolean isOutrun(List<MirrorPartition> copies, long groupsAgeMillis) {
-        LongSummaryStatistics lags =
-                copies.stream().mapToLong(MirrorPartition::lagMillis).summaryStatistics();
-        long age = groupsAgeMillis < 0 ? lags.getMin() : groupsAgeMillis;
-        return !copies.isEmpty() && lags.getMax() - age > GroupSnapshot.OUTAGE_GRACE.toMillis() / 2;
     }
 }

@@ -56,7 +56,7 @@ record Lifecycle(Job job) {
                         new Report());
         job.status().sync().allRules(round, command.reverse());
         try {
-            var unused = new GroupSync(round).snapshot(false);
+            var unused = new GroupSync(round).read(false);
         } catch (SourceException e) {
             round.report().differs(e.getMessage());
         }

@@ -6,7 +6,6 @@ import io.kq.mirror.source.SourceConnection;
 import io.kq.mirror.source.SourceException;
 import io.kq.mirror.source.SourceGroup;
 import io.kq.mirror.sync.GroupSnapshot;
-import io.kq.mirror.sync.GroupSync;
 import io.kq.mirror.sync.Report;
 import io.kq.mirror.sync.Round;
 import io.kq.mirror.sync.Target;
@@ -76,6 +75,8 @@ final class Promotion {
     }
 
     private void promote() {
+        watchEnds(); // The quiet period starts before the sync, which may take seconds.
+
         // Whatever would block the promotion should do so before the source's producers are fenced.
         job.task().report("Syncing");
         Round first = job.round(Round.Mode.APPLY, command.topics());
@@ -104,7 +105,7 @@ final class Promotion {
 
     /** Finds the groups that this cluster's own consumers keep from being copied. */
     private void checkGroups(Round round) {
-        GroupSnapshot snapshot = new GroupSync(round).snapshot(false);
+        GroupSnapshot snapshot = job.status().sync().snapshot(round, false);
         require(
                 snapshot.unavailable().stream()
                         .findAny()
@@ -192,7 +193,7 @@ final class Promotion {
     }
 
     private void applyFinalOffsets(Round round, List<MirrorPartition> copies) {
-        GroupSnapshot snapshot = new GroupSync(round).snapshot(true);
+        GroupSnapshot snapshot = job.status().sync().snapshot(round, true);
         CutoverCheck.incomplete(copies, snapshot.ends())
                 .ifPresentOrElse(
                         report::differs, () -> job.status().sync().groups(round, snapshot, copies));

@@ -8,7 +8,6 @@ import io.kq.metadata.image.TopicImage;
 import io.kq.mirror.source.Source;
 import io.kq.mirror.source.SourceException;
 import io.kq.mirror.sync.GroupSnapshot;
-import io.kq.mirror.sync.GroupSync;
 import io.kq.mirror.sync.Round;
 import io.kq.mirror.sync.SchemaSync;
 import io.kq.mirror.sync.Target;
@@ -127,7 +126,7 @@ final class SyncLoop implements Worker.Loop {
     }
 
     private void syncGroups(Round round) {
-        GroupSnapshot newest = new GroupSync(round).snapshot(false);
+        GroupSnapshot newest = status.sync().snapshot(round, false);
         status.setSourceEnds(newest);
         List<MirrorPartition> copies =
                 target.describe(target.readOnlyTopics(List.of())).stream()

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
+import io.kq.mirror.source.SourceException;
 import io.kq.mirror.sync.GroupSnapshot;
 import io.kq.mirror.sync.GroupSync;
 import io.kq.mirror.sync.Report;
@@ -74,7 +75,7 @@ record Verification(Job job, List<String> named) {
     /** Returns the partitions with the offset up to which both clusters have them. */
     private List<MirrorPartition> compareEndsAndGroups(Round round, Duration timeout) {
         Target target = job.target();
-        GroupSnapshot snapshot = new GroupSync(round).snapshot(false);
+        GroupSnapshot snapshot = snapshot(round);
         List<MirrorPartition> copies = new ArrayList<>();
         Optional<String> awaited =
                 job.await(
@@ -97,12 +98,22 @@ record Verification(Job job, List<String> named) {
                         copy ->
                                 compareEnd(copy, ends.get(copy.partition()), round.report())
                                         .ifPresent(comparable::add));
-        if (awaited.isEmpty()) {
-            job.status().sync().groups(round, snapshot, copies);
-        } else if (!snapshot.groups().isEmpty()) {
-            round.report().differs("The group offsets are held back: " + awaited.get());
+        if (!snapshot.groups().isEmpty()) {
+            awaited.ifPresentOrElse(
+                    why -> round.report().differs("The group offsets are held back: " + why),
+                    () -> job.status().sync().groups(round, snapshot, copies));
         }
         return comparable;
+    }
+
+    /** Listing the groups needs every broker of the source. Comparing a partition does not. */
+    private GroupSnapshot snapshot(Round round) {
+        try {
+            return job.status().sync().snapshot(round, false);
+        } catch (SourceException e) {
+            round.report().differs(e.getMessage());
+            return new GroupSync(round).withEnds(List.of(), job.target().nanoTime());
+        }
     }
 
     private static Optional<MirrorPartition> compareEnd(
@@ -158,6 +169,7 @@ record Verification(Job job, List<String> named) {
                                                                                 .NO_LEADER))));
         UUID run = target.newRequestId();
         long total = size(partitions);
+        job.task().report("Comparing the records", 0, total);
         while (!running.isEmpty()) {
             Map<Integer, CompletableFuture<MirrorTask>> polls = new TreeMap<>();
             running.forEach(

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.ClientResponse;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -35,6 +36,8 @@ import org.apache.kafka.common.requests.ListOffsetsResponse;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.utils.Utils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads the source's metadata, offsets and batches. Every method may throw a {@link
@@ -42,6 +45,7 @@ import org.apache.kafka.common.utils.Utils;
  */
 public final class SourceConnection implements AutoCloseable {
 
+    private static final Logger LOG = LoggerFactory.getLogger(SourceConnection.class);
     private static final short LAST_FETCH_WITHOUT_IDS = 12;
 
     private final ResponseMemory memory = new ResponseMemory();
@@ -223,50 +227,63 @@ public final class SourceConnection implements AutoCloseable {
 
     /** The log start offsets of those partitions whose leaders tell them. */
     public Map<TopicPartition, Long> startOffsets(Map<TopicPartition, Route> routes) {
-        return offsets(routes, ListOffsetsRequest.EARLIEST_TIMESTAMP);
+        Map<TopicPartition, Long> starts = new HashMap<>();
+        for (var led : byLeader(routes).entrySet()) {
+            starts.putAll(
+                    offsets(led.getKey(), led.getValue(), ListOffsetsRequest.EARLIEST_TIMESTAMP));
+        }
+        return starts;
     }
 
-    /**
-     * The same for the high watermarks. Fails if a leader is unreachable: it may still take writes.
-     */
+    /** The same for the high watermarks. Those of a leader that cannot be reached are left out. */
     public Map<TopicPartition, Long> endOffsets(
             SourceCluster cluster, Collection<TopicPartition> partitions) {
         Map<TopicPartition, Route> routes = new HashMap<>();
         partitions.forEach(
                 partition ->
                         cluster.route(partition).ifPresent(route -> routes.put(partition, route)));
-        return offsets(routes, ListOffsetsRequest.LATEST_TIMESTAMP);
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        for (var led : byLeader(routes).entrySet()) {
+            try {
+                ends.putAll(
+                        offsets(led.getKey(), led.getValue(), ListOffsetsRequest.LATEST_TIMESTAMP));
+            } catch (SourceException e) {
+                LOG.debug("Failed to read the source's ends reason={}", e.getMessage());
+            }
+        }
+        return ends;
     }
 
-    private Map<TopicPartition, Long> offsets(Map<TopicPartition, Route> routes, long timestamp) {
-        var byLeader =
-                new HashMap<
-                        Broker,
-                        Map<org.apache.kafka.common.TopicPartition, ListOffsetsPartition>>();
+    private static Map<Broker, Map<TopicPartition, Route>> byLeader(
+            Map<TopicPartition, Route> routes) {
+        return routes.entrySet().stream()
+                .collect(
+                        Collectors.groupingBy(
+                                route -> route.getValue().leader(),
+                                Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+    }
+
+    private Map<TopicPartition, Long> offsets(
+            Broker leader, Map<TopicPartition, Route> routes, long timestamp) {
+        var wanted = new HashMap<org.apache.kafka.common.TopicPartition, ListOffsetsPartition>();
         routes.forEach(
                 (partition, route) ->
-                        byLeader.computeIfAbsent(route.leader(), leader -> new HashMap<>())
-                                .put(
-                                        toKafka(partition),
-                                        new ListOffsetsPartition()
-                                                .setPartitionIndex(partition.partition())
-                                                .setCurrentLeaderEpoch(route.leaderEpoch())
-                                                .setTimestamp(timestamp)));
+                        wanted.put(
+                                toKafka(partition),
+                                new ListOffsetsPartition()
+                                        .setPartitionIndex(partition.partition())
+                                        .setCurrentLeaderEpoch(route.leaderEpoch())
+                                        .setTimestamp(timestamp)));
+        var request =
+                ListOffsetsRequest.Builder.forConsumer(true, IsolationLevel.READ_UNCOMMITTED)
+                        .setTargetTimes(ListOffsetsRequest.toListOffsetsTopics(wanted));
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        for (var leader : byLeader.entrySet()) {
-            var request =
-                    ListOffsetsRequest.Builder.forConsumer(true, IsolationLevel.READ_UNCOMMITTED)
-                            .setTargetTimes(
-                                    ListOffsetsRequest.toListOffsetsTopics(leader.getValue()));
-            for (var topic :
-                    ((ListOffsetsResponse) wire.call(leader.getKey(), request).responseBody())
-                            .topics()) {
-                for (var one : topic.partitions()) {
-                    if (one.errorCode() == Errors.NONE.code() && one.offset() >= 0) {
-                        offsets.put(
-                                new TopicPartition(topic.name(), one.partitionIndex()),
-                                one.offset());
-                    }
+        for (var topic :
+                ((ListOffsetsResponse) wire.call(leader, request).responseBody()).topics()) {
+            for (var one : topic.partitions()) {
+                if (one.errorCode() == Errors.NONE.code() && one.offset() >= 0) {
+                    offsets.put(
+                            new TopicPartition(topic.name(), one.partitionIndex()), one.offset());
                 }
             }
         }

@@ -112,17 +112,7 @@ record GroupConfigSync(Round round) {
         if (directsCopies && enforcesAcls()) {
             edits.add(ConfigEdit.set(DeadLetterAuthor.KEY, DeadLetterAuthor.format(AUTHOR)));
         }
-        Target target = round.target();
-        target.await(
-                target.host()
-                        .requests()
-                        .admin()
-                        .configs()
-                        .alter(
-                                target.context(),
-                                target.newRequestId(),
-                                new ConfigResource(ConfigResource.Type.GROUP, key.group()),
-                                edits,
-                                false));
+        round.target()
+                .alterConfigs(new ConfigResource(ConfigResource.Type.GROUP, key.group()), edits);
     }
 }

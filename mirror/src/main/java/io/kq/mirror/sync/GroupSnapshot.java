@@ -3,7 +3,6 @@ package io.kq.mirror.sync;
 import io.kq.mirror.source.SourceGroup;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.mirror.MirrorPartition;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,9 +23,6 @@ public record GroupSnapshot(
         Set<TopicPartition> unavailable,
         long takenNanos) {
 
-    /** Longer than an election on the source. Health reports the partition from then on. */
-    public static final Duration OUTAGE_GRACE = Duration.ofSeconds(30);
-
     /**
      * The first copy that lacks records or markers from before the snapshot. A stopped one is not
      * waited for.
@@ -38,12 +34,10 @@ public record GroupSnapshot(
                 .findFirst();
     }
 
-    /** During a long outage of its original, a copy needs only what that was last seen to have. */
+    /** Even a copy that had caught up may lack what its original took just before an outage. */
     private boolean isBehind(MirrorPartition copy) {
         if (unavailable.contains(copy.partition())) {
-            return copy.lagMillis() <= OUTAGE_GRACE.toMillis()
-                    || copy.lag() != 0
-                    || copy.stableOffset() < copy.endOffset();
+            return true;
         }
         Long end = ends.get(copy.partition());
         return end != null && copy.stableOffset() < end;

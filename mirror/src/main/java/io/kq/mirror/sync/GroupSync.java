@@ -33,9 +33,8 @@ public record GroupSync(Round round) {
     /** An offset that the source implies here. */
     private record Wanted(MirroredTopic topic, PartitionOffset at) {}
 
-    /** Reads the offsets, and then the ends. */
-    public GroupSnapshot snapshot(boolean stable) {
-        long now = round.target().nanoTime();
+    /** The source's offsets. With {@code stable}, one in an open transaction is a difference. */
+    public List<SourceGroup> read(boolean stable) {
         List<SourceGroup> groups =
                 round.source()
                         .admin()
@@ -46,12 +45,18 @@ public record GroupSync(Round round) {
         if (stable) {
             reportPendingOffsets(groups);
         }
-        List<TopicImage> topics = topics().stream().filter(this::hasOriginal).toList();
+        return groups;
+    }
+
+    /** Adds the source's ends to offsets that were read since {@code takenNanos}. */
+    public GroupSnapshot withEnds(List<SourceGroup> groups, long takenNanos) {
+        List<TopicImage> topics = topics();
+        List<TopicImage> existing = topics.stream().filter(this::hasOriginal).toList();
 
         Map<TopicPartition, Long> ends =
                 round.source()
                         .connection()
-                        .endOffsets(round.cluster(), Target.partitionsOf(topics));
+                        .endOffsets(round.cluster(), Target.partitionsOf(existing));
         Set<TopicPartition> unavailable = new HashSet<>();
         for (TopicPartition partition :
                 Target.partitionsOf(topics.stream().filter(TopicImage::isReadOnly).toList())) {
@@ -59,7 +64,7 @@ public record GroupSync(Round round) {
                 unavailable.add(partition);
             }
         }
-        return new GroupSnapshot(groups, ends, unavailable, now);
+        return new GroupSnapshot(groups, ends, unavailable, takenNanos);
     }
 
     /** Kafka's admin client omits an unstable offset without an error. A plain read has it. */

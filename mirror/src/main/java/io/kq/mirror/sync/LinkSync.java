@@ -1,5 +1,7 @@
 package io.kq.mirror.sync;
 
+import io.kq.mirror.source.SourceGroup;
+import io.kq.protocol.mirror.MirrorLink;
 import io.kq.protocol.mirror.MirrorPartition;
 import io.kq.protocol.mirror.MirrorSelection.Part;
 import io.kq.runtime.Invariant;
@@ -42,6 +44,23 @@ public final class LinkSync {
                     round.part(Part.USERS, new UserSync(round)::sync);
                     round.part(Part.SCHEMAS, new SchemaSync(round)::sync);
                 });
+    }
+
+    /**
+     * Reads the source's offsets, then its partitions, and then their ends. The output of the work
+     * that the offsets stand for may be in a partition that is newer than the round.
+     */
+    public GroupSnapshot snapshot(Round round, boolean stable) {
+        long now = round.target().nanoTime();
+        List<SourceGroup> groups = new GroupSync(round).read(stable);
+        Round later =
+                Round.begin(
+                        round.target(), round.source(), round.mode(), List.copyOf(round.named()));
+        if (later.link().state() == MirrorLink.State.ACTIVE
+                && new TopicSync(later).lacksPartitions()) {
+            topicsAndAcls(later);
+        }
+        return new GroupSync(later).withEnds(groups, now);
     }
 
     /** Applies a snapshot that the copies have reached, unless a later one has been applied. */

@@ -2,6 +2,8 @@ package io.kq.mirror.sync;
 
 import io.kq.broker.MirrorHost;
 import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.admin.ConfigEdit;
+import io.kq.broker.request.admin.ConfigResource;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.decision.MetadataOperation;
 import io.kq.metadata.decision.MirrorOperation;
@@ -97,6 +99,14 @@ public record Target(MirrorHost host, Leaders leaders, String mirror, Cancellati
             cancellation.pause(Duration.ofMillis(1));
         }
         return reply;
+    }
+
+    void alterConfigs(ConfigResource resource, List<ConfigEdit> edits) {
+        await(
+                host.requests()
+                        .admin()
+                        .configs()
+                        .alter(context(), newRequestId(), resource, edits, false));
     }
 
     public Set<String> noted(MirrorNote.Kind kind) {

@@ -40,6 +40,14 @@ public record TopicSync(Round round) {
                 .toList();
     }
 
+    boolean lacksPartitions() {
+        return selected().stream().anyMatch(topic -> localCount(topic) < topic.partitionCount());
+    }
+
+    private int localCount(SourceCluster.Topic topic) {
+        return local(topic).map(copy -> copy.partitions().size()).orElse(0);
+    }
+
     private Optional<TopicImage> local(SourceCluster.Topic topic) {
         return round.target().image().topic(topic.name());
     }
@@ -229,18 +237,7 @@ public record TopicSync(Round round) {
             ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
             round.change(
                     "The config " + edits.get(0).name() + " of topic '" + topic.name() + "'",
-                    () ->
-                            target.await(
-                                    target.host()
-                                            .requests()
-                                            .admin()
-                                            .configs()
-                                            .alter(
-                                                    target.context(),
-                                                    target.newRequestId(),
-                                                    resource,
-                                                    edits,
-                                                    false)));
+                    () -> target.alterConfigs(resource, edits));
         }
     }
 

@@ -28,8 +28,8 @@ class GroupSnapshotTest {
     }
 
     @Test
-    void aLongOutageHoldsOffsetsBackOnlyIfTheCopyHadNotCaughtUp() {
-        assertThat(LEADERLESS.awaited(copyAtTen(10, 10, 31_000))).isEmpty();
+    void anOutageHoldsOffsetsBackHoweverLongItLasts() {
+        assertThat(LEADERLESS.awaited(copyAtTen(10, 10, 3_600_000))).as("caught up").isPresent();
         assertThat(LEADERLESS.awaited(copyAtTen(10, 10, 5_000))).as("an election").isPresent();
         assertThat(LEADERLESS.awaited(copyAtTen(10, 11, 31_000))).as("a backlog").isPresent();
         assertThat(LEADERLESS.awaited(copyAtTen(9, 10, 31_000))).as("a transaction").isPresent();
