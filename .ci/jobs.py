@@ -40,7 +40,7 @@ ENVIRONMENT = {**os.environ, "NO_BUILD": "1"}
 ARCHIVING = ("KafkaPropertiesIT", "KafkaGroupFailoverIT", "RatisQuorumIT")
 
 # These run last, one at a time: their rules about progress would take a lack of CPU for a stall.
-ALONE = ("fault-run", "planted-bug")
+ALONE = ("fault-run", "mirror-faults", "planted-bug")
 
 # Name: tag, command.
 SCRIPTS = {
@@ -57,6 +57,9 @@ SCRIPTS = {
     "upgrade-from-0.2.0": ("rotation", "system-tests/release/rolling-upgrade.sh 0.2.0"),
     "upgrade-from-0.3.0": ("all", "system-tests/release/rolling-upgrade.sh 0.3.0"),
     "offsets-topic": ("all", "system-tests/clients/offsets-topic.sh"),
+    "mirror-sources": ("all", "system-tests/mirror.sh"),
+    "mirror-faults": ("all", "system-tests/fault-run.sh --schedule=mirror --seed=1"),
+    "migration-guide": ("all", "system-tests/migration.sh guide"),
 }
 
 

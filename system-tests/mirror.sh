@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Mirrors real Apache Kafka brokers, which it fetches from Maven Central. Everything runs on loopback.
+# Without a VERSION, it then mirrors kq: with restarts, with a lost broker, and with a backlog above the heap.
 #
 #   system-tests/mirror.sh [--fetch] [VERSION...]      (default: 2.7.2 3.9.1 4.3.1; --fetch only downloads)
 #
@@ -9,7 +10,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 only_fetch=
 if [[ ${1-} == --fetch ]]; then only_fetch=1 && shift; fi
-(($# > 0)) || set -- 2.7.2 3.9.1 4.3.1
+named=$#
+((named > 0)) || set -- 2.7.2 3.9.1 4.3.1
 jars=$PWD/mirror/target/kafka
 mkdir -p "$jars"
 
@@ -34,5 +36,9 @@ POM
 done
 [[ $only_fetch ]] && exit
 
-[[ ${NO_BUILD-}${SKIP_BUILD-} ]] || mvn -B -q -Dfast -DskipTests -pl mirror -am package
-exec .ci/junit "-Dkq.kafka.jars=$jars" "-Dkq.kafka.versions=$*" KafkaSourceScenario
+[[ ${NO_BUILD-}${SKIP_BUILD-} ]] || mvn -B -q -Dfast -DskipTests -pl deploy,system-tests -am package
+.ci/junit "-Dkq.kafka.jars=$jars" "-Dkq.kafka.versions=$*" KafkaSourceScenario
+if ((named == 0)); then
+  .ci/junit MirrorClusterScenario
+  .ci/junit MirrorBacklogScenario
+fi
