@@ -162,6 +162,11 @@ final class FollowerAppends {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } catch (IllegalStateException e) {
+            // A stopping group closes its log, and reads its configuration again at the next start.
+            if (group.getInfo().isAlive()) {
+                throw e;
+            }
         }
     }
 }
