@@ -39,6 +39,11 @@ public final class LedShare implements PartitionWatcher {
     private final PartitionLeader leader;
     private final GroupRules group;
 
+    /** Counts the responses of all share partitions of the node. */
+    private final AtomicLong turns;
+
+    private volatile long lastTurn;
+
     /**
      * Of the last read, so that the next one is not much larger than needed; 0 before the first.
      */
@@ -50,15 +55,26 @@ public final class LedShare implements PartitionWatcher {
     /** The count before the last read, if that found its records being downloaded; else -1. */
     private volatile long downloadWakeCount = -1;
 
-    LedShare(ShareKey key, SharePartition partition, PartitionLeader leader, GroupRules group) {
+    LedShare(
+            ShareKey key,
+            SharePartition partition,
+            PartitionLeader leader,
+            GroupRules group,
+            AtomicLong turns) {
         this.key = key;
         this.partition = partition;
         this.leader = leader;
         this.group = group;
+        this.turns = turns;
     }
 
     public SharePartition partition() {
         return partition;
+    }
+
+    /** The number of the last response that began with its records; 0: none. */
+    long lastTurn() {
+        return lastTurn;
     }
 
     long logEndOffset() {
@@ -131,6 +147,9 @@ public final class LedShare implements PartitionWatcher {
                     partition.endRead(request, offset, fits ? batches(scan) : List.of());
             if (acquired.isEmpty()) {
                 return null;
+            }
+            if (first) {
+                lastTurn = turns.incrementAndGet();
             }
             LogSlice slice =
                     scan.take(

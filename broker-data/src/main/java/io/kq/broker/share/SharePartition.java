@@ -187,7 +187,9 @@ public final class SharePartition {
             wakes = turnedAway;
             turnedAway = false;
             long before = queue.unfinished();
-            if (ended == null && !batches.isEmpty()) {
+            if (batches.isEmpty()) {
+                queue.onReadFailed();
+            } else if (ended == null) {
                 ShareRules now = rules.get();
                 long room = room();
                 // Or two fetches of a member could each take a record on trial.

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -79,6 +80,7 @@ public final class SharePartitions {
     }
 
     private final Host host;
+    private final AtomicLong turns = new AtomicLong();
 
     /** By group. Changed only under the lock of this. */
     private final Map<String, Map<TopicIdPartition, Slot>> slots = new ConcurrentHashMap<>();
@@ -156,7 +158,7 @@ public final class SharePartitions {
                         () -> group.rules(leader.topicId()),
                         deadLetters,
                         new LogPreviews(leader, group, host.disk()));
-        LedShare share = new LedShare(claim.key(), partition, leader, group);
+        LedShare share = new LedShare(claim.key(), partition, leader, group, turns);
         leader.readReplica().addWatcher(share);
         partition.advance();
         return share;

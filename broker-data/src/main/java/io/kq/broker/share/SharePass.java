@@ -9,6 +9,7 @@ import io.kq.broker.partition.core.share.AcquireRequest;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -238,7 +239,7 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
         long records = 0;
         int bytes = 0;
         long isolatedBefore = wanted.workload().isolatedFetches();
-        for (int i = 0; i < sources.size(); i++) {
+        for (int i : inTurn()) {
             Source source = sources.get(i);
             LedShare share = source.loaded();
             RejectedException failure = source.failure();
@@ -268,6 +269,24 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
             }
         }
         return taken;
+    }
+
+    /**
+     * The indexes of the sources, the least recently served first. A paced response often has room
+     * for one partition only, and a rotation would skip some whenever a fetch stays empty or a
+     * member is new.
+     */
+    private int[] inTurn() {
+        int count = sources.size();
+        long[] ranks = new long[count];
+        for (int i = 0; i < count; i++) {
+            LedShare share = sources.get(i).loaded();
+            ranks[i] = (share == null ? 0 : share.lastTurn()) * count + i;
+        }
+        Arrays.sort(ranks);
+        int[] indexes = new int[count];
+        Arrays.setAll(indexes, i -> (int) (ranks[i] % count));
+        return indexes;
     }
 
     /** False only for new records that ended the fetch's wait as soon as they were committed. */

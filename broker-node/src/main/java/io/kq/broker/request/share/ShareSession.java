@@ -24,7 +24,6 @@ import io.kq.protocol.TopicIdPartition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,7 +70,6 @@ public final class ShareSession {
     // Guarded by this.
     private final Map<TopicIdPartition, CompletableFuture<LedShare>> partitions =
             new LinkedHashMap<>();
-    private int fetchCount;
     private int nextEpoch = 1;
 
     /** That of its last fetch; null for a gRPC member, and after a disconnect. */
@@ -272,7 +270,6 @@ public final class ShareSession {
         return wait;
     }
 
-    /** Each fetch starts at another partition, so that none is starved. */
     private List<SharePass.Source> sources(RequestContext context, List<TopicIdPartition> ids) {
         LogOperations.requireFewPartitions(ids.size());
         List<SharePass.Source> sources = new ArrayList<>(ids.size());
@@ -284,7 +281,6 @@ public final class ShareSession {
             for (TopicIdPartition id : ids) {
                 sources.add(new SharePass.Source(id, share(context, id, lookups)));
             }
-            Collections.rotate(sources, -fetchCount++);
         }
         if (!lookups.isEmpty()) {
             CompletableFuture<Map<TopicIdPartition, ShareStart>> starts =

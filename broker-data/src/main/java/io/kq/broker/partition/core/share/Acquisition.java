@@ -181,6 +181,10 @@ final class Acquisition {
         return locked;
     }
 
+    boolean hasNewRecords() {
+        return count > redelivered;
+    }
+
     long redelivered() {
         return redelivered;
     }

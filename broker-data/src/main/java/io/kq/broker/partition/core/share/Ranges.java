@@ -145,6 +145,18 @@ record Ranges(
                 .orElse(Long.MAX_VALUE);
     }
 
+    /** The first available record that was never delivered; -1: none. */
+    long firstUndelivered() {
+        return list.stream()
+                .filter(
+                        range ->
+                                range.state() == Range.State.AVAILABLE
+                                        && range.deliveryCount() == 0)
+                .mapToLong(Range::start)
+                .findFirst()
+                .orElse(-1);
+    }
+
     /** Replaces each range. A null result finishes it. */
     Ranges map(Function<Range, @Nullable Range> change) {
         Rewrite rewrite = new Rewrite(this);

@@ -44,6 +44,12 @@ public final class ShareQueue {
     /** Switching the backoff off ends all waits once, but not those that members choose later. */
     private boolean chosenDelays;
 
+    /**
+     * Set by a response that began with retries and had no new record. Retries have the lowest
+     * offsets, so they would fill every small fetch.
+     */
+    private boolean newRecordsFirst;
+
     /** For a snapshot without pages. */
     public ShareQueue(ShareSnapshot stored, RandomSource random) {
         this(stored, List.of(), random);
@@ -144,11 +150,31 @@ public final class ShareQueue {
     public long nextFetchOffset(
             AcquireRequest request, ShareRules rules, long room, long nowMillis) {
         Allowance allowance = allow(request, 0, rules, nowMillis);
+        if (newRecordsFirst && allowance.admits(Suspicion.NONE)) {
+            long first = firstNewOffset(rules, room);
+            if (first >= 0) {
+                return first;
+            }
+        }
         long available = allowance.firstIn(records.deliverable(rules), rules);
         if (available >= 0 || rules.deferral().looksAhead()) {
             return available;
         }
         return allowance.admits(Suspicion.NONE) && hasRoom(rules, room) ? records.endOffset() : -1;
+    }
+
+    /** The first record that can have its first delivery now; -1: none. */
+    private long firstNewOffset(ShareRules rules, long room) {
+        long admitted = records.deliverable(rules).firstUndelivered();
+        if (admitted >= 0 || rules.deferral().looksAhead()) {
+            return admitted;
+        }
+        return records.endOffset() < logEnd && hasRoom(rules, room) ? records.endOffset() : -1;
+    }
+
+    /** New records that cannot be read must not hold back the retries. */
+    public void onReadFailed() {
+        newRecordsFirst = false;
     }
 
     private Allowance allow(
@@ -215,6 +241,11 @@ public final class ShareQueue {
         records.extend(rewrite.finish(), reached, nowMillis);
         totals = totals.plus(0, pass.redelivered(), 0, 0, 0);
         pass.locked().forEach(held -> holders.onAcquired(held, request.workload(), nowMillis));
+        if (pass.hasNewRecords()) {
+            newRecordsFirst = false;
+        } else if (pass.redelivered() > 0 && request.first()) {
+            newRecordsFirst = rules.isFair();
+        }
         return pass.acquired();
     }
 

@@ -153,6 +153,18 @@ class FairDeliverySimulationTest {
                 .containsExactly(new AcquiredRange(0, 0, 5));
     }
 
+    /** The jobs are so slow that each fetch has one. */
+    @Test
+    void retriesTakeTurnsWithNewJobs() {
+        List<Job> jobs = jobs(60, i -> new Job(1_000, i < 3 ? Integer.MAX_VALUE : 0, false));
+        WorkerSimulation done = new WorkerSimulation(0, jobs, 1, 1, 10, true).run(1, 0);
+        for (int job = 3; job < jobs.size(); job++) {
+            assertThat(done.finishedMillis(job)).as("job %d", job).isLessThan((job + 1) * 2_100L);
+        }
+        assertThat(done.dead()).containsExactly(0, 1, 2);
+        assertThat(done.finishedMillis(2)).as("the last retry").isLessThan(done.finishedMillis(30));
+    }
+
     @Test
     void restartsCostNoJob() {
         List<Job> jobs = jobs(300, i -> new Job(100, i % 10 == 0 ? 1 : 0, false));

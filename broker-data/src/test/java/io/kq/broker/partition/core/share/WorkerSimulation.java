@@ -301,6 +301,7 @@ final class WorkerSimulation {
 
         private void acquire(int partition, AcquireRequest request) {
             ShareQueue queue = queues.get(partition);
+            queue.onLogEnd(logEnd(partition));
             long offset = queue.nextFetchOffset(request, rules(partition), Long.MAX_VALUE, now);
             if (offset < 0 || offset >= logEnd(partition)) {
                 return;
