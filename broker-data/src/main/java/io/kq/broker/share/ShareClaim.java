@@ -10,6 +10,7 @@ import java.util.List;
  * The result of a claim.
  *
  * @param sentNanos when the claim was sent
+ * @param grantedNanos when its response arrived; no earlier owner has renewed its lease since
  * @param snapshot as it is stored
  * @param inherited whether an earlier owner may still be delivering records
  */
@@ -17,6 +18,7 @@ public record ShareClaim(
         ShareKey key,
         StateOwner owner,
         long sentNanos,
+        long grantedNanos,
         ShareSnapshot snapshot,
         List<ParkedPage> pages,
         boolean inherited) {}

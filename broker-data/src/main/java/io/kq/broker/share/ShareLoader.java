@@ -102,6 +102,7 @@ final class ShareLoader {
 
     /** A snapshot that differs from the stored one is stored before any record is delivered. */
     private CompletableFuture<ShareClaim> fit(StoredState stored, long sentNanos) {
+        long grantedNanos = environment.clock().nanoTime();
         ShareSnapshot snapshot =
                 stored.isStarted()
                         ? SnapshotCodec.snapshot(stored.snapshot())
@@ -115,6 +116,7 @@ final class ShareLoader {
                                         key,
                                         fitted.owner(),
                                         sentNanos,
+                                        grantedNanos,
                                         fitted.snapshot(),
                                         fitted.pages(),
                                         stored.isStarted()));

@@ -96,7 +96,8 @@ public final class SharePartition {
         this.totalsAtStart = claim.snapshot().totals();
         this.time = QueueTime.start(clock);
         this.usedNanos = time.startNanos();
-        this.confirmsFromNanos = usedNanos + (claim.inherited() ? StateWriter.LEASE.toNanos() : 0);
+        this.confirmsFromNanos =
+                claim.grantedNanos() + (claim.inherited() ? StateWriter.LEASE.toNanos() : 0);
         this.alarm = new Alarm(environment.timers(), this::advance);
         this.writer =
                 new StateWriter(

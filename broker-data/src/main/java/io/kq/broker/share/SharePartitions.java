@@ -18,6 +18,7 @@ import io.kq.metadata.group.ShareStart;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.runtime.Bugs;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -142,6 +143,34 @@ public final class SharePartitions {
         return slot.share();
     }
 
+    /**
+     * Starts to load a share partition that has pages, while its coordinator, which may have failed
+     * with the last leader, is asked for the state epoch. If the stored epoch is void, {@link
+     * #open} replaces it.
+     */
+    public void preload(ShareKey key, PartitionLeader leader) {
+        Slot slot = slot(key);
+        if (slot != null && !slot.isOver()) {
+            return;
+        }
+        var unused =
+                completedFuture(StateCommand.read(key))
+                        .thenCompose(host.environment().states()::apply)
+                        .thenAccept(
+                                stored -> {
+                                    if (hasPages(stored)) {
+                                        ShareStart start =
+                                                new ShareStart(stored.owner().stateEpoch(), 0);
+                                        var unusedShare = open(key, leader, start, -1);
+                                    }
+                                })
+                        .exceptionally(Bugs.orSkip("Failed to preload a share partition"));
+    }
+
+    private static boolean hasPages(StoredState stored) {
+        return stored.isStarted() && SnapshotCodec.snapshot(stored.snapshot()).parked() > 0;
+    }
+
     private LedShare start(ShareClaim claim, PartitionLeader leader, GroupRules group) {
         DeadLetterWriter deadLetters =
                 new DeadLetterCopier(
@@ -237,7 +266,7 @@ public final class SharePartitions {
         if (host.groups().apply(key.groupId()).deferral(leader.topicId()).looksAhead()) {
             return started || start.offset() != ShareStart.BY_CONFIG;
         }
-        return started && SnapshotCodec.snapshot(stored.snapshot()).parked() > 0;
+        return started && hasPages(stored);
     }
 
     /** Ends the backoffs of a share partition, and returns its figures from before. */

@@ -91,6 +91,7 @@ final class BusyQueue implements StatePartition.Log, Previews {
                                 KEY,
                                 claim.join().owner(),
                                 clock.nanoTime(),
+                                clock.nanoTime(),
                                 ShareSnapshot.startingAt(0, 1),
                                 List.of(),
                                 false),

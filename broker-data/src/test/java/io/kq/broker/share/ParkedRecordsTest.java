@@ -174,6 +174,7 @@ class ParkedRecordsTest implements StatePartition.Log, Previews {
                         KEY,
                         whole.owner(),
                         clock.nanoTime(),
+                        clock.nanoTime(),
                         whole.snapshot(),
                         whole.pages(),
                         false),

@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -240,8 +241,10 @@ final class ShareSimulation {
             return;
         }
         long sentNanos = clock.nanoTime();
+        CompletableFuture<StoredState> claim = states.apply(StateCommand.claim(KEY, 1, epoch));
+        AtomicLong grantedNanos = new AtomicLong();
         when(
-                states.apply(StateCommand.claim(KEY, 1, epoch))
+                claim.whenComplete((stored, failure) -> grantedNanos.set(clock.nanoTime()))
                         .thenCompose(stored -> read(states, stored)),
                 stored -> {
                     ShareSnapshot snapshot = withBug(stored.snapshot());
@@ -255,6 +258,7 @@ final class ShareSimulation {
                                             KEY,
                                             stored.owner(),
                                             sentNanos,
+                                            grantedNanos.get(),
                                             snapshot,
                                             pages,
                                             inherited),

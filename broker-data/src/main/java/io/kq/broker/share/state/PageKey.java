@@ -1,21 +1,23 @@
 package io.kq.broker.share.state;
 
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Names one page of a share partition's parked records. */
 record PageKey(ShareKey share, int id) {
 
-    /** Reads a {@link #text}; empty for the key of a snapshot. */
-    static Optional<PageKey> parse(String text) {
+    /** The parts of a {@link #text}. Many pages have one share key, so that is left unparsed. */
+    record Parts(String shareText, int id) {}
+
+    /** Null for the key of a snapshot. */
+    static @Nullable Parts split(String text) {
         int slash = text.indexOf('/');
         int group = text.indexOf(':', text.indexOf(':') + 1);
         if (slash < 0 || slash > group) {
-            return Optional.empty();
+            return null;
         }
-        return Optional.of(
-                new PageKey(
-                        ShareKey.parse(text.substring(0, slash) + text.substring(group)),
-                        Integer.parseInt(text.substring(slash + 1, group))));
+        return new Parts(
+                text.substring(0, slash).concat(text.substring(group)),
+                Integer.parseInt(text, slash + 1, group, 10));
     }
 
     /** At least the size of a page's record without its value. */

@@ -76,21 +76,32 @@ public final class StatePartition {
         this.topicExists = topicExists;
         this.memory = memory;
         this.clock = clock;
+        load();
+    }
+
+    private void load() {
         Map<String, byte[]> newest = new HashMap<>();
-        log.replay((key, value) -> newest.compute(new String(key, UTF_8), (same, old) -> value));
-        Map<ShareKey, StoredState> loaded = new HashMap<>();
-        Map<PageKey, byte[]> loadedPages = new HashMap<>();
-        newest.forEach(
-                (key, value) ->
-                        PageKey.parse(key)
-                                .ifPresentOrElse(
-                                        page -> loadedPages.put(page, value),
-                                        () ->
-                                                loaded.put(
-                                                        ShareKey.parse(key),
-                                                        StateCodec.state(value))));
-        loadedPages.forEach(this::putPage);
-        loaded.forEach(this::put);
+        Map<String, NavigableMap<Integer, byte[]>> newestPages = new HashMap<>();
+        log.replay(
+                (key, value) -> {
+                    String text = new String(key, UTF_8);
+                    PageKey.Parts page = PageKey.split(text);
+                    if (page == null) {
+                        newest.compute(text, (same, old) -> value);
+                    } else {
+                        newestPages
+                                .computeIfAbsent(page.shareText(), first -> new TreeMap<>())
+                                .compute(page.id(), (same, old) -> value);
+                    }
+                });
+        newestPages.values().removeIf(Map::isEmpty);
+        newestPages.forEach((text, own) -> pages.put(ShareKey.parse(text), own));
+        newest.forEach((text, value) -> states.put(ShareKey.parse(text), StateCodec.state(value)));
+        states.forEach((key, state) -> heldBytes += sizeOf(key, state));
+        for (Map<Integer, byte[]> own : pages.values()) {
+            own.forEach((id, page) -> heldBytes += PAGE_BYTES + page.length);
+        }
+        memory.add(heldBytes);
     }
 
     /** Applies the first of the commands, at least one, and returns a result for each of those. */

@@ -107,14 +107,28 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
 
     private StateLane lane(int partition) {
         return new StateLane(
-                commands ->
-                        stateCalls.attempt(
-                                partition,
-                                atLeader(
-                                        ShareStateTopic.NAME,
-                                        partition,
-                                        node -> node.apply(partition, commands)),
-                                results -> results.stream().anyMatch(ShareRouter::isSettled)));
+                commands -> {
+                    var call =
+                            tracked(
+                                    partition,
+                                    atLeader(
+                                            ShareStateTopic.NAME,
+                                            partition,
+                                            node -> node.apply(partition, commands)));
+                    // A read needs no commit, so its success must not hide writes that keep
+                    // failing.
+                    return commands.stream().allMatch(one -> one.kind() == StateCommand.Kind.READ)
+                            ? call
+                            : tracked(new Writes(partition), call);
+                });
+    }
+
+    private record Writes(int partition) {}
+
+    private CompletableFuture<List<StateCommand.Result>> tracked(
+            Object key, CompletableFuture<List<StateCommand.Result>> call) {
+        return stateCalls.attempt(
+                key, call, results -> results.stream().anyMatch(ShareRouter::isSettled));
     }
 
     private static boolean isSettled(StateCommand.Result result) {

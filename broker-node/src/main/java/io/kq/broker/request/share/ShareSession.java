@@ -315,6 +315,9 @@ public final class ShareSession {
             Lookup lookup,
             CompletableFuture<Map<TopicIdPartition, ShareStart>> starts) {
         ShareKey shareKey = new ShareKey(key.groupId(), id);
+        if (!starts.isDone()) {
+            local.partitions().preload(shareKey, lookup.leader());
+        }
         var unused =
                 starts.thenCompose(
                                 found ->

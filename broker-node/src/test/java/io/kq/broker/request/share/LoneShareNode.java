@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The request layer of node 1 over real logs, with a test's metadata and coordinator. */
@@ -37,6 +38,10 @@ final class LoneShareNode implements AutoCloseable {
     final PartitionRegistry registry;
     final LogOperations logs;
     final ShareRequests shares;
+
+    /** The coordinator responds once this is complete. */
+    volatile CompletableFuture<?> coordinator = completedFuture(null);
+
     private final List<Throwable> faults = new CopyOnWriteArrayList<>();
 
     LoneShareNode(
@@ -82,7 +87,8 @@ final class LoneShareNode implements AutoCloseable {
                                 logs,
                                 topic -> completedFuture(metadata.internalTopic(topic.name(), 1)),
                                 change -> completedFuture(null),
-                                (groupId, ids) -> completedFuture(Map.copyOf(starts)),
+                                (groupId, ids) ->
+                                        coordinator.thenApply(ready -> Map.copyOf(starts)),
                                 groupId -> completedFuture(Set.of()),
                                 nodeId -> self(),
                                 () -> settings,

@@ -40,36 +40,49 @@ public final class ParkedPage {
 
     /** The ranges are waiting, ascending, and at least one. */
     ParkedPage(int id, long round, List<Range> ranges) {
-        Invariant.check(ranges.size() <= RANGES_MAX, "a page has too many ranges");
+        this(id, encode(round, ranges));
+    }
+
+    /** Builds no ranges, because a new leader delivers nothing until it has read all pages. */
+    private ParkedPage(int id, byte[] bytes) {
+        Cursor range = new Cursor(bytes);
         this.id = id;
-        this.round = round;
-        this.scheduled = ranges.get(0).isScheduled();
-        this.startOffset = ranges.get(0).start();
-        this.endOffset = ranges.get(ranges.size() - 1).end();
+        this.bytes = bytes;
+        this.round = range.round;
+        this.scheduled = range.deliveryCount == 0;
+        this.startOffset = range.start;
         long records = 0;
         long first = Long.MAX_VALUE;
         long last = 0;
-        for (Range range : ranges) {
-            records += range.count();
-            first = Math.min(first, range.deadlineMillis());
-            last = Math.max(last, range.deadlineMillis());
-        }
+        do {
+            if (range.baseDueMillis != NEVER && (range.deliveryCount == 0) != scheduled) {
+                throw damaged();
+            }
+            records += range.end - range.start;
+            first = Math.min(first, range.dueMillis);
+            last = Math.max(last, range.dueMillis);
+        } while (range.advance());
+        this.endOffset = range.end;
         this.recordCount = (int) records;
         this.firstDueMillis = first;
         this.lastDueMillis = last;
-        this.bytes = encode(round, first, ranges);
     }
 
     /**
-     * Reads a stored page.
+     * Reads a stored page, and keeps the array.
      *
      * @throws RejectedException STORAGE_FAULT
      */
     public static ParkedPage parse(int id, byte[] bytes) {
-        return new ParkedPage(id, new Varints(bytes).read(0, Long.MAX_VALUE), decode(bytes));
+        return new ParkedPage(id, bytes);
     }
 
-    private static byte[] encode(long round, long firstDueMillis, List<Range> ranges) {
+    private static byte[] encode(long round, List<Range> ranges) {
+        Invariant.check(ranges.size() <= RANGES_MAX, "a page has too many ranges");
+        long firstDueMillis = Long.MAX_VALUE;
+        for (Range range : ranges) {
+            firstDueMillis = Math.min(firstDueMillis, range.deadlineMillis());
+        }
         Varints out = new Varints(new byte[(2 + 6 * ranges.size()) * Varints.BYTES_MAX]);
         out.write(round);
         out.write(firstDueMillis);
@@ -90,33 +103,6 @@ public final class ParkedPage {
         return Arrays.copyOf(out.bytes, out.position);
     }
 
-    private static List<Range> decode(byte[] bytes) {
-        Varints in = new Varints(bytes);
-        long unusedRound = in.read(0, Long.MAX_VALUE);
-        long firstDue = in.read(0, Long.MAX_VALUE);
-        List<Range> ranges = new ArrayList<>();
-        long end = 0;
-        do {
-            long start = end + in.read(0, Long.MAX_VALUE - ShareQueue.UNFINISHED_MAX - end);
-            end = start + in.read(1, ShareQueue.UNFINISHED_MAX);
-            long due = firstDue + in.read(0, Long.MAX_VALUE - firstDue);
-            int flagged = (int) in.read(0, 2 * Short.MAX_VALUE);
-            Losses losses = Losses.NONE;
-            if (flagged % 2 == 1) {
-                int lost = (int) in.read(1, flagged / 2);
-                losses = new Losses(lost, (int) in.read(0, lost));
-            }
-            ranges.add(new Range(start, end, Range.State.WAITING, flagged / 2, 0, "", due, losses));
-        } while (in.position < bytes.length && ranges.size() < RANGES_MAX);
-        boolean scheduled = ranges.get(0).isScheduled();
-        if (in.position < bytes.length
-                || (firstDue != NEVER
-                        && ranges.stream().anyMatch(one -> one.isScheduled() != scheduled))) {
-            throw damaged();
-        }
-        return ranges;
-    }
-
     /** The error for pages that cannot be read, or do not match their snapshot. */
     public static RejectedException damaged() {
         return new RejectedException(
@@ -135,9 +121,30 @@ public final class ParkedPage {
         return rest.isEmpty() ? null : new ParkedPage(id, round, rest);
     }
 
+    // A chain of comparators is slower in a JVM that has yet to compile it.
+    int compareDue(ParkedPage other) {
+        if (round != other.round) {
+            return Long.compare(round, other.round);
+        }
+        return firstDueMillis != other.firstDueMillis
+                ? Long.compare(firstDueMillis, other.firstDueMillis)
+                : Integer.compare(id, other.id);
+    }
+
+    int compareOffset(ParkedPage other) {
+        return startOffset != other.startOffset
+                ? Long.compare(startOffset, other.startOffset)
+                : Integer.compare(id, other.id);
+    }
+
     /** A new list. */
     List<Range> ranges() {
-        return decode(bytes);
+        List<Range> ranges = new ArrayList<>();
+        Cursor cursor = new Cursor(bytes);
+        do {
+            ranges.add(cursor.toRange());
+        } while (cursor.advance());
+        return ranges;
     }
 
     public int id() {
@@ -183,6 +190,54 @@ public final class ParkedPage {
 
     int heapBytes() {
         return OVERHEAD_BYTES + bytes.length;
+    }
+
+    /** One range of a page at a time, starting at the first. */
+    private static final class Cursor {
+        private final Varints in;
+        private final long round;
+        private final long baseDueMillis;
+        private int rangeCount;
+        private long start;
+        private long end;
+        private long dueMillis;
+        private int deliveryCount;
+        private Losses losses = Losses.NONE;
+
+        Cursor(byte[] bytes) {
+            in = new Varints(bytes);
+            round = in.read(0, Long.MAX_VALUE);
+            baseDueMillis = in.read(0, Long.MAX_VALUE);
+            if (!advance()) {
+                throw damaged();
+            }
+        }
+
+        /** False at the last range, where it then stays. */
+        boolean advance() {
+            if (in.position == in.bytes.length) {
+                return false;
+            }
+            if (++rangeCount > RANGES_MAX) {
+                throw damaged();
+            }
+            start = end + in.read(0, Long.MAX_VALUE - ShareQueue.UNFINISHED_MAX - end);
+            end = start + in.read(1, ShareQueue.UNFINISHED_MAX);
+            dueMillis = baseDueMillis + in.read(0, Long.MAX_VALUE - baseDueMillis);
+            int flagged = (int) in.read(0, 2 * Short.MAX_VALUE);
+            deliveryCount = flagged / 2;
+            losses = Losses.NONE;
+            if (flagged % 2 == 1) {
+                int lost = (int) in.read(1, deliveryCount);
+                losses = new Losses(lost, (int) in.read(0, lost));
+            }
+            return true;
+        }
+
+        Range toRange() {
+            return new Range(
+                    start, end, Range.State.WAITING, deliveryCount, 0, "", dueMillis, losses);
+        }
     }
 
     private static final class Varints {

@@ -24,11 +24,7 @@ final class ParkedPages {
 
     /** Backoffs and scheduled records have separate pages, because only backoffs can be ended. */
     private static final class Kind {
-        private final NavigableSet<ParkedPage> byDue =
-                new TreeSet<>(
-                        Comparator.comparingLong(ParkedPage::round)
-                                .thenComparingLong(ParkedPage::firstDueMillis)
-                                .thenComparingInt(ParkedPage::id));
+        private final NavigableSet<ParkedPage> byDue = new TreeSet<>(ParkedPage::compareDue);
         private int openId;
     }
 
@@ -38,10 +34,7 @@ final class ParkedPages {
     private final BitSet usedIds = new BitSet();
     private final Kind backoffs = new Kind();
     private final Kind scheduled = new Kind();
-    private final NavigableSet<ParkedPage> byOffset =
-            new TreeSet<>(
-                    Comparator.comparingLong(ParkedPage::startOffset)
-                            .thenComparingInt(ParkedPage::id));
+    private final NavigableSet<ParkedPage> byOffset = new TreeSet<>(ParkedPage::compareOffset);
 
     /** By start offset. These pages do not overlap, so that one record is quickly found. */
     private final NavigableMap<Long, ParkedPage> blocked = new TreeMap<>();
