@@ -5,7 +5,8 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.kq.broker.partition.core.share.ShareSnapshot;
 import io.kq.broker.partition.core.share.StateOwner;
-import io.kq.broker.share.codec.SnapshotCodec;
+import io.kq.broker.share.codec.DeltaEncoder;
+import io.kq.broker.share.codec.StoredState;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.broker.share.state.StateCommand;
 import io.kq.protocol.ErrorCode;
@@ -51,6 +52,9 @@ final class StateWriter {
     private final Supplier<Revision> source;
     private final LongConsumer onStored;
     private final Consumer<RejectedException> onFenced;
+
+    /** Belongs to the write in flight. */
+    private final DeltaEncoder encoder = new DeltaEncoder();
 
     // Guarded by this.
     private final List<Waiter> waiters = new ArrayList<>();
@@ -139,15 +143,11 @@ final class StateWriter {
         }
         long sentNanos = environment.clock().nanoTime();
         Revision revision = source.get();
+        StoredState encoded = encoder.encode(next, revision.snapshot(), revision.pages());
         var unused =
                 environment
                         .states()
-                        .apply(
-                                StateCommand.write(
-                                        key,
-                                        next,
-                                        SnapshotCodec.bytes(revision.snapshot()),
-                                        revision.pages()))
+                        .apply(StateCommand.write(key, next, encoded.snapshot(), encoded.pages()))
                         .whenComplete(
                                 (state, failure) -> {
                                     if (failure == null) {
@@ -159,6 +159,7 @@ final class StateWriter {
     }
 
     private void onStored(long revision, long sentNanos) {
+        encoder.onStored();
         onStored.accept(revision);
         List<Waiter> done;
         synchronized (this) {

@@ -16,7 +16,7 @@ class QueueCostTest {
         assertThat(queue.run(16 * 16, 0).acceptedCount() - before).isGreaterThan(16 * 10 * 500);
     }
 
-    /** With key order, each write has all locks, and slow jobs seldom share a write. */
+    /** With key order, locks are stored too, and slow jobs seldom share a write. */
     @ParameterizedTest
     @CsvSource({
         "0, 32, 1, 10, 100",
@@ -24,7 +24,8 @@ class QueueCostTest {
         "1000, 32, 500, 10, 500",
         "1000, 32, 1, 10, 500",
         "1000, 4, 1, 10, 1000",
-        "1000, 32, 1, 500, 2500"
+        "1000, 32, 1, 500, 1000",
+        "1000, 32, 1, 5000, 1000"
     })
     void theBytesStoredForEachAcceptedJobAreBounded(
             int keys, int workers, int pollRecords, int jobMillis, long bytesMax) {

@@ -24,6 +24,8 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -101,9 +103,13 @@ final class SimulatedStateStore {
         StateCommand command = commands.get(0);
         StoredState stored = target.states().join().getOrDefault(command.key(), StoredState.NONE);
         StateOwner sent = command.state().owner();
-        if (bug == PlantedBug.STORE_DROPS_CHANGED_PAGES
+        boolean dropsBases = bug == PlantedBug.STORE_DROPS_BASES;
+        if ((dropsBases || bug == PlantedBug.STORE_DROPS_CHANGED_PAGES)
                 && command.kind() == StateCommand.Kind.WRITE) {
-            return List.of(StateCommand.write(command.key(), sent, command.state().snapshot()));
+            Map<Integer, byte[]> pages = new TreeMap<>(command.state().pages());
+            pages.keySet().removeIf(id -> (id == StoredState.BASE_PAGE) == dropsBases);
+            return List.of(
+                    StateCommand.write(command.key(), sent, command.state().snapshot(), pages));
         }
         boolean bypasses =
                 bug == PlantedBug.STORE_DOES_NOT_FENCE

@@ -15,7 +15,9 @@ import io.kq.internal.v1.StoredShareSnapshot;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,6 +46,11 @@ public final class SnapshotCodec {
 
     /** Never empty. */
     public static byte[] bytes(ShareSnapshot snapshot) {
+        return toProto(snapshot, snapshot.ranges()).build().toByteArray();
+    }
+
+    /** With only some of its ranges. */
+    static StoredShareSnapshot.Builder toProto(ShareSnapshot snapshot, List<Range> ranges) {
         StoredShareSnapshot.Builder proto =
                 StoredShareSnapshot.newBuilder()
                         .setEndOffset(snapshot.endOffset())
@@ -54,7 +61,7 @@ public final class SnapshotCodec {
                         .setTotals(toProto(snapshot.totals()));
         Map<Lock, Integer> locks = new LinkedHashMap<>();
         long previousEnd = 0;
-        for (Range range : snapshot.ranges()) {
+        for (Range range : ranges) {
             long last =
                     range.state() == State.ACQUIRED
                             ? locks.computeIfAbsent(
@@ -69,14 +76,13 @@ public final class SnapshotCodec {
             previousEnd = range.end();
         }
         addLocks(proto, locks.keySet(), snapshot.holders());
-        if (snapshot.ranges().stream().anyMatch(range -> range.losses().count() > 0)) {
-            snapshot.ranges()
-                    .forEach(
-                            range ->
-                                    proto.addLosses(range.losses().count())
-                                            .addLosses(range.losses().strikes()));
+        if (ranges.stream().anyMatch(range -> range.losses().count() > 0)) {
+            ranges.forEach(
+                    range ->
+                            proto.addLosses(range.losses().count())
+                                    .addLosses(range.losses().strikes()));
         }
-        return proto.build().toByteArray();
+        return proto;
     }
 
     private static void addLocks(
@@ -105,12 +111,48 @@ public final class SnapshotCodec {
      * @throws RejectedException STORAGE_FAULT
      */
     public static ShareSnapshot snapshot(byte[] bytes) {
-        StoredShareSnapshot proto;
         try {
-            proto = StoredShareSnapshot.parseFrom(bytes);
+            StoredShareSnapshot proto = StoredShareSnapshot.parseFrom(bytes);
+            BitSet kept = BitSet.valueOf(proto.getBaseRanges().asReadOnlyByteBuffer());
+            return kept.isEmpty()
+                    ? ownPart(proto)
+                    : merged(
+                            ownPart(proto),
+                            ownPart(StoredShareSnapshot.parseFrom(proto.getBase())),
+                            kept);
         } catch (InvalidProtocolBufferException e) {
             throw damaged("encoding");
         }
+    }
+
+    private static ShareSnapshot merged(ShareSnapshot delta, ShareSnapshot base, BitSet kept) {
+        within(kept.length(), 0, base.ranges().size(), "base");
+        List<Range> ranges = new ArrayList<>(delta.ranges());
+        kept.stream().mapToObj(base.ranges()::get).forEach(ranges::add);
+        ranges.sort(Comparator.comparingLong(Range::start));
+        Map<String, String> holders = new HashMap<>(delta.holders());
+        long end = 0;
+        long room = ShareQueue.UNFINISHED_MAX;
+        for (Range range : ranges) {
+            within(range.start(), end, delta.endOffset() - range.count(), "range start");
+            room -= within(range.count(), 1, room, "range length");
+            end = range.end();
+            if (range.state() == State.ACQUIRED) {
+                holders.computeIfAbsent(range.holder(), base.holders()::get);
+            }
+        }
+        return new ShareSnapshot(
+                delta.endOffset(),
+                delta.leaderEpoch(),
+                ranges,
+                delta.totals(),
+                delta.parked(),
+                delta.retryRound(),
+                delta.chosenDelays(),
+                holders);
+    }
+
+    private static ShareSnapshot ownPart(StoredShareSnapshot proto) {
         long endOffset = within(proto.getEndOffset(), 0, Long.MAX_VALUE, "end offset");
         within(proto.getRangesCount() % NUMBERS_PER_RANGE, 0, 0, "list of ranges");
         List<Lock> locks = locks(proto);

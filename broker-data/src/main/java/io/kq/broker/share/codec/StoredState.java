@@ -1,6 +1,7 @@
 package io.kq.broker.share.codec;
 
 import io.kq.broker.partition.core.share.StateOwner;
+import java.util.Arrays;
 import java.util.Map;
 
 /**
@@ -13,6 +14,9 @@ import java.util.Map;
 @SuppressWarnings("ArrayRecordComponent")
 public record StoredState(StateOwner owner, byte[] snapshot, Map<Integer, byte[]> pages) {
 
+    /** The page with the base of a {@linkplain DeltaEncoder delta}. Parked records start at 0. */
+    public static final int BASE_PAGE = -1;
+
     /** What a key without state has. */
     public static final StoredState NONE = of(StateOwner.NONE);
 
@@ -23,6 +27,13 @@ public record StoredState(StateOwner owner, byte[] snapshot, Map<Integer, byte[]
     /** A state without a snapshot. */
     public static StoredState of(StateOwner owner) {
         return new StoredState(owner, new byte[0]);
+    }
+
+    /** With a snapshot that can be decoded by itself: protobuf merges concatenated messages. */
+    public StoredState withBase(byte[] basePage) {
+        byte[] both = Arrays.copyOf(snapshot, snapshot.length + basePage.length);
+        System.arraycopy(basePage, 0, both, snapshot.length, basePage.length);
+        return new StoredState(owner, both);
     }
 
     public boolean isStarted() {

@@ -111,7 +111,19 @@ public final class StatePartition {
 
     /** All states as they are now, without their pages. */
     public CompletableFuture<Map<ShareKey, StoredState>> states() {
-        return CompletableFuture.supplyAsync(() -> Map.copyOf(states), serial);
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    Map<ShareKey, StoredState> all = new HashMap<>(states);
+                    all.replaceAll(this::withBase);
+                    return all;
+                },
+                serial);
+    }
+
+    private StoredState withBase(ShareKey key, StoredState state) {
+        Map<Integer, byte[]> own = pages.get(key);
+        byte[] base = own == null ? null : own.get(StoredState.BASE_PAGE);
+        return base != null && state.isStarted() ? state.withBase(base) : state;
     }
 
     private CompletableFuture<List<Result>> applyNow(List<StateCommand> commands) {
@@ -149,7 +161,7 @@ public final class StatePartition {
         StoredState stored = changes.getOrDefault(key, states.getOrDefault(key, StoredState.NONE));
         StateOwner caller = command.state().owner();
         return switch (command.kind()) {
-            case READ -> new Result(stored, null);
+            case READ -> new Result(withBase(key, stored), null);
             case CLAIM -> claim(key, stored, caller, changes);
             case WRITE -> {
                 if (!stored.owner().admits(caller)) {
@@ -204,7 +216,7 @@ public final class StatePartition {
                         ? new StoredState(owner, stored.snapshot())
                         : StoredState.of(owner);
         changes.put(key, claimed);
-        return new Result(claimed, null);
+        return new Result(withBase(key, claimed), null);
     }
 
     private Map<Integer, byte[]> read(ShareKey key, int firstPage) {

@@ -73,12 +73,57 @@ class SnapshotCodecTest {
         }
     }
 
+    /** Most of the ranges, so that two results have much in common. */
+    private static ShareSnapshot part(ShareSnapshot all, RandomSource random) {
+        List<Range> ranges = all.ranges().stream().filter(one -> random.nextInt(8) > 0).toList();
+        Map<String, String> holders = new HashMap<>();
+        ranges.forEach(one -> holders.put(one.holder(), random.nextInt(20) == 0 ? "" : "User:x"));
+        holders.remove("");
+        return new ShareSnapshot(all.endOffset(), 1, ranges, all.totals(), 0, 0, false, holders);
+    }
+
+    @Test
+    void aDeltaAndTheStoredBaseGiveTheSnapshotAlsoAfterFailedWrites() {
+        for (int seed = 0; seed < Seeds.count(200); seed++) {
+            RandomSource random = RandomSource.seeded(seed);
+            ShareSnapshot all = snapshot(random, 8 + random.nextInt(20), 100);
+            DeltaEncoder encoder = new DeltaEncoder();
+            byte[] base = new byte[0];
+            for (int i = 0; i < 30; i++) {
+                ShareSnapshot next = part(all, random);
+                StoredState write = encoder.encode(StateOwner.NONE, next, Map.of());
+                boolean arrives = random.nextInt(3) > 0;
+                if (arrives) {
+                    base = write.pages().getOrDefault(StoredState.BASE_PAGE, base);
+                    assertThat(SnapshotCodec.snapshot(write.withBase(base).snapshot()))
+                            .as("seed %d", seed)
+                            .isEqualTo(next);
+                }
+                if (arrives && random.nextInt(3) > 0) {
+                    encoder.onStored();
+                }
+            }
+        }
+    }
+
+    private static byte[] deltaWithBase(RandomSource random) {
+        ShareSnapshot all = snapshot(random, 12, 100);
+        DeltaEncoder encoder = new DeltaEncoder();
+        var unused = encoder.encode(StateOwner.NONE, part(all, random), Map.of());
+        StoredState write = encoder.encode(StateOwner.NONE, part(all, random), Map.of());
+        return write.withBase(write.pages().getOrDefault(StoredState.BASE_PAGE, new byte[0]))
+                .snapshot();
+    }
+
     @Test
     void changedBytesAreRejectedOrSatisfyTheInvariants() {
         int rejected = 0;
         for (int seed = 0; seed < Seeds.count(10_000); seed++) {
             RandomSource random = RandomSource.seeded(seed);
-            byte[] bytes = SnapshotCodec.bytes(snapshot(random, random.nextInt(6), 100));
+            byte[] bytes =
+                    seed % 3 == 0
+                            ? deltaWithBase(random)
+                            : SnapshotCodec.bytes(snapshot(random, random.nextInt(6), 100));
             bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(256);
             byte[] changed =
                     seed % 4 == 0 ? Arrays.copyOf(bytes, random.nextInt(bytes.length)) : bytes;
