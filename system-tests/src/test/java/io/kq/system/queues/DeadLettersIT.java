@@ -55,15 +55,17 @@ class DeadLettersIT {
         cluster.close();
     }
 
-    private static Queue queue(String name, int partitionCount) {
-        Queue queue =
-                Queue.create(ClientConfig.of(cluster.bootstrap()), admin, name, partitionCount);
+    private static Queue queue(
+            String name, int partitionCount, String sourceLimit, String letterLimit) {
+        Queue queue = new Queue(ClientConfig.of(cluster.bootstrap()), admin, name, partitionCount);
         kq(
                 "topics create dlq."
                         + name
-                        + " --partitions 1 --config errors.deadletterqueue.group.enable=true");
+                        + " --partitions 1 --config errors.deadletterqueue.group.enable=true"
+                        + " --config max.message.bytes="
+                        + letterLimit);
         queue.configure(Map.of("errors.deadletterqueue.topic.name", "dlq." + name));
-        return queue;
+        return queue.create(Map.of("max.message.bytes", sourceLimit));
     }
 
     private static String kq(String arguments) {
@@ -101,9 +103,7 @@ class DeadLettersIT {
             String letterLimit,
             boolean copied)
             throws Exception {
-        Queue queue = queue(name, 2);
-        kq("configs alter --topic " + name + " --add-config max.message.bytes=" + sourceLimit);
-        kq("configs alter --topic dlq." + name + " --add-config max.message.bytes=" + letterLimit);
+        Queue queue = queue(name, 2, sourceLimit, letterLimit);
         byte[] value = new byte[size];
         if (codec.equals("none")) {
             new Random(size).nextBytes(value);
@@ -168,7 +168,7 @@ class DeadLettersIT {
 
     @Test
     void simultaneousRedrivesSendEachLetterOnce() {
-        Queue queue = queue("raced", 1);
+        Queue queue = queue("raced", 1, "1MiB", "1MiB");
         queue.produce(40);
         reject(queue, 40);
 
@@ -186,7 +186,7 @@ class DeadLettersIT {
 
     @Test
     void selectedLettersAreNotSentAgainWithTheRest() {
-        Queue queue = queue("chosen", 1);
+        Queue queue = queue("chosen", 1, "1MiB", "1MiB");
         queue.produce(4);
         reject(queue, 4);
 

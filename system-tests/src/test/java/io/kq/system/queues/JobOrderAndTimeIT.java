@@ -53,6 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 class JobOrderAndTimeIT {
 
     private static final Duration POLL = Duration.ofMillis(50);
+    private static final String LOCK = "share.record.lock.duration.ms";
 
     @TempDir private static Path directory;
 
@@ -74,11 +75,10 @@ class JobOrderAndTimeIT {
     }
 
     private static Queue queue(String name, int partitionCount, Map<String, String> configs) {
-        Queue queue =
-                Queue.create(ClientConfig.of(cluster.bootstrap()), admin, name, partitionCount);
+        Queue queue = new Queue(ClientConfig.of(cluster.bootstrap()), admin, name, partitionCount);
         queue.configure(configs);
         queue.addDeadLetterTopic(true);
-        return queue;
+        return queue.create(Map.of());
     }
 
     private static String run(String line) {
@@ -150,7 +150,7 @@ class JobOrderAndTimeIT {
 
     @Test
     void aChosenRetryDelayBlocksOnlyItsKeyUntilItIsEnded() {
-        Queue queue = queue("retries", 1, Map.of("share.ordering", "key"));
+        Queue queue = queue("retries", 1, Map.of("share.ordering", "key", LOCK, "600000"));
         send(
                 queue,
                 Stream.of(job(queue, "a\n", "a1"), job(queue, "a\n", "a2"), job(queue, "b", "b1")));
@@ -210,7 +210,7 @@ class JobOrderAndTimeIT {
 
     @Test
     void noJobWaitsForAWorkerThatIsBusyWithALongOne() {
-        Queue queue = queue("busy", 4, Map.of("share.record.lock.duration.ms", "43200000"));
+        Queue queue = queue("busy", 4, Map.of(LOCK, "43200000"));
         queue.produce(1);
         try (var busy = queue.consumer();
                 var idle = kafkaWorker(queue)) {
@@ -228,9 +228,26 @@ class JobOrderAndTimeIT {
     @Test
     @Order(Integer.MAX_VALUE)
     void kafkasConsumerGetsJobsInOrderAndNotEarlyAcrossAKill() {
+        new Queue(ClientConfig.of(cluster.bootstrap()), admin, "slow", 1)
+                .configure(
+                        Map.of(
+                                "share.auto.offset.reset",
+                                "earliest",
+                                "share.ordering",
+                                "key",
+                                LOCK,
+                                "600000"));
         Queue queue =
-                queue("kill", 1, Map.of("share.delivery.delay.ms", "0", "share.ordering", "key"));
-        queue.configure(Map.of("share.record.lock.duration.ms", "15000"));
+                queue(
+                        "kill",
+                        1,
+                        Map.of(
+                                "share.delivery.delay.ms",
+                                "0",
+                                "share.ordering",
+                                "key",
+                                LOCK,
+                                "15000"));
         Instant due = Instant.ofEpochMilli(Clock.system().epochMillis() + 4_000);
         send(
                 queue,
@@ -255,15 +272,6 @@ class JobOrderAndTimeIT {
 
     /** In a second group, two workers keep their jobs' keys across the kill. */
     private static void killLeaderBesideRunningJobs(Queue queue) {
-        new Queue(queue.client(), admin, "slow", 1)
-                .configure(
-                        Map.of(
-                                "share.auto.offset.reset",
-                                "earliest",
-                                "share.ordering",
-                                "key",
-                                "share.record.lock.duration.ms",
-                                "600000"));
         ShareConfig config = ShareConfig.of("slow", queue.name());
         var kafka = kafkaWorker(queue, Map.of("group.id", "slow"));
         try (var grpc = KqShareConsumer.open(queue.client(), config);
@@ -281,7 +289,8 @@ class JobOrderAndTimeIT {
                 job.accept();
             }
             first.accept();
-            // The accept is asynchronous, so other keys may come first.
+            // Or the other worker could use up the remaining keys meanwhile.
+            grpc.commit();
             Delivery next = take(other, 1).get(0);
             while (next.record().offset() % 10 > 1) {
                 next.accept();

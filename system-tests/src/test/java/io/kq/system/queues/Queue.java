@@ -27,11 +27,17 @@ import java.util.function.ToLongFunction;
 /** A topic and a share group of the same name, which starts at the earliest offset. */
 record Queue(ClientConfig client, KqAdmin admin, String name, int partitionCount) {
 
-    static Queue create(ClientConfig client, KqAdmin admin, String name, int partitionCount) {
-        admin.createTopic(NewTopic.of(name, partitionCount)).join();
-        Queue queue = new Queue(client, admin, name, partitionCount);
-        queue.configure(Map.of("share.auto.offset.reset", "earliest"));
-        return queue;
+    /**
+     * Call it last: a node that leads the topic has all earlier changes, but not yet the later
+     * ones.
+     */
+    Queue create(Map<String, String> topicConfigs) {
+        configure(Map.of("share.auto.offset.reset", "earliest"));
+        admin.createTopic(
+                        new NewTopic(
+                                name, partitionCount, 0, List.of(), topicConfigs, false, false))
+                .join();
+        return this;
     }
 
     void configure(Map<String, String> configs) {

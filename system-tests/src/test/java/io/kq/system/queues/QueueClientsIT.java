@@ -77,7 +77,7 @@ class QueueClientsIT {
     }
 
     private static Queue queue(String name, int partitionCount) {
-        return Queue.create(client, admin, name, partitionCount);
+        return new Queue(client, admin, name, partitionCount).create(Map.of());
     }
 
     private static String kq(String arguments) {
@@ -176,7 +176,7 @@ class QueueClientsIT {
             channel.shutdownNow();
         }
         eventually("the member leaves", () -> queue.describe().members().isEmpty());
-        assertThat(queue.total(Partition::inFlight)).isZero();
+        eventually("its record is released", () -> queue.total(Partition::inFlight) == 0);
         assertThat(queue.total(Partition::backlog)).isOne();
     }
 
@@ -279,7 +279,12 @@ class QueueClientsIT {
                                 .filter(e -> e.getMessage().contains(why))
                                 .isPresent();
                     });
-            assertThat(shell.run("kq cluster health -o json").out()).contains("queue_stalled", why);
+            eventually(
+                    "health says why",
+                    () -> {
+                        String health = shell.run("kq cluster health -o json").out();
+                        return health.contains("queue_stalled") && health.contains(why);
+                    });
             queue.configure(Map.of("share.partition.max.record.locks", "200"));
             assertThat(Queue.text(take(consumer, 1).get(0))).isEqualTo("job-100");
         }

@@ -330,7 +330,9 @@ class KafkaShareIT {
         queue("poison", "share.delivery.count.limit", "2");
         produce("poison", 40);
         Set<Long> accepted = new HashSet<>();
-        eventually("all jobs are finished", () -> workUntilCrash(accepted));
+        for (int crashes = 1; !workUntilCrash(accepted); crashes++) {
+            assertThat(crashes).isLessThan(20);
+        }
         assertThat(accepted).hasSize(39).doesNotContain(10L);
     }
 
