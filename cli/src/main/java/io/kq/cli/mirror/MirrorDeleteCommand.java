@@ -1,13 +1,12 @@
 package io.kq.cli.mirror;
 
-import io.kq.cli.shell.GlobalOptions;
 import io.kq.cli.shell.Shell;
 import io.kq.protocol.mirror.MirrorCommand;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code kq mirror delete} */
 @Command(
@@ -27,14 +26,10 @@ public final class MirrorDeleteCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @Parameters(paramLabel = "NAME", description = "The mirror.")
-    private String name = "";
+    @Mixin private MirrorArguments arguments = new MirrorArguments();
 
     @ArgGroup(validate = false, heading = "%nOptions:%n", order = 1)
     private Options options = new Options();
-
-    @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)
-    private GlobalOptions global = new GlobalOptions();
 
     static final class Options {
         @Option(
@@ -49,6 +44,6 @@ public final class MirrorDeleteCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return MirrorRun.run(shell, global, name, new MirrorCommand.Delete(options.deleteTopics));
+        return MirrorRun.run(shell, arguments, new MirrorCommand.Delete(options.deleteTopics));
     }
 }

@@ -1,13 +1,11 @@
 package io.kq.cli.mirror;
 
 import io.kq.cli.failure.ExitCode;
-import io.kq.cli.shell.GlobalOptions;
 import io.kq.cli.shell.Session;
 import io.kq.cli.shell.Shell;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Mixin;
 
 /** {@code kq mirror describe} */
 @Command(
@@ -22,11 +20,7 @@ public final class MirrorDescribeCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @Parameters(paramLabel = "NAME", description = "The mirror.")
-    private String name = "";
-
-    @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)
-    private GlobalOptions global = new GlobalOptions();
+    @Mixin private MirrorArguments arguments = new MirrorArguments();
 
     public MirrorDescribeCommand(Shell shell) {
         this.shell = shell;
@@ -35,9 +29,9 @@ public final class MirrorDescribeCommand implements Callable<Integer> {
     @Override
     public Integer call() {
 
-        try (Session session = MirrorRun.open(shell, global)) {
+        try (Session session = MirrorRun.open(shell, arguments.global)) {
             new MirrorPrinter(session)
-                    .describe(session.await(session.admin().mirrors().describe(name)));
+                    .describe(session.await(session.admin().mirrors().describe(arguments.name)));
         }
         return ExitCode.OK;
     }

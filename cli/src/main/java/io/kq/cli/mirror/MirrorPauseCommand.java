@@ -1,12 +1,10 @@
 package io.kq.cli.mirror;
 
-import io.kq.cli.shell.GlobalOptions;
 import io.kq.cli.shell.Shell;
 import io.kq.protocol.mirror.MirrorCommand;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Mixin;
 
 /** {@code kq mirror pause} */
 @Command(
@@ -17,11 +15,7 @@ public final class MirrorPauseCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @Parameters(paramLabel = "NAME", description = "The mirror.")
-    private String name = "";
-
-    @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)
-    private GlobalOptions global = new GlobalOptions();
+    @Mixin private MirrorArguments arguments = new MirrorArguments();
 
     public MirrorPauseCommand(Shell shell) {
         this.shell = shell;
@@ -29,6 +23,6 @@ public final class MirrorPauseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return MirrorRun.run(shell, global, name, new MirrorCommand.Pause());
+        return MirrorRun.run(shell, arguments, new MirrorCommand.Pause());
     }
 }

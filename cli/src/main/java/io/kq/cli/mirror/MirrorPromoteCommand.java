@@ -1,16 +1,12 @@
 package io.kq.cli.mirror;
 
-import io.kq.cli.shell.GlobalOptions;
-import io.kq.cli.shell.Quantity;
 import io.kq.cli.shell.Shell;
 import io.kq.protocol.mirror.MirrorCommand;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code kq mirror promote} */
 @Command(
@@ -31,27 +27,14 @@ public final class MirrorPromoteCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @Parameters(paramLabel = "NAME", description = "The mirror.")
-    private String name = "";
+    @Mixin private MirrorArguments arguments = new MirrorArguments();
 
     @ArgGroup(validate = false, heading = "%nOptions:%n", order = 1)
     private Options options = new Options();
 
-    @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)
-    private GlobalOptions global = new GlobalOptions();
-
     static final class Options {
-        @Option(
-                names = {"-t", "--topic"},
-                paramLabel = "T",
-                description = "Only this topic. Repeatable.")
-        List<String> topics = new ArrayList<>();
-
-        @Option(
-                names = "--timeout",
-                paramLabel = "TIME",
-                description = "How long to wait for the partitions. Default: 1m.")
-        String timeout = "1m";
+        @ArgGroup(validate = false)
+        CutoverOptions cutover = new CutoverOptions();
 
         @Option(
                 names = "--fence",
@@ -67,11 +50,8 @@ public final class MirrorPromoteCommand implements Callable<Integer> {
     public Integer call() {
         return MirrorRun.run(
                 shell,
-                global,
-                name,
+                arguments,
                 new MirrorCommand.Promote(
-                        options.topics,
-                        options.fence,
-                        Quantity.duration("--timeout", options.timeout)));
+                        options.cutover.topics, options.fence, options.cutover.timeout()));
     }
 }

@@ -1,6 +1,5 @@
 package io.kq.cli.mirror;
 
-import io.kq.cli.shell.GlobalOptions;
 import io.kq.cli.shell.Shell;
 import io.kq.protocol.mirror.MirrorCommand;
 import java.util.OptionalLong;
@@ -8,8 +7,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code kq mirror resume} */
 @Command(
@@ -29,14 +28,10 @@ public final class MirrorResumeCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @Parameters(paramLabel = "NAME", description = "The mirror.")
-    private String name = "";
+    @Mixin private MirrorArguments arguments = new MirrorArguments();
 
     @ArgGroup(validate = false, heading = "%nOptions:%n", order = 1)
     private Options options = new Options();
-
-    @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)
-    private GlobalOptions global = new GlobalOptions();
 
     static final class Options {
         @Option(
@@ -56,6 +51,6 @@ public final class MirrorResumeCommand implements Callable<Integer> {
                 options.rate == null
                         ? OptionalLong.empty()
                         : OptionalLong.of(SelectionOptions.rate(options.rate));
-        return MirrorRun.run(shell, global, name, new MirrorCommand.Resume(rate));
+        return MirrorRun.run(shell, arguments, new MirrorCommand.Resume(rate));
     }
 }

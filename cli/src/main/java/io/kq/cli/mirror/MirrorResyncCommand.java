@@ -1,7 +1,6 @@
 package io.kq.cli.mirror;
 
 import io.kq.cli.failure.CommandFailure;
-import io.kq.cli.shell.GlobalOptions;
 import io.kq.cli.shell.Shell;
 import io.kq.protocol.mirror.MirrorCommand;
 import java.util.ArrayList;
@@ -9,8 +8,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code kq mirror resync} */
 @Command(
@@ -31,14 +30,10 @@ public final class MirrorResyncCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @Parameters(paramLabel = "NAME", description = "The mirror.")
-    private String name = "";
+    @Mixin private MirrorArguments arguments = new MirrorArguments();
 
     @ArgGroup(validate = false, heading = "%nOptions:%n", order = 1)
     private Options options = new Options();
-
-    @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)
-    private GlobalOptions global = new GlobalOptions();
 
     static final class Options {
         @Option(
@@ -57,6 +52,6 @@ public final class MirrorResyncCommand implements Callable<Integer> {
         if (options.topics.isEmpty()) {
             throw CommandFailure.usage("--topic is missing");
         }
-        return MirrorRun.run(shell, global, name, new MirrorCommand.Resync(options.topics));
+        return MirrorRun.run(shell, arguments, new MirrorCommand.Resync(options.topics));
     }
 }

@@ -1,11 +1,10 @@
 package io.kq.cli.mirror;
 
-import io.kq.cli.shell.GlobalOptions;
 import io.kq.cli.shell.Shell;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Mixin;
 
 /** {@code kq mirror reverse} */
 @Command(
@@ -21,14 +20,10 @@ public final class MirrorReverseCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @Parameters(paramLabel = "NAME", description = "The mirror.")
-    private String name = "";
+    @Mixin private MirrorArguments arguments = new MirrorArguments();
 
     @ArgGroup(validate = false, heading = "%nOptions:%n", order = 1)
     private SelectionOptions options = new SelectionOptions();
-
-    @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)
-    private GlobalOptions global = new GlobalOptions();
 
     public MirrorReverseCommand(Shell shell) {
         this.shell = shell;
@@ -36,6 +31,6 @@ public final class MirrorReverseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return MirrorRun.run(shell, global, name, options.command(true));
+        return MirrorRun.run(shell, arguments, options.command(true));
     }
 }

@@ -36,16 +36,15 @@ final class MirrorRun {
     }
 
     /** Returns the exit code. */
-    static int run(Shell shell, GlobalOptions global, String mirror, MirrorCommand command) {
-
-        try (Session session = open(shell, global)) {
+    static int run(Shell shell, MirrorArguments arguments, MirrorCommand command) {
+        try (Session session = open(shell, arguments.global)) {
             question(command)
                     .ifPresent(
                             question ->
                                     Confirmation.require(
                                             session, question, "Nothing was changed."));
-            MirrorTask result = new MirrorRun(session).await(mirror, command);
-            new MirrorPrinter(session).result(mirror, result);
+            MirrorTask result = new MirrorRun(session).await(arguments.name, command);
+            new MirrorPrinter(session).result(arguments.name, result);
             boolean checks =
                     command instanceof MirrorCommand.Verify
                             || (command instanceof MirrorCommand.Create create

@@ -1,6 +1,5 @@
 package io.kq.cli.mirror;
 
-import io.kq.cli.shell.GlobalOptions;
 import io.kq.cli.shell.Shell;
 import io.kq.protocol.mirror.MirrorCommand;
 import java.util.ArrayList;
@@ -8,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code kq mirror verify} */
 @Command(
@@ -30,14 +29,10 @@ public final class MirrorVerifyCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @Parameters(paramLabel = "NAME", description = "The mirror.")
-    private String name = "";
+    @Mixin private MirrorArguments arguments = new MirrorArguments();
 
     @ArgGroup(validate = false, heading = "%nOptions:%n", order = 1)
     private Options options = new Options();
-
-    @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)
-    private GlobalOptions global = new GlobalOptions();
 
     static final class Options {
         @Option(
@@ -53,6 +48,6 @@ public final class MirrorVerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return MirrorRun.run(shell, global, name, new MirrorCommand.Verify(options.topics));
+        return MirrorRun.run(shell, arguments, new MirrorCommand.Verify(options.topics));
     }
 }
