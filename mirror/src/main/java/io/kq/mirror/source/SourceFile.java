@@ -3,21 +3,39 @@ package io.kq.mirror.source;
 import io.kq.protocol.mirror.MirrorLink;
 import io.kq.runtime.io.FileProblem;
 import io.kq.runtime.text.PropertiesFile;
+import io.kq.runtime.text.Property;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.ConfigDef;
 
 /**
  * A source's address and credentials: the properties of a Kafka client. Equal while the file is
  * unchanged.
  */
 public record SourceFile(Path path, Map<String, String> properties) {
+
+    private static final String COPY_USERS = "kq.copy.users";
+
+    /** Not the secrets, in which any character is plausible, nor what only a plug-in reads. */
+    private static final Set<String> CHECKED_KEYS =
+            Stream.concat(
+                            AdminClientConfig.configDef().configKeys().values().stream()
+                                    .filter(key -> key.type != ConfigDef.Type.PASSWORD)
+                                    .map(key -> key.name),
+                            Stream.of(
+                                    COPY_USERS,
+                                    "schema.registry.url",
+                                    "schema.registry.ssl.truststore.location"))
+                    .collect(Collectors.toUnmodifiableSet());
 
     /** Throws a {@link SourceException} if the file cannot be used. */
     public static SourceFile read(Path directory, String mirror) {
@@ -26,7 +44,7 @@ public record SourceFile(Path path, Map<String, String> properties) {
         try {
             PropertiesFile.read(path)
                     .properties()
-                    .forEach(one -> properties.put(one.key(), one.value()));
+                    .forEach(one -> properties.put(one.key(), checkedValue(one)));
         } catch (IOException e) {
             throw new SourceException("Cannot read " + path + ": " + FileProblem.of(e));
         }
@@ -34,6 +52,17 @@ public record SourceFile(Path path, Map<String, String> properties) {
             throw new SourceException(path + " has no bootstrap.servers.");
         }
         return new SourceFile(path, Map.copyOf(properties));
+    }
+
+    private static String checkedValue(Property property) {
+        String key = property.key();
+        if (CHECKED_KEYS.contains(key) && property.ambiguity().isPresent()) {
+            throw new SourceException(property.at(key + ": " + property.ambiguity().get() + "."));
+        }
+        if (key.equals(COPY_USERS) && !property.value().matches("(?i)(true|false)?")) {
+            throw new SourceException(property.at(key + " must be true or false."));
+        }
+        return property.value();
     }
 
     public Optional<String> find(String key) {
