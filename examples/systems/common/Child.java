@@ -3,6 +3,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
@@ -11,6 +12,9 @@ import java.util.concurrent.TimeUnit;
 
 /** A process of an example. Its output goes to NAME.log in the run's directory. */
 final class Child {
+
+    static final List<String> SMALL_JVM =
+            List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx768m");
 
     /** Newest first, so that clients stop before their servers. */
     private static final Deque<Child> RUNNING = new ConcurrentLinkedDeque<>();
@@ -38,9 +42,14 @@ final class Child {
 
     /** Starts a JVM with the example's class path. */
     static Child java(String name, String mainClass, String... arguments) throws IOException {
+        return java(name, SMALL_JVM, mainClass, arguments);
+    }
+
+    static Child java(String name, List<String> jvmOptions, String mainClass, String... arguments)
+            throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx768m"));
+        command.addAll(jvmOptions);
         for (String property : List.of("log4j2.configurationFile", "java.io.tmpdir")) {
             command.add("-D" + property + "=" + System.getProperty(property));
         }
@@ -51,6 +60,10 @@ final class Child {
 
     String output() throws IOException {
         return new String(Files.readAllBytes(log), UTF_8);
+    }
+
+    Duration cpuTime() {
+        return process.info().totalCpuDuration().orElseThrow();
     }
 
     /** Waits for a command that ends by itself. */

@@ -1,4 +1,5 @@
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
@@ -87,6 +88,10 @@ final class Cluster {
     /** The number of nodes that the example has started, and may kill. */
     int size() {
         return configs.size();
+    }
+
+    Duration cpuTime() {
+        return nodes.stream().map(Child::cpuTime).reduce(Duration.ZERO, Duration::plus);
     }
 
     void kill(int id) throws InterruptedException {

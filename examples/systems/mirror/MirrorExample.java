@@ -6,12 +6,11 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 
-/** Migrates a topic and its group from Apache Kafka to kq and back, as docs/migration.md says. */
+/** Moves a topic and its group to kq with MirrorMaker, and back as docs/migration.md says. */
 public final class MirrorExample {
 
-    private static final String TOPICS = "example-(orders|back-.*)|mm2-.*";
+    private static final String TOPICS = "_*example-(orders|stock|debezium|device|back-).*|mm2-.*";
     private static final Map<String, String> CONFIGS =
             Map.of(
                     "retention.ms",
@@ -32,25 +31,8 @@ public final class MirrorExample {
     }
 
     public static void main(String[] args) {
-        Example.run(kq -> new MirrorExample(startKafka(), kq.bootstrap()).play());
-    }
-
-    private static String startKafka() throws Exception {
-        int port = Example.freePort();
-        Map<String, ?> ports = Map.of("port", port, "controller.port", Example.freePort());
-        String config =
-                Example.write(
-                        "kafka.properties", Example.template("mirror/kafka.properties", ports));
-        Child.java(
-                        "format",
-                        "kafka.tools.StorageTool",
-                        "format",
-                        "-c",
-                        config,
-                        "--cluster-id=" + Uuid.randomUuid())
-                .awaitSuccess();
-        Child.java("kafka", "kafka.Kafka", config);
-        return "127.0.0.1:" + port;
+        Example.run(
+                kq -> new MirrorExample(KafkaBroker.start(Child.SMALL_JVM), kq.bootstrap()).play());
     }
 
     private void play() throws Exception {
@@ -66,6 +48,7 @@ public final class MirrorExample {
         Map<TopicPartition, Long> cutover = onKq.topics().endOffsets(Orders.TOPIC);
         onKq.produce(1500, 1800);
         onKq.consume(1200, 1800);
+        EdgeCases.createOn(onKq.topics());
 
         moveBack(cutover);
         onKafka.produce(1800, 2100);
@@ -141,6 +124,7 @@ public final class MirrorExample {
         workers.awaitRunning(records);
         workers.awaitRunning(workers.create("mirror/back-groups.json", addresses));
         onKafka.awaitMirrored(1500);
+        EdgeCases.awaitOn(onKafka.topics());
         workers.stop();
         Example.checkEqual("Kafka has kq's records", onKq.contents(), onKafka.contents());
     }

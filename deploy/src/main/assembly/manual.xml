@@ -12,6 +12,7 @@
         <include name="deploy/monitoring/kq-dashboard.json"/>
         <include name="examples/systems/mirror/to-kq.properties"/>
         <include name="examples/systems/mirror/back-*.json"/>
+        <include name="examples/systems/mirror/SameNames.java"/>
         <include name="examples/systems/connect/worker.properties"/>
         <include name="protocol/src/main/proto/**/*.proto"/>
         <include name="benchmarks/results/**"/>
