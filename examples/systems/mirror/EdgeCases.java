@@ -38,7 +38,7 @@ final class EdgeCases {
         }
         Example.await(
                 SINK_GROUP + " has its offset",
-                () -> cluster.committedOffsets(SINK_GROUP).values().stream().anyMatch(at -> at > 0));
+                () -> cluster.committedOffsets(SINK_GROUP).values().stream().anyMatch(n -> n > 0));
         Example.say(SINK_GROUP + " has its offset");
     }
 }
