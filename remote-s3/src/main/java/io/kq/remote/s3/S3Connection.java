@@ -131,7 +131,7 @@ final class S3Connection implements AutoCloseable {
                         .httpClientBuilder(http())
                         .forcePathStyle(access.pathStyle())
                         // Google Cloud Storage and Ceph reject the SDK's default checksums and
-                        // chunked encoding. A put has Content-MD5 instead.
+                        // chunked encoding. A put has its checksum in a header instead.
                         .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                         .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                         .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))

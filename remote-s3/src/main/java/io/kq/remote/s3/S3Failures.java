@@ -41,6 +41,15 @@ record S3Failures(StoreUrl.Bucket bucket, BucketAccess access) {
                     "AuthorizationHeaderMalformed",
                     "IllegalLocationConstraintException");
 
+    /** Amazon's code, and MinIO's. */
+    private static final Set<String> CHECKSUM_MISMATCH =
+            Set.of("BadDigest", "XAmzContentChecksumMismatch");
+
+    static boolean isChecksumMismatch(RuntimeException failure) {
+        return failure instanceof AwsServiceException refusal
+                && CHECKSUM_MISMATCH.contains(code(refusal));
+    }
+
     /** Whether the server refused a request without saying why. */
     static boolean lacksReason(RuntimeException failure) {
         return failure instanceof AwsServiceException refusal

@@ -11,10 +11,7 @@ import io.kq.log.remote.StoredObject;
 import io.kq.runtime.Threads;
 import java.io.IOException;
 import java.io.InputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
@@ -28,6 +25,7 @@ import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
+import software.amazon.awssdk.services.s3.model.PutObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
@@ -36,8 +34,10 @@ import software.amazon.awssdk.services.s3.model.S3Object;
  */
 final class S3ObjectStore implements ObjectStore {
 
+    /** The MD5 of a smaller object costs about as little as its request. */
+    static final int CRC_BYTES_MIN = 1 << 20;
+
     private static final String GET = "s3:GetObject";
-    private static final int BUFFER_BYTES = 128 << 10;
     private static final int READER_COUNT = 4;
 
     private final StoreUrl.Bucket bucket;
@@ -45,6 +45,7 @@ final class S3ObjectStore implements ObjectStore {
     private final String root;
     private final S3Connection connection;
     private final S3Failures failures;
+    private final ChecksumProbe probe;
 
     /** Each put has at most one task here. */
     private final ExecutorService readers =
@@ -56,22 +57,59 @@ final class S3ObjectStore implements ObjectStore {
         this.root = bucket.prefix().isEmpty() ? "" : bucket.prefix() + "/";
         this.connection = new S3Connection(access);
         this.failures = new S3Failures(bucket, access);
+        this.probe = new ChecksumProbe(failures, root, timeout(0));
     }
 
     @Override
     public void put(String key, ObjectContent content) throws ObjectStoreException {
-        long sizeBytes = content.sizeBytes();
-        String path = pathOf(key);
-        S3Client client = connection.client();
-        PutObjectRequest request =
+        PutObjectRequest.Builder request =
                 PutObjectRequest.builder()
                         .bucket(bucket.name())
-                        .key(path)
-                        .contentMD5(md5(content))
-                        .overrideConfiguration(timeout(sizeBytes))
-                        .build();
+                        .key(pathOf(key))
+                        .overrideConfiguration(timeout(content.sizeBytes()));
+        S3Client client = connection.client();
+        boolean large = content.sizeBytes() >= CRC_BYTES_MIN;
+        if (large && probe.isEnforced()) {
+            sendWithCrc(
+                    client,
+                    request.checksumCRC32C(Checksums.crc32c(content)).build(),
+                    key,
+                    content);
+            return;
+        }
+        send(client, request.contentMD5(Checksums.md5(content)).build(), key, content);
+        // Not before: the caller's proof that it owns the bucket is valid only for a short time.
+        if (large) {
+            probe.runIfNeeded(client);
+        }
+    }
+
+    private void sendWithCrc(
+            S3Client client, PutObjectRequest request, String key, ObjectContent content)
+            throws ObjectStoreException {
+        PutObjectResponse response;
         try {
-            client.putObject(
+            response = send(client, request, key, content);
+        } catch (ObjectStoreException e) {
+            probe.forget();
+            throw e;
+        }
+        if (!request.checksumCRC32C().equals(response.checksumCRC32C())) {
+            probe.distrust();
+            throw new ObjectStoreException(
+                    Kind.UNAVAILABLE,
+                    "the server of "
+                            + location()
+                            + " did not confirm the CRC-32C of an upload; the next ones use MD5");
+        }
+    }
+
+    private PutObjectResponse send(
+            S3Client client, PutObjectRequest request, String key, ObjectContent content)
+            throws ObjectStoreException {
+        long sizeBytes = content.sizeBytes();
+        try {
+            return client.putObject(
                     request,
                     RequestBody.fromContentProvider(
                             () -> new UploadStream(content.open(), sizeBytes, readers),
@@ -100,22 +138,6 @@ final class S3ObjectStore implements ObjectStore {
                             || reason.kind() == Kind.CREDENTIALS
                             || reason.kind() == Kind.REJECTED;
             return general ? reason : failure;
-        }
-    }
-
-    private static String md5(ObjectContent content) throws ObjectStoreException {
-        try (InputStream in = content.open()) {
-            MessageDigest digest = MessageDigest.getInstance("MD5");
-            byte[] buffer = new byte[BUFFER_BYTES];
-            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-                digest.update(buffer, 0, count);
-            }
-            return Base64.getEncoder().encodeToString(digest.digest());
-        } catch (ObjectStoreException e) {
-            throw e;
-        } catch (IOException | NoSuchAlgorithmException e) {
-            throw new ObjectStoreException(
-                    Kind.SOURCE, "the checksum of the upload cannot be computed", e);
         }
     }
 

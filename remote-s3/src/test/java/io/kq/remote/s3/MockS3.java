@@ -13,7 +13,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLDecoder;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,12 +25,24 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
+import java.util.zip.CRC32C;
 
 /** The four requests of S3 that kq uses, for one bucket on loopback. It checks no signature. */
 final class MockS3 implements AutoCloseable {
 
     static final String BUCKET = "bucket";
     static final String ACCESS_KEY = "test-access-key";
+    static final String CRC_HEADER = "x-amz-checksum-crc32c";
+
+    /** What a server does with the CRC-32C of a put. */
+    enum Crc {
+        ENFORCED,
+        IGNORED,
+        /** Returned in the response, but not compared. */
+        ECHOED,
+        UNSUPPORTED,
+        ALWAYS_WRONG
+    }
 
     /** As a real server may, it returns fewer keys than requested. */
     private static final int KEYS_MAX = 3;
@@ -38,6 +52,8 @@ final class MockS3 implements AutoCloseable {
 
     /** Each handles one of the next requests in place of the bucket. */
     final Queue<HttpHandler> faults = new ConcurrentLinkedQueue<>();
+
+    volatile Crc crc = Crc.ENFORCED;
 
     private final ExecutorService threads = Threads.refusing("mock-s3", 8, 100);
     private final HttpServer server;
@@ -65,8 +81,12 @@ final class MockS3 implements AutoCloseable {
         HttpHandler fault = faults.poll();
         if (fault != null) {
             fault.handle(exchange);
-            return;
+        } else {
+            serve(exchange);
         }
+    }
+
+    void serve(HttpExchange exchange) throws IOException {
         byte[] body = exchange.getRequestBody().readAllBytes();
         List<String> path = List.of(exchange.getRequestURI().getPath().substring(1).split("/", 2));
         String authorization = exchange.getRequestHeaders().getFirst("Authorization");
@@ -77,14 +97,37 @@ final class MockS3 implements AutoCloseable {
         } else if (path.size() == 1) {
             list(exchange);
         } else if (exchange.getRequestMethod().equals("PUT")) {
-            objects.put(path.get(1), body);
-            respond(exchange, 200, new byte[0]);
+            put(exchange, path.get(1), body);
         } else if (exchange.getRequestMethod().equals("DELETE")) {
             objects.remove(path.get(1));
             respond(exchange, 204, new byte[0]);
         } else {
             get(exchange, path.get(1));
         }
+    }
+
+    private void put(HttpExchange exchange, String key, byte[] body) throws IOException {
+        String claimed = exchange.getRequestHeaders().getFirst(CRC_HEADER);
+        Crc handling = claimed == null ? Crc.IGNORED : crc;
+        if (handling == Crc.UNSUPPORTED) {
+            error(exchange, 400, "InvalidArgument");
+        } else if (handling == Crc.ALWAYS_WRONG
+                || (handling == Crc.ENFORCED && !crcOf(body).equals(claimed))) {
+            error(exchange, 400, "BadDigest");
+        } else {
+            if (handling != Crc.IGNORED) {
+                exchange.getResponseHeaders().add(CRC_HEADER, claimed);
+            }
+            objects.put(key, body);
+            respond(exchange, 200, new byte[0]);
+        }
+    }
+
+    private static String crcOf(byte[] body) {
+        CRC32C actual = new CRC32C();
+        actual.update(body);
+        return Base64.getEncoder()
+                .encodeToString(ByteBuffer.allocate(4).putInt((int) actual.getValue()).array());
     }
 
     private void get(HttpExchange exchange, String key) throws IOException {
