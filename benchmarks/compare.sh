@@ -6,7 +6,8 @@
 #   --build-only     build kq and its class archives and download Kafka, but do not measure
 #   --no-build       use what --build-only has built. The archives fit only the JDK that it ran with.
 #   --rows PATTERN   only the workloads whose names match the regular expression, such as '^consume|commit'
-#   --minutes N      the time that the run may take (default 45). Warm-ups get what the measured rounds leave; 0: no warm-up.
+#   --minutes N      the time that the run may take (default 60). Warm-ups get what the measured rounds leave; 0: no warm-up.
+#   --warm-up-max N  the seconds that a product may take to become steady in a README row, even beyond --minutes (default 180)
 #   --rounds N       measured rounds per workload and contender (default 3)
 #   --seconds N      the length of a round (default 4)
 #   --kq-client PATTERN   use kq's own client only in the workloads that match; 'none' matches none
@@ -17,6 +18,7 @@
 #
 #   --quick          one round of one second, without warm-up and without keeping memory full. Later options override it.
 #   --baseline DIR   compare with the kq distribution in DIR (0.3.0 or newer) instead of Kafka. Give both class archives, or neither.
+#   --round-trip N   add N ms to every round trip between nodes, in all workloads
 #   --kq-only        start no second cluster
 #   --jobs           the same, with only the queue workloads, and further ones of slow, scheduled and ordered jobs
 #   --starved        only a failover of the controller, with all nodes at nice 19 beside busy CPUs. It needs root.
@@ -24,6 +26,7 @@
 #
 # Needs Linux, a JDK and Maven. Each finished workload replaces its samples in benchmarks/results/compare-java-VERSION.txt and
 # updates README.md, docs/benchmarks.md and the chart. The nodes' logs are in benchmarks/jmh/target/compare-logs.
+# Workloads with a delay between nodes also need root, ip, iptables and python3, and are skipped without them.
 # Environment: KQ_JAVA_HOME selects the JDK of all processes, and TMPDIR the disk, which needs about 20 GB.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
@@ -68,6 +71,13 @@ if [[ $build ]]; then "$distribution/lib/make-archives" || true; fi
 commit=$(git -C "$root" rev-parse --short=8 HEAD)
 git -C "$root" diff --quiet HEAD -- '*/src/main/*' || commit+=" with changes"
 
-exec "$kq_java_home/bin/java" -Xms1g -Xmx1g -XX:+UseG1GC -XX:+AlwaysPreTouch -XX:-UsePerfData --enable-native-access=ALL-UNNAMED \
+# Packets are delayed only in a network namespace that ends with the run.
+isolated=()
+if type ip iptables python3 &> /dev/null && unshare --net true 2> /dev/null; then
+  # shellcheck disable=SC2016 # The inner shell expands it.
+  isolated=(unshare --net bash -c 'ip link set lo up && KQ_BENCHMARK_NETWORK=$(readlink /proc/self/ns/net) exec "$@"' bash)
+fi
+
+exec "${isolated[@]}" "$kq_java_home/bin/java" -Xms1g -Xmx1g -XX:+UseG1GC -XX:+AlwaysPreTouch -XX:-UsePerfData --enable-native-access=ALL-UNNAMED \
   -Djava.io.tmpdir="${TMPDIR:-/tmp}" -cp "$driver/classes:${kafka_clients[0]}:$driver/lib/*" io.kq.benchmark.compare.Comparison \
   "$root" "$distribution" "$commit" "${options[@]}"

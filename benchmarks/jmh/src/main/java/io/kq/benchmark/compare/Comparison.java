@@ -1,5 +1,6 @@
 package io.kq.benchmark.compare;
 
+import io.kq.benchmark.compare.cluster.Network;
 import io.kq.benchmark.compare.report.Report;
 import io.kq.benchmark.compare.report.Results;
 import io.kq.benchmark.compare.report.Sample;
@@ -16,6 +17,9 @@ import org.apache.kafka.common.utils.AppInfoParser;
 
 /** Runs the selected workloads, and publishes each one's samples as soon as it has them. */
 public final class Comparison {
+
+    /** BBR sizes a connection's window by the shortest round trip of the last ten seconds. */
+    private static final Duration TCP_MEMORY = Duration.ofSeconds(11);
 
     private final Path root;
     private final Path distribution;
@@ -64,9 +68,11 @@ public final class Comparison {
             return 0;
         }
         Testbed testbed = Testbed.start(root, distribution, options);
+        Network network = new Network(root, testbed.clusters());
         List<String> failed = new ArrayList<>();
         for (; !remaining.isEmpty(); remaining.remove(0)) {
             Workload workload = remaining.get(0);
+            setRoundTrip(network, options.roundTrip(workload));
             Duration allowance =
                     WarmUpPolicy.allowance(remaining, options.time().minus(log.elapsed()), options);
             List<Sample> samples = new WorkloadRun(workload, testbed, options, log).run(allowance);
@@ -87,6 +93,18 @@ public final class Comparison {
         return failed.isEmpty() ? 0 : 1;
     }
 
+    private void setRoundTrip(Network network, Duration wanted)
+            throws IOException, InterruptedException {
+        if (wanted.equals(network.roundTrip())) {
+            return;
+        }
+        double millis = network.change(wanted).toNanos() / 1e6;
+        log.say(String.format(Locale.ROOT, "A round trip between nodes takes %.2f ms.", millis));
+        if (!wanted.isZero() && !options.quick()) {
+            Thread.sleep(TCP_MEMORY.toMillis());
+        }
+    }
+
     private List<Workload> selected(Results stored) {
         List<Workload> selected = new ArrayList<>(workloads);
         selected.removeIf(workload -> !options.selects(workload));
@@ -95,6 +113,13 @@ public final class Comparison {
             throw new IllegalArgumentException("--rows matches none of " + names + ".");
         }
         selected.removeIf(workload -> options.resume() && isComplete(workload, stored));
+        if (!Network.canDelay() && selected.removeIf(one -> !options.roundTrip(one).isZero())) {
+            String reason = "Workloads with a delay need root, ip, iptables and python3.";
+            if (selected.isEmpty()) {
+                throw new IllegalArgumentException(reason);
+            }
+            log.say(reason + " They are skipped.");
+        }
         return selected;
     }
 

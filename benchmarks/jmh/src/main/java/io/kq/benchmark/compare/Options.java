@@ -14,9 +14,11 @@ import java.util.regex.Pattern;
 final class Options {
 
     private Pattern rows = Pattern.compile("");
-    private int minutes = 45;
+    private int minutes = 60;
     private int rounds = 3;
     private int seconds = 4;
+    private int warmUpSecondsMax = 180;
+    private Optional<Duration> roundTrip = Optional.empty();
     private boolean reportOnly;
     private boolean resume;
     private boolean quick;
@@ -36,6 +38,9 @@ final class Options {
                 case "--minutes" -> minutes = number(option, rest, 0);
                 case "--rounds" -> rounds = number(option, rest, 1);
                 case "--seconds" -> seconds = number(option, rest, 1);
+                case "--warm-up-max" -> warmUpSecondsMax = number(option, rest, 0);
+                case "--round-trip" ->
+                        roundTrip = Optional.of(Duration.ofMillis(number(option, rest, 0)));
                 case "--report" -> reportOnly = true;
                 case "--resume" -> resume = true;
                 case "--kq-only" -> kqOnly = true;
@@ -93,12 +98,23 @@ final class Options {
                 && !kqOnly
                 && otherWorkloads.isEmpty()
                 && baseline.isEmpty()
+                && roundTrip.isEmpty()
                 && profiles.isEmpty();
     }
 
     /** The time that the run should take; zero: no warm-up. */
     Duration time() {
         return Duration.ofMinutes(minutes);
+    }
+
+    /** How long a contender may warm up for a README row, whatever {@link #time} leaves. */
+    Duration warmUpMax() {
+        return Duration.ofSeconds(warmUpSecondsMax);
+    }
+
+    /** Between the nodes. */
+    Duration roundTrip(Workload workload) {
+        return roundTrip.orElse(workload.roundTrip());
     }
 
     int rounds() {

@@ -3,6 +3,7 @@ package io.kq.benchmark.compare;
 import io.kq.benchmark.compare.load.Load;
 import io.kq.benchmark.compare.report.Row;
 import io.kq.benchmark.compare.report.Row.Unit;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
  * @param kqClient whether it also runs with kq's own client
  * @param warmUpWeight its share of the time for warm-ups; 0: it has none
  * @param overheadSeconds about how much longer than the measured time a round takes
+ * @param roundTrip added between the nodes
  */
 record Workload(
         String name,
@@ -20,22 +22,35 @@ record Workload(
         boolean kqClient,
         int warmUpWeight,
         int overheadSeconds,
+        Duration roundTrip,
         List<Row> rows) {
 
     static Workload of(String name, Load load) {
-        return new Workload(name, load, false, 1, 2, List.of());
+        return new Workload(name, load, false, 1, 2, Duration.ZERO, List.of());
     }
 
     Workload withKqClient() {
-        return new Workload(name, load, true, warmUpWeight, overheadSeconds, rows);
+        return new Workload(name, load, true, warmUpWeight, overheadSeconds, roundTrip, rows);
     }
 
     Workload warmUpWeight(int weight) {
-        return new Workload(name, load, kqClient, weight, overheadSeconds, rows);
+        return new Workload(name, load, kqClient, weight, overheadSeconds, roundTrip, rows);
     }
 
     Workload overheadSeconds(int seconds) {
-        return new Workload(name, load, kqClient, warmUpWeight, seconds, rows);
+        return new Workload(name, load, kqClient, warmUpWeight, seconds, roundTrip, rows);
+    }
+
+    Workload roundTrip(Duration time) {
+        return new Workload(name, load, kqClient, warmUpWeight, overheadSeconds, time, rows);
+    }
+
+    boolean hasHeadline() {
+        return rows.stream().anyMatch(Row::inReadme);
+    }
+
+    boolean hasFigure(String figure) {
+        return rows.stream().anyMatch(row -> row.figure().equals(figure));
     }
 
     Workload row(String figure, String label, Unit unit) {
@@ -49,6 +64,6 @@ record Workload(
 
     private Workload with(Row row) {
         List<Row> all = Stream.concat(rows.stream(), Stream.of(row)).toList();
-        return new Workload(name, load, kqClient, warmUpWeight, overheadSeconds, all);
+        return new Workload(name, load, kqClient, warmUpWeight, overheadSeconds, roundTrip, all);
     }
 }

@@ -3,6 +3,7 @@ package io.kq.benchmark.compare;
 import io.kq.benchmark.compare.cluster.Cluster;
 import io.kq.benchmark.compare.cluster.Proc;
 import io.kq.benchmark.compare.load.Backlog;
+import io.kq.benchmark.compare.load.BareLog;
 import io.kq.benchmark.compare.load.Round;
 import io.kq.benchmark.compare.report.Contender;
 import io.kq.benchmark.compare.report.Row;
@@ -12,11 +13,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -44,6 +48,11 @@ final class WorkloadRun {
     private final Log log;
     private final List<Contender> contenders;
     private final List<Sample> samples = new ArrayList<>();
+
+    /** The first row's figure in all rounds so far, those of the warm-up included. */
+    private final Map<Contender, List<Double>> histories = new EnumMap<>(Contender.class);
+
+    private final Set<Contender> warm = EnumSet.noneOf(Contender.class);
     private boolean retried;
 
     WorkloadRun(Workload workload, Testbed testbed, Options options, Log log) {
@@ -74,6 +83,9 @@ final class WorkloadRun {
         }
         if (profiles.isPresent()) {
             kq.stopRecording(workload.name(), Files.createDirectories(profiles.get()));
+        }
+        if (workload.warmUpWeight() > 0) {
+            contenders.forEach(one -> add(one, Sample.COLD, warm.contains(one) ? 0 : 1));
         }
         return samples.stream().filter(one -> contenders.contains(one.contender())).toList();
     }
@@ -107,21 +119,15 @@ final class WorkloadRun {
         while (!cold.isEmpty()) {
             Duration left = end.minus(log.elapsed());
             Duration share = WarmUpPolicy.share(left, cold, options.baseline().isEmpty());
-            warmUp(cold.remove(0), log.elapsed().plus(share));
+            Contender next = cold.remove(0);
+            warmUp(next, log.elapsed().plus(WarmUpPolicy.limit(workload, next, share, options)));
         }
     }
 
     /** Runs at least one round, and another only if most of it fits before {@code end}. */
     private void warmUp(Contender contender, Duration end) throws InterruptedException {
-        Row row = workload.rows().get(0);
-        List<Double> history = new ArrayList<>();
         do {
-            Map<String, Double> figures = round(contender, 0);
-            if (figures.isEmpty()) {
-                return;
-            }
-            history.add(Objects.requireNonNull(figures.get(row.figure())));
-            if (WarmUpPolicy.isWarm(history, row.unit(), figures.getOrDefault(Sample.JIT, 0.0))) {
+            if (round(contender, 0).isEmpty() || warm.contains(contender)) {
                 return;
             }
         } while (log.elapsed().plus(options.roundLength()).compareTo(end) < 0);
@@ -149,16 +155,25 @@ final class WorkloadRun {
                                                     f.getValue()))
                             .collect(Collectors.joining(" "));
             say(contender, (number == 0 ? "warm-up" : "round " + number) + ": " + text);
+            if (workload.warmUpWeight() > 0) {
+                noteProgress(contender, figures);
+            }
         }
         return figures;
     }
 
+    private void noteProgress(Contender contender, Map<String, Double> figures) {
+        Row row = workload.rows().get(0);
+        List<Double> history = histories.computeIfAbsent(contender, first -> new ArrayList<>());
+        history.add(Objects.requireNonNull(figures.get(row.figure())));
+        if (WarmUpPolicy.isWarm(history, row.unit(), figures.getOrDefault(Sample.JIT, 0.0))) {
+            warm.add(contender);
+        }
+    }
+
     private Map<String, Double> measure(Round round) throws Exception {
         if (round.number() > 0) {
-            for (Cluster cluster : testbed.clusters()) {
-                cluster.topics().awaitRemoval();
-            }
-            testbed.machine().settle();
+            settle();
         }
         List<Long> pids = round.cluster().pids();
         Proc.Share compilers = Proc.compilers(pids);
@@ -169,7 +184,19 @@ final class WorkloadRun {
             figures.put(Sample.JIT, Proc.compilers(pids).percentSince(compilers));
         }
         deleteTopics(round.cluster());
+        if (round.number() > 0 && workload.hasFigure(Sample.OF_BARE_LOG)) {
+            settle();
+            double rate = Objects.requireNonNull(figures.get("rate"));
+            figures.put(Sample.OF_BARE_LOG, rate / BareLog.rate(round));
+        }
         return figures;
+    }
+
+    private void settle() throws IOException, InterruptedException {
+        for (Cluster cluster : testbed.clusters()) {
+            cluster.topics().awaitRemoval();
+        }
+        testbed.machine().settle();
     }
 
     /** Runs a step with a time limit. If it fails for good, the contender drops out. */

@@ -13,6 +13,7 @@ import io.kq.benchmark.compare.load.Backlog;
 import io.kq.benchmark.compare.load.CommitLoad;
 import io.kq.benchmark.compare.load.ConsumeLoad;
 import io.kq.benchmark.compare.load.FailoverLoad;
+import io.kq.benchmark.compare.load.FleetLoad;
 import io.kq.benchmark.compare.load.GroupsLoad;
 import io.kq.benchmark.compare.load.IdleLoad;
 import io.kq.benchmark.compare.load.KeyOrderLoad;
@@ -26,6 +27,8 @@ import io.kq.benchmark.compare.load.SlowJobsLoad;
 import io.kq.benchmark.compare.load.TransactionLoad;
 import io.kq.benchmark.compare.load.WaitingJobsLoad;
 import io.kq.benchmark.compare.report.Row;
+import io.kq.benchmark.compare.report.Sample;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -33,6 +36,7 @@ import java.util.stream.Stream;
 final class Workloads {
 
     private static final int PARTITIONS = 6;
+    private static final Duration ZONE_ROUND_TRIP = Duration.ofMillis(2);
 
     private Workloads() {}
 
@@ -48,8 +52,10 @@ final class Workloads {
                         latency(),
                         consume(),
                         commits(),
+                        acrossZones(),
                         queues(),
                         move(),
+                        fleet(),
                         failovers())
                 .flatMap(List::stream)
                 .toList();
@@ -71,6 +77,7 @@ final class Workloads {
         Payloads random = Payloads.random(1 << 10);
         ProduceLoad small = new ProduceLoad(random, Batching.DEFAULT, PARTITIONS, false);
         ProduceLoad large = new ProduceLoad(random, Batching.LARGE, PARTITIONS, false);
+        ProduceLoad tiny = new ProduceLoad(Payloads.random(100), Batching.LARGE, PARTITIONS, false);
         ProduceLoad keyed = new ProduceLoad(Payloads.keyedJson(), Batching.LZ4, 60, false);
         ProduceLoad tls = new ProduceLoad(random, Batching.LARGE, PARTITIONS, true);
         return List.of(
@@ -80,8 +87,19 @@ final class Workloads {
                         .headline("rate", "Produce, default batching", RECORDS_PER_SECOND),
                 Workload.of("produce-large", large)
                         .withKqClient()
+                        .overheadSeconds(6)
                         .headline("rate", "Produce, 256 KiB batches", RECORDS_PER_SECOND)
-                        .row("cpu", "Produce, 256 KiB batches: broker CPU", SECONDS_PER_GIGABYTE),
+                        .row("cpu", "Produce, 256 KiB batches: broker CPU", SECONDS_PER_GIGABYTE)
+                        .row(
+                                Sample.OF_BARE_LOG,
+                                "Produce, 256 KiB batches: ratio to a bare log",
+                                Row.Unit.RATIO),
+                Workload.of("produce-100-bytes", tiny)
+                        .withKqClient()
+                        .headline(
+                                "rate",
+                                "Produce 100-byte records, 256 KiB batches",
+                                RECORDS_PER_SECOND),
                 Workload.of("produce-keyed", keyed)
                         .withKqClient()
                         .warmUpWeight(2)
@@ -122,14 +140,53 @@ final class Workloads {
 
     private static List<Workload> commits() {
         return List.of(
-                Workload.of("commit", new CommitLoad())
+                Workload.of("commit", new CommitLoad(1))
                         .warmUpWeight(2)
                         .overheadSeconds(1)
-                        .row("rate", "commitSync in a loop", PER_SECOND)
+                        .headline("rate", "commitSync in a loop", PER_SECOND)
                         .row("cpu", "commitSync: broker CPU per commit", MILLISECONDS),
                 Workload.of("transactions", new TransactionLoad(16))
                         .warmUpWeight(3)
                         .headline("rate", "Small transactions, 16 producers", PER_SECOND));
+    }
+
+    private static List<Workload> acrossZones() {
+        Payloads random = Payloads.random(1 << 10);
+        ProduceLoad small = new ProduceLoad(random, Batching.DEFAULT, PARTITIONS, false);
+        ProduceLoad large = new ProduceLoad(random, Batching.LARGE, PARTITIONS, false);
+        return Stream.of(
+                        Workload.of("zones-produce-default", small)
+                                .row(
+                                        "rate",
+                                        "Across zones: produce, default batching",
+                                        RECORDS_PER_SECOND),
+                        Workload.of("zones-produce-large", large)
+                                .row(
+                                        "rate",
+                                        "Across zones: produce, 256 KiB batches",
+                                        RECORDS_PER_SECOND),
+                        Workload.of("zones-latency", new LatencyLoad(false))
+                                .overheadSeconds(1)
+                                .row("p50", "Across zones: end-to-end latency, p50", MILLISECONDS)
+                                .row("p99", "Across zones: end-to-end latency, p99", MILLISECONDS),
+                        Workload.of("zones-commit", new CommitLoad(32))
+                                .row("rate", "Across zones: commitSync in 32 groups", PER_SECOND),
+                        Workload.of("zones-transactions", new TransactionLoad(16))
+                                .row(
+                                        "rate",
+                                        "Across zones: small transactions, 16 producers",
+                                        PER_SECOND))
+                .map(workload -> workload.roundTrip(ZONE_ROUND_TRIP))
+                .toList();
+    }
+
+    private static List<Workload> fleet() {
+        return List.of(
+                Workload.of("fleet", new FleetLoad())
+                        .warmUpWeight(3)
+                        .overheadSeconds(8)
+                        .row("rate", "Fleet of 40 clients on 600 partitions", RECORDS_PER_SECOND)
+                        .row("cpu", "Fleet: broker CPU", SECONDS_PER_GIGABYTE));
     }
 
     private static List<Workload> queues() {

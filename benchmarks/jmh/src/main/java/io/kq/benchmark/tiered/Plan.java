@@ -21,4 +21,7 @@ record Plan(
 
     static final Plan FULL = new Plan(2, 5, 128 << 20, 1 << 30, 640 << 10, Duration.ofSeconds(5));
     static final Plan QUICK = new Plan(0, 1, 32 << 20, 384 << 20, 256 << 10, Duration.ofSeconds(3));
+
+    /** No other measurement warms up its nodes. */
+    static final Plan TLS = new Plan(6, 5, 128 << 20, 1 << 30, 640 << 10, Duration.ofSeconds(5));
 }

@@ -9,9 +9,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The S3 server of {@code remote-s3/with-seaweedfs.sh}. All requests pass through a relay. */
+/**
+ * The S3 server of {@code remote-s3/with-seaweedfs.sh} or {@code with-minio.sh}. All requests pass
+ * through a relay.
+ */
 final class Store {
 
     private static final String REGION = "us-east-1";
@@ -24,6 +28,9 @@ final class Store {
     private final ProcessHandle server =
             ProcessHandle.of(Long.parseLong(variable("PID"))).orElseThrow();
     private final Relay relay;
+
+    /** Present if the server has TLS. */
+    private final Optional<String> ca = Optional.ofNullable(System.getenv("KQ_TEST_S3_CA"));
 
     /** An object with the records of a partition from an offset on. */
     record RecordObject(String key, long baseOffset, long sizeBytes) {}
@@ -48,12 +55,20 @@ final class Store {
 
     /** With static keys and a region, the SDK contacts only the endpoint. */
     List<String> nodeSettings() {
-        return List.of(
-                "remote.storage.url=s3://" + bucket,
-                "remote.storage.endpoint=http://" + relay.address(),
-                "remote.storage.region=" + REGION,
-                "remote.storage.access.key=" + accessKey,
-                "remote.storage.secret.key=" + secretKey);
+        List<String> settings =
+                new ArrayList<>(
+                        List.of(
+                                "remote.storage.url=s3://" + bucket,
+                                "remote.storage.endpoint=" + endpoint(),
+                                "remote.storage.region=" + REGION,
+                                "remote.storage.access.key=" + accessKey,
+                                "remote.storage.secret.key=" + secretKey));
+        ca.ifPresent(file -> settings.add("remote.storage.tls.ca=" + file));
+        return settings;
+    }
+
+    private String endpoint() {
+        return (ca.isPresent() ? "https://" : "http://") + relay.address();
     }
 
     /** Of the server, without the relay. */
@@ -94,7 +109,7 @@ final class Store {
     }
 
     private String url(String suffix) {
-        return "http://" + relay.address() + "/" + bucket + suffix;
+        return endpoint() + "/" + bucket + suffix;
     }
 
     private String curl(List<String> arguments) throws IOException, InterruptedException {
@@ -104,6 +119,7 @@ final class Store {
         command.addAll(List.of("--aws-sigv4", "aws:amz:" + REGION + ":s3"));
         command.addAll(List.of("--user", accessKey + ":" + secretKey));
         command.addAll(List.of("--header", "x-amz-content-sha256: UNSIGNED-PAYLOAD"));
+        ca.ifPresent(file -> command.addAll(List.of("--cacert", file)));
         command.addAll(arguments);
         return Commands.run(new ProcessBuilder(command));
     }

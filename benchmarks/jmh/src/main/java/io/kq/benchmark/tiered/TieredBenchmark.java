@@ -89,7 +89,8 @@ public final class TieredBenchmark {
     private static void run(Path root, Path distribution, String commit, List<String> options)
             throws Exception {
         boolean quick = options.contains("--quick");
-        boolean produceOnly = options.contains("--produce");
+        boolean tls = options.contains("--tls");
+        boolean produceOnly = tls || options.contains("--produce");
         Log log = new Log();
         Store store = new Store();
         List<String> settings = new ArrayList<>(store.nodeSettings());
@@ -99,7 +100,8 @@ public final class TieredBenchmark {
         Cluster cluster = testbed.cluster(Contender.KQ);
         cluster.topics().awaitBrokers();
         log.say("The cluster is ready.");
-        Rounds rounds = new Rounds(cluster, testbed.machine(), quick ? Plan.QUICK : Plan.FULL, log);
+        Plan full = tls ? Plan.TLS : Plan.FULL;
+        Rounds rounds = new Rounds(cluster, testbed.machine(), quick ? Plan.QUICK : full, log);
         Proc.Share steal = Proc.steal();
         try (KqAdmin admin = KqAdmin.open(ClientConfig.of(cluster.bootstrap(false)))) {
             TieredBenchmark benchmark = new TieredBenchmark(rounds, store, new Tiers(admin));
@@ -118,8 +120,9 @@ public final class TieredBenchmark {
                             LocalDate.now(ZoneOffset.UTC),
                             testbed.machine().describe(),
                             Proc.steal().percentSince(steal)));
-            if (options.isEmpty()) {
-                Files.write(root.resolve("benchmarks/results/tiered.txt"), benchmark.lines);
+            if (!quick && !options.contains("--produce")) {
+                String file = tls ? "tiered-tls.txt" : "tiered.txt";
+                Files.write(root.resolve("benchmarks/results").resolve(file), benchmark.lines);
             }
         }
         log.say("Done.");

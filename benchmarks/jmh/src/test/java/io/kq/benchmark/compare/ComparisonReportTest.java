@@ -54,6 +54,17 @@ class ComparisonReportTest {
     }
 
     @Test
+    void aRowIsMarkedIfAProductStayedCold() {
+        Sample cold = new Sample(RATE.workload(), Sample.COLD, REFERENCE, 1);
+        Sample warm = new Sample(DELAY.workload(), Sample.COLD, KQ, 0);
+        store(RATE, List.of(samples(RATE, REFERENCE, 1), List.of(cold)));
+        store(DELAY, List.of(samples(DELAY, KQ, 1), List.of(warm)));
+
+        assertThat(Tables.full(List.of(RATE, DELAY), results, "Kafka"))
+                .contains("| Rate (1/s) † |", "| Delay (s) |");
+    }
+
+    @Test
     void missingOrZeroMeasurementGivesNoRatio() {
         store(RATE, List.of(samples(RATE, KQ, 5)));
         store(DELAY, List.of(samples(DELAY, KQ, 5), samples(DELAY, REFERENCE, 0)));

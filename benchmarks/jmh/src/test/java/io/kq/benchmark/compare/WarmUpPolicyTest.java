@@ -4,6 +4,7 @@ import static io.kq.benchmark.compare.report.Row.Unit.MILLISECONDS;
 import static io.kq.benchmark.compare.report.Row.Unit.PER_SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.benchmark.compare.report.Contender;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,18 @@ class WarmUpPolicyTest {
     @Test
     void warmUpContinuesWhileTheCompilersAreBusy() {
         assertThat(WarmUpPolicy.isWarm(List.of(100.0, 100.0, 100.0), PER_SECOND, 30)).isFalse();
+    }
+
+    @Test
+    void aReadmeRowMayWarmUpBeyondItsShare() {
+        Workload plain = Workload.of("one", round -> Map.of()).row("x", "X", PER_SECOND);
+        Workload headline = plain.headline("y", "Y", PER_SECOND);
+        Options options = new Options(List.of("--warm-up-max", "90"));
+        Duration share = Duration.ofSeconds(5);
+
+        assertThat(WarmUpPolicy.limit(plain, Contender.KQ, share, options)).hasSeconds(5);
+        assertThat(WarmUpPolicy.limit(headline, Contender.KQ, share, options)).hasSeconds(90);
+        assertThat(WarmUpPolicy.limit(headline, Contender.KQ_CLIENT, share, options)).hasSeconds(5);
     }
 
     @Test

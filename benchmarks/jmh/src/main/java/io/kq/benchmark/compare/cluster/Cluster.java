@@ -84,6 +84,10 @@ public final class Cluster {
         return ca;
     }
 
+    Ports ports() {
+        return ports;
+    }
+
     public Topics topics() {
         return topics;
     }

@@ -27,8 +27,8 @@ public record KafkaProduct(Path libraries) implements Product {
             """
             process.roles=broker,controller
             controller.listener.names=CONTROLLER
-            inter.broker.listener.name=PLAINTEXT
-            listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SSL:SSL,CONTROLLER:PLAINTEXT
+            inter.broker.listener.name=NODE
+            listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SSL:SSL,NODE:PLAINTEXT,CONTROLLER:PLAINTEXT
             min.insync.replicas=2
             ssl.keystore.type=PEM
             # As in kq: the kernel sizes socket buffers, and TLS has only version 1.3.
@@ -68,6 +68,8 @@ public record KafkaProduct(Path libraries) implements Product {
                                 + ports.address(node, Use.PLAINTEXT)
                                 + ",SSL://"
                                 + ports.address(node, Use.TLS)
+                                + ",NODE://"
+                                + ports.address(node, Use.NODE)
                                 + ",CONTROLLER://"
                                 + ports.address(node, Use.QUORUM),
                         "ssl.keystore.location=" + keyStore,

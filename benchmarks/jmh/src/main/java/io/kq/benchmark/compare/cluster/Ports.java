@@ -12,7 +12,7 @@ public record Ports(int first) {
 
     private static final int COUNT = Cluster.NODES * Use.values().length;
 
-    /** What a port is for. Kafka needs only the first three. */
+    /** What a port is for. Kafka does not need the last. */
     public enum Use {
         PLAINTEXT(0),
         TLS(1),
@@ -47,7 +47,16 @@ public record Ports(int first) {
     }
 
     String address(int node, Use use) {
-        return "127.0.0.1:" + (first + use.index * Cluster.NODES + node);
+        return "127.0.0.1:" + port(node, use);
+    }
+
+    private int port(int node, Use use) {
+        return first + use.index * Cluster.NODES + node;
+    }
+
+    /** The ports at which nodes call each other, as {@code first:last}. */
+    String betweenNodes() {
+        return port(0, Use.QUORUM) + ":" + port(Cluster.NODES - 1, Use.NODE);
     }
 
     /** Of all nodes, as a bootstrap list. */

@@ -18,6 +18,10 @@ public final class Progress implements Client.Visitor {
         count++;
     }
 
+    void startAt(int partition, long offset) {
+        nextOffsets[partition] = offset;
+    }
+
     long count() {
         return count;
     }

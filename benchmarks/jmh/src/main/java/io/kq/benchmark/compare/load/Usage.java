@@ -36,7 +36,7 @@ record Usage(long nanos, long cpuNanos, long count) {
         return Map.of("rate", mebibytes, "cpu", cpuNanos / recordBytes / count);
     }
 
-    private double perSecond() {
+    double perSecond() {
         if (count == 0) {
             throw new IllegalStateException("Nothing completed in the measured time.");
         }

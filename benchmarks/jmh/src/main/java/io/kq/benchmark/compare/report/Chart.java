@@ -81,6 +81,7 @@ final class Chart {
         text(346, y, "start", "Ranges overlap");
         dot(473, y);
         text(486, y, "start", "kq with its own client");
+        text(646, y, "start", "† Still warming up");
     }
 
     private void axis(int bottom) {
@@ -100,7 +101,7 @@ final class Chart {
     private void row(Outcome outcome, int y) {
         double advantage = outcome.advantage(Contender.KQ).orElseThrow();
         String style = outcome.isBehind() ? "behind" : "ahead";
-        text(LABELS_END, y, "end", outcome.row().label());
+        text(LABELS_END, y, "end", outcome.row().label() + outcome.mark());
         bar(outcome.rangesOverlap() ? style + " overlap" : style, ORIGIN, x(advantage), y);
         outcome.advantage(Contender.KQ_CLIENT).ifPresent(own -> dot(x(own), y));
         text(

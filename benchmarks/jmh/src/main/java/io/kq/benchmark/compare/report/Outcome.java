@@ -1,7 +1,6 @@
 package io.kq.benchmark.compare.report;
 
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** What the samples say about one row. */
 record Outcome(Row row, Results results) {
@@ -14,11 +13,23 @@ record Outcome(Row row, Results results) {
         return results.summary(row.workload(), Sample.JIT, contender);
     }
 
-    /** Whether the JIT compilers of either product were still busy. */
+    /** Whether either product had not become steady, or its JIT compilers were still busy. */
     boolean isCold() {
-        return Stream.of(Contender.REFERENCE, Contender.KQ)
-                .flatMap(contender -> jit(contender).stream())
-                .anyMatch(share -> share.median() > Sample.WARM_JIT_PERCENT_MAX);
+        return isCold(Contender.REFERENCE) || isCold(Contender.KQ);
+    }
+
+    private boolean isCold(Contender contender) {
+        return jit(contender)
+                        .filter(share -> share.median() > Sample.WARM_JIT_PERCENT_MAX)
+                        .isPresent()
+                || results.summary(row.workload(), Sample.COLD, contender)
+                        .filter(cold -> cold.max() > 0)
+                        .isPresent();
+    }
+
+    /** What follows the row's name in a table or the chart. */
+    String mark() {
+        return isCold() ? " †" : "";
     }
 
     /** The contender's median divided by the reference's; empty unless both are positive. */

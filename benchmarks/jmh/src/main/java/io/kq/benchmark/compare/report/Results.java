@@ -93,7 +93,10 @@ public final class Results {
     /** Those of the rows that have a sample. */
     List<Outcome> outcomes(List<Row> rows) {
         return rows.stream()
-                .filter(row -> !of(row.workload()).isEmpty())
+                .filter(
+                        row ->
+                                of(row.workload()).stream()
+                                        .anyMatch(one -> one.figure().equals(row.figure())))
                 .map(row -> new Outcome(row, this))
                 .toList();
     }

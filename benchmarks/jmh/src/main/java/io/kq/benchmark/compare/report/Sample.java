@@ -14,6 +14,12 @@ public record Sample(String workload, String figure, Contender contender, double
     /** The figure for the percentage of the machine's CPU time that the hypervisor took. */
     public static final String STEAL = "steal";
 
+    /** The figure that is 1 if a contender did not become steady in any round. */
+    public static final String COLD = "cold";
+
+    /** The figure for a round's rate, divided by that of a bare log right after it. */
+    public static final String OF_BARE_LOG = "bare";
+
     static Sample parse(String line) {
         String[] fields = line.split("\t", -1);
         if (fields.length != 4) {

@@ -30,7 +30,7 @@ public final class Tables {
         for (Outcome outcome : results.outcomes(rows)) {
             lines.add(
                     line(
-                            outcome.row().title(),
+                            outcome.row().title() + outcome.mark(),
                             outcome.of(REFERENCE).map(Summary::withRange).orElse(ABSENT),
                             outcome.of(KQ).map(Summary::withRange).orElse(ABSENT),
                             ratio(outcome),
@@ -50,7 +50,7 @@ public final class Tables {
             if (outcome.row().inReadme() || outcome.isBehind()) {
                 lines.add(
                         line(
-                                outcome.row().title(),
+                                outcome.row().title() + outcome.mark(),
                                 median(outcome.of(REFERENCE)),
                                 median(outcome.of(KQ)),
                                 ratio(outcome),
@@ -66,8 +66,9 @@ public final class Tables {
         long cold = outcomes.stream().filter(Outcome::isCold).count();
         long missing =
                 rows.size() - outcomes.stream().filter(one -> one.ratio(KQ).isPresent()).count();
-        String ofAll = " of the " + rows.size() + " rows";
-        return (cold == 0 ? "" : " Brokers were still warming up in " + cold + ofAll + ".")
+        String ofMeasured = " of the " + outcomes.size() + " measured rows (†)";
+        String ofAll = " of all " + rows.size() + " rows";
+        return (cold == 0 ? "" : " Brokers were still warming up in " + cold + ofMeasured + ".")
                 + (missing == 0 ? "" : " There is no ratio for " + missing + ofAll + ".");
     }
 
