@@ -6,7 +6,9 @@ import io.kq.log.remote.ObjectStores;
 import io.kq.log.remote.StoreUrl;
 import io.kq.runtime.Clock;
 import java.net.URI;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Opens stores with an endpoint, a region and static keys, so that the SDK contacts no other. */
@@ -17,13 +19,24 @@ final class Buckets {
     private Buckets() {}
 
     static ObjectStore open(URI endpoint, String url, BucketAccess.Keys keys, Duration timeout) {
+        return open(endpoint, url, keys, timeout, List.of());
+    }
+
+    static ObjectStore open(
+            URI endpoint,
+            String url,
+            BucketAccess.Keys keys,
+            Duration timeout,
+            List<X509Certificate> trusted) {
         BucketAccess access =
                 new BucketAccess(
                         Optional.of(endpoint),
                         Optional.of("us-east-1"),
                         true,
                         Optional.of(keys),
-                        timeout);
+                        timeout,
+                        Optional.empty(),
+                        trusted);
         return ObjectStores.open(StoreUrl.parse(url), access, Clock.system());
     }
 }

@@ -73,15 +73,9 @@ class ChecksumProbeTest {
     @Test
     void bytesThatChangeAfterTheirCrcAreNotStored() throws IOException {
         upload();
-        AtomicInteger readCount = new AtomicInteger();
-        LogBytes flipping =
-                (target, position) -> {
-                    target.put((byte) Math.min(1, readCount.getAndIncrement()));
-                    return 1;
-                };
-        ObjectContent damaged = ObjectContent.of(LARGE).then(ObjectContent.of(flipping, 0, 1));
 
-        assertFails(Kind.REJECTED, () -> store.put("b", damaged)).hasMessageContaining("BadDigest");
+        assertFails(Kind.REJECTED, () -> store.put("b", changingContent()))
+                .hasMessageContaining("BadDigest");
         assertThat(server.objects).containsOnlyKeys("p/a");
     }
 
@@ -158,6 +152,17 @@ class ChecksumProbeTest {
             assertThat(rehearsal.get("old")).isEqualTo(LARGE);
         }
         assertThat(server.requests).hasSize(1);
+    }
+
+    /** Large, and its last byte differs after the first read. */
+    static ObjectContent changingContent() {
+        AtomicInteger readCount = new AtomicInteger();
+        LogBytes flipping =
+                (target, position) -> {
+                    target.put((byte) Math.min(1, readCount.getAndIncrement()));
+                    return 1;
+                };
+        return ObjectContent.of(LARGE).then(ObjectContent.of(flipping, 0, 1));
     }
 
     /** The SDK makes three attempts. */
