@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
 /** Turns the source's batches into this cluster's, and compares the two. Pure. */
@@ -90,16 +91,27 @@ public final class BatchCopies {
 
     /** The first offset at which both batches have a record, and not the same. */
     static OptionalLong firstDifference(BatchBytes one, BatchBytes other) {
+        return areIdentical(one, other)
+                ? OptionalLong.empty()
+                : firstShared(one, other, (a, b) -> differingPart(a, b).isPresent());
+    }
+
+    /** Whether both batches have a record at some offset. */
+    static boolean shareAnOffset(BatchBytes one, BatchBytes other) {
+        return areIdentical(one, other) || firstShared(one, other, (a, b) -> true).isPresent();
+    }
+
+    private static OptionalLong firstShared(
+            BatchBytes one, BatchBytes other, BiPredicate<RecordReader, RecordReader> wanted) {
         if (one.header().nextOffset() <= other.header().baseOffset()
-                || other.header().nextOffset() <= one.header().baseOffset()
-                || areIdentical(one, other)) {
+                || other.header().nextOffset() <= one.header().baseOffset()) {
             return OptionalLong.empty();
         }
         RecordReader a = RecordReader.open(one.toContiguous(), PLAIN_BYTES_MAX);
         RecordReader b = RecordReader.open(other.toContiguous(), PLAIN_BYTES_MAX);
         boolean more = a.advance() && b.advance();
         while (more) {
-            if (a.offset() == b.offset() && differingPart(a, b).isPresent()) {
+            if (a.offset() == b.offset() && wanted.test(a, b)) {
                 return OptionalLong.of(a.offset());
             }
             more = a.offset() < b.offset() ? a.advance() : b.advance();

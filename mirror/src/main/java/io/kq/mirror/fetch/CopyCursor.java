@@ -6,6 +6,7 @@ import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.runtime.Invariant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -31,6 +32,7 @@ final class CopyCursor {
     private final CopyLog log;
     private final long salt;
     private final long sinceMillis;
+    private final int firstEpoch;
     private Phase phase = Phase.CHECK;
     private long sourceStart;
     private long sourceEnd = -1;
@@ -51,11 +53,12 @@ final class CopyCursor {
     private String skipped = "";
     private String stop = "";
 
-    /** For a topic whose copy started at {@code sinceMillis}. */
-    CopyCursor(CopyLog log, long salt, long sinceMillis) {
+    /** For a topic whose copy started at {@code sinceMillis}, in {@code firstEpoch}. */
+    CopyCursor(CopyLog log, long salt, long sinceMillis, int firstEpoch) {
         this.log = log;
         this.salt = salt;
         this.sinceMillis = sinceMillis;
+        this.firstEpoch = firstEpoch;
     }
 
     /** The connection, the source's leader or its epoch has changed, or an error occurred. */
@@ -128,23 +131,32 @@ final class CopyCursor {
     }
 
     private boolean matchesTail(List<BatchBytes> batches) {
-        if (fetchOffset() >= log.endOffset()) {
-            return true;
-        }
-        if (batches.isEmpty()) {
+        if (batches.isEmpty() && fetchOffset() < log.endOffset()) {
             return false; // Other partitions have filled the response.
         }
-        log.lastBatch().stream()
-                .flatMapToLong(
-                        last ->
-                                batches.stream()
-                                        .flatMapToLong(
-                                                batch ->
-                                                        BatchCopies.firstDifference(last, batch)
-                                                                .stream()))
-                .findFirst()
-                .ifPresent(this::diverged);
+        log.lastBatch().ifPresent(last -> compare(last, batches));
         return stop.isEmpty();
+    }
+
+    private void compare(BatchBytes last, List<BatchBytes> batches) {
+        OptionalLong difference =
+                batches.stream()
+                        .flatMapToLong(batch -> BatchCopies.firstDifference(last, batch).stream())
+                        .findFirst();
+        if (difference.isPresent()) {
+            diverged(difference.getAsLong());
+        } else if (isOriginal(last)
+                && batches.stream().noneMatch(batch -> BatchCopies.shareAnOffset(last, batch))) {
+            stop(
+                    "The source has deleted or compacted offset "
+                            + last.header().lastOffset()
+                            + ", so the last records may exist only here.");
+        }
+    }
+
+    /** Whether it was here before a reverse, so that the source may never have had it. */
+    private boolean isOriginal(BatchBytes batch) {
+        return batch.header().leaderEpoch() < firstEpoch;
     }
 
     private void diverged(long offset) {
@@ -239,8 +251,10 @@ final class CopyCursor {
     /** A new leader knows only that the copy was complete when its last record was written. */
     long lagMillis(long nowMillis) {
         if (completeMillis < 0) {
-            long written = log.lastBatch().map(last -> last.header().maxTimestamp()).orElse(0L);
-            completeMillis = written > nowMillis ? sinceMillis : Math.max(sinceMillis, written);
+            Optional<BatchBytes> last = log.lastBatch();
+            long written = last.map(batch -> batch.header().maxTimestamp()).orElse(0L);
+            long earliest = last.filter(this::isOriginal).isPresent() ? 0 : sinceMillis;
+            completeMillis = written > nowMillis ? earliest : Math.max(earliest, written);
         }
         return Math.max(0, nowMillis - completeMillis);
     }

@@ -67,7 +67,7 @@ final class PartitionCopy {
     PartitionCopy(MirrorHost host, PartitionLeader leader, MirrorLink link, MirroredTopic topic) {
         this.leader = leader;
         this.log = new LedLog(host, leader);
-        this.cursor = new CopyCursor(log, link.salt(), topic.sinceMillis());
+        this.cursor = new CopyCursor(log, link.salt(), topic.sinceMillis(), topic.firstEpoch());
         this.clock = host.clock();
         this.link = link;
         this.retryNanos = clock.nanoTime();

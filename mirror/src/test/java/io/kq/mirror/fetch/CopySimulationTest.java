@@ -26,7 +26,7 @@ class CopySimulationTest {
     private static final class Copy implements CopyLog {
         final SimulatedSource source = new SimulatedSource();
         final List<BatchBytes> batches = new ArrayList<>();
-        CopyCursor cursor = new CopyCursor(this, SALT, 0);
+        CopyCursor cursor = new CopyCursor(this, SALT, 0, EPOCH);
         OptionalLong tombstoneMillis = OptionalLong.empty();
         boolean open;
         long start;
@@ -129,7 +129,7 @@ class CopySimulationTest {
                     // The next leader lacks what was not committed.
                     long committed = Math.max(copy.start, somewhere);
                     copy.batches.removeIf(batch -> batch.header().baseOffset() >= committed);
-                    copy.cursor = new CopyCursor(copy, SALT, 0);
+                    copy.cursor = new CopyCursor(copy, SALT, 0, EPOCH);
                 }
                 case 4, 5, 6, 7 -> write(copy, random);
                 default -> copy.fetch(random.nextInt(4));
@@ -201,7 +201,7 @@ class CopySimulationTest {
         copy.settle();
         copy.source.write("a").write("b=1").removeBatchAt(0).removeBatchAt(1);
         copy.nowMillis += 2_000;
-        copy.cursor = new CopyCursor(copy, SALT, 0);
+        copy.cursor = new CopyCursor(copy, SALT, 0, EPOCH);
         copy.settle();
         assertThat(copy.cursor.stopReason()).contains("delete.retention.ms");
 
@@ -209,6 +209,46 @@ class CopySimulationTest {
         copy.cursor.resume();
         copy.settle();
         assertThat(copy.endOffset()).isEqualTo(3);
+    }
+
+    /** A former source with the records {@code a=1} and {@code last}, long after the cutover. */
+    private static Copy reversed(String last) {
+        Copy copy = new Copy();
+        copy.batches.addAll(new SimulatedSource().write("a=1").write(last).batches());
+        copy.source.write("a=1").write("b=1").write("a").write("b=2");
+        copy.nowMillis = 5_000;
+        copy.cursor = new CopyCursor(copy, SALT, copy.nowMillis, EPOCH);
+        return copy;
+    }
+
+    @Test
+    void aFormerSourceContinuesOnlyIfTheOtherClusterHasItsLastBatch() {
+        Copy equal = reversed("b=1");
+        equal.settle();
+        assertThat(equal.endOffset()).isEqualTo(4);
+
+        List<Consumer<SimulatedSource>> cleanups =
+                List.of(
+                        source -> source.removeBatchAt(1),
+                        source -> source.deleteBefore(2),
+                        source -> source.deleteBefore(4));
+        for (Consumer<SimulatedSource> cleanup : cleanups) {
+            Copy copy = reversed("tail=1");
+            cleanup.accept(copy.source);
+            copy.settle();
+            assertThat(copy.cursor.stopReason()).contains("may exist only here");
+            assertThat(copy.start).isZero();
+            assertThat(copy.endOffset()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aFormerSourceStopsIfItMayHaveMissedATombstone() {
+        Copy copy = reversed("b=1");
+        copy.tombstoneMillis = OptionalLong.of(1_000);
+        copy.source.removeBatchAt(0).removeBatchAt(2);
+        copy.settle();
+        assertThat(copy.cursor.stopReason()).contains("delete.retention.ms");
     }
 
     @Test
