@@ -94,6 +94,7 @@ record Migration(Side source, Side target, Operator operator, boolean queues) {
                     return !source.values("prices").contains("b");
                 });
         source.commit("connect-warehouse", "orders", 2);
+        source.commit("restarted", "orders", 2);
         source.admin().createAcls(List.of(APP, GUEST)).all().get();
         target.admin().createAcls(List.of(LOCAL)).all().get();
         source.admin()
@@ -191,6 +192,13 @@ record Migration(Side source, Side target, Operator operator, boolean queues) {
         assertThat(target.config(TOPIC, "orders", "retention.ms")).isEqualTo("-1");
         assertThat(acls(target)).containsExactlyInAnyOrder(APP, LOCAL);
         assertThat(operator.verify()).isEmpty();
+
+        source.admin().deleteConsumerGroups(List.of("restarted")).all().get();
+        assertThat(operator.run(new MirrorCommand.Verify(List.of())).warnings())
+                .filteredOn(line -> line.contains("keeps an offset"))
+                .singleElement()
+                .asString()
+                .contains("'restarted'");
 
         target.commit("connect-warehouse", "orders", 5);
         assertThatThrownBy(() -> operator.promote(true))

@@ -158,7 +158,7 @@ class MirrorIT {
         back.run(
                 new MirrorCommand.Create(
                         new MirrorSelection(
-                                List.of("payments"),
+                                List.of("payments", "prices"),
                                 List.of(),
                                 List.of(),
                                 List.of(),
@@ -229,6 +229,11 @@ class MirrorIT {
             assertThat(result.partitions())
                     .extracting(MirrorPartition::detail)
                     .containsExactly("", "Aborted the open transaction(s) at offset(s) [0].");
+            assertThat(
+                            operator.run(new MirrorCommand.Failover(List.of(), Operator.TIMEOUT))
+                                    .partitions())
+                    .as("a repetition")
+                    .isEqualTo(result.partitions());
             open.commitTransaction();
         }
         target.write("t-dr", "after");
@@ -236,6 +241,14 @@ class MirrorIT {
         target.commit("t-readers", "t-dr", 2);
         assertThat(target.values("t-dr-open")).containsExactly("after");
         operator.run(new MirrorCommand.Delete(false));
+
+        source.writeFile(directory, "dr");
+        assertThatThrownBy(
+                        () ->
+                                operator.run(
+                                        new MirrorCommand.Create(only("dr"), true, false, false)))
+                .hasMessageContaining("Run 'kq mirror reverse' on that cluster");
+        assertThatThrownBy(operator::describe).hasMessageContaining("does not exist");
 
         eventually("the commit is complete", () -> source.end("t-dr-open") == 2);
         target.writeFile(directory, "back");
@@ -253,6 +266,11 @@ class MirrorIT {
         source.write("t-dr", "back");
         assertThat(source.values("t-dr")).containsExactly("before", "after", "back");
         assertThat(source.committed("t-readers", "t-dr")).isEqualTo(2);
+        assertThat(
+                        operator.run(new MirrorCommand.Create(only("dr"), true, false, true))
+                                .differences())
+                .as("now the other cluster is the former source")
+                .isEmpty();
         back.run(new MirrorCommand.Delete(true));
     }
 
@@ -366,6 +384,9 @@ class MirrorIT {
         assertThatThrownBy(() -> operator.create(only("wrong")))
                 .hasMessageContaining("already exists");
         operator.awaitFinding("mirror_failing");
+        assertThat(operator.verify()).isNotEmpty();
+        assertThat(operator.run(new MirrorCommand.Failover(List.of(), Operator.TIMEOUT)).warnings())
+                .anyMatch(line -> line.startsWith("Topic 't-wrong' has partitions without a copy"));
         operator.run(new MirrorCommand.Delete(true));
         target.write("t-wrong", "still this cluster's");
     }

@@ -37,7 +37,8 @@ public final class MirrorFindings {
                         "set mirror.config.dir on every node, and restart it"));
     }
 
-    public static List<Finding> of(MirrorDescription mirror) {
+    /** {@code syncingFor} stands in for the age of group offsets that were never copied. */
+    public static List<Finding> of(MirrorDescription mirror, Duration syncingFor) {
         String subject = "Mirror '" + mirror.name() + "'";
         String describe = "kq mirror describe " + mirror.name();
         List<Finding> findings = new ArrayList<>();
@@ -53,7 +54,7 @@ public final class MirrorFindings {
                             describe,
                             "kq mirror resync " + mirror.name() + " --topic TOPIC"));
         }
-        failure(mirror)
+        failure(mirror, syncingFor)
                 .ifPresent(
                         what ->
                                 findings.add(
@@ -87,7 +88,7 @@ public final class MirrorFindings {
         return findings;
     }
 
-    private static Optional<String> failure(MirrorDescription mirror) {
+    private static Optional<String> failure(MirrorDescription mirror, Duration syncingFor) {
         if (mirror.state() != MirrorLink.State.ACTIVE) {
             return Optional.empty();
         }
@@ -99,7 +100,9 @@ public final class MirrorFindings {
             return Optional.of(
                     " had " + mirror.problems().size() + " problem(s) in its last sync.");
         }
-        return mirror.groupsAgeMillis() > GROUPS_STALE_AFTER.toMillis()
+        long ageMillis =
+                mirror.groupsAgeMillis() < 0 ? syncingFor.toMillis() : mirror.groupsAgeMillis();
+        return ageMillis > GROUPS_STALE_AFTER.toMillis()
                 ? Optional.of(" holds back group offsets for a backlog or an open transaction.")
                 : Optional.empty();
     }

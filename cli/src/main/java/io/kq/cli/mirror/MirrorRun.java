@@ -48,7 +48,7 @@ final class MirrorRun {
             boolean checks =
                     command instanceof MirrorCommand.Verify
                             || (command instanceof MirrorCommand.Create create
-                                    && create.validateOnly());
+                                    && (create.validateOnly() || create.reverse()));
             return checks && !result.differences().isEmpty() ? ExitCode.UNHEALTHY : ExitCode.OK;
         }
     }

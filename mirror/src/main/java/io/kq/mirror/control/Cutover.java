@@ -6,7 +6,6 @@ import io.kq.metadata.decision.MirrorOperation;
 import io.kq.metadata.image.TopicImage;
 import io.kq.mirror.sync.Report;
 import io.kq.mirror.sync.SchemaSync;
-import io.kq.protocol.TopicPartition;
 import io.kq.protocol.mirror.MirrorLink;
 import io.kq.protocol.mirror.MirrorNote;
 import io.kq.protocol.mirror.MirrorPartition;
@@ -16,7 +15,6 @@ import io.kq.protocol.mirror.MirroredTopic.State;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -130,9 +128,10 @@ record Cutover(Job job, List<String> named) {
     /** Needs no source. The leaders abort open transactions before they report a sealed log. */
     MirrorTask failOver(Duration timeout) {
         var unused = job.target().link();
-        boolean stopped = !job.target().noted(MirrorNote.Kind.STOP).isEmpty();
-        long groupsAgeMillis = job.status().sync().groupsAgeMillis(job.target().nanoTime());
+        Report report = risks();
         List<MirrorPartition> copies = seal(State.FAILING_OVER, job.deadline(timeout));
+        job.target()
+                .put(losses().notesFor(copies.stream().map(job.status()::withSourceEnd).toList()));
         open(State.FAILED_OVER, copies);
         Optional<String> blocker = CutoverCheck.notIn(MirrorPartition.State.SEALED, copies);
         if (blocker.isPresent()) {
@@ -143,18 +142,20 @@ record Cutover(Job job, List<String> named) {
                             + " Repeat the command when it is available.");
         }
         finish(MirrorLink.State.FAILED_OVER);
-        Map<TopicPartition, MirrorPartition> result = new LinkedHashMap<>();
-        LinkStatus.cutOver(job.target().topics(named))
-                .forEach(one -> result.put(one.partition(), one));
-        copies.forEach(
-                one ->
-                        result.put(
-                                one.partition(),
-                                job.status()
-                                        .withSourceEnd(one)
-                                        .in(MirrorPartition.State.FAILED_OVER, one.detail())));
+        List<TopicImage> topics = job.target().topics(named);
+        return report.finished(
+                "Failed over " + topics.size() + " topic(s).",
+                LinkStatus.cutOver(topics).stream().map(losses()::recall).toList());
+    }
+
+    private Losses losses() {
+        return new Losses(job.target().image().mirrors(), job.target().mirror());
+    }
+
+    /** What a failover may lose. */
+    private Report risks() {
         Report report = new Report();
-        if (stopped) {
+        if (!job.target().noted(MirrorNote.Kind.STOP).isEmpty()) {
             report.warn(
                     "Group offsets do not wait for stopped partitions, so"
                             + " output that is missing there may not be produced again.");
@@ -163,14 +164,20 @@ record Cutover(Job job, List<String> named) {
                 "Each partition lacks its LAG, and may lack what the source received in its last"
                         + " LAG-SECONDS. A transaction may be committed in only some of its"
                         + " partitions.");
+        long ageMillis = job.status().sync().groupsAgeMillis(job.target().nanoTime());
         report.warn(
-                "The group offsets are "
-                        + (groupsAgeMillis < 0
-                                ? "of an unknown age"
-                                : groupsAgeMillis / 1000 + " s old")
-                        + ". Consumers repeat what they have read since.");
-        return report.finished(
-                "Failed over " + job.target().topics(named).size() + " topic(s).",
-                List.copyOf(result.values()));
+                (ageMillis < 0
+                                ? "The group offsets are of an unknown age, or were never copied."
+                                : "The group offsets are " + ageMillis / 1000 + " s old.")
+                        + " Consumers repeat what they have read since. A group without offsets"
+                        + " starts at its auto.offset.reset, and may skip records.");
+        for (String topic : job.target().noted(MirrorNote.Kind.UNCOPIED)) {
+            report.warn(
+                    "Topic '"
+                            + topic
+                            + "' has partitions without a copy. Group offsets did not wait for"
+                            + " them, so their records may not be produced again.");
+        }
+        return report;
     }
 }

@@ -42,9 +42,7 @@ record Lifecycle(Job job) {
         }
         MirrorLink link = wanted(command, cluster);
         boolean preview = command.validateOnly();
-        if (!preview) {
-            job.put(link);
-        }
+
         Round round =
                 new Round(
                         target,
@@ -54,6 +52,12 @@ record Lifecycle(Job job) {
                         preview ? Round.Mode.PREVIEW : Round.Mode.APPLY,
                         Set.of(),
                         new Report());
+        if (command.reverse()) {
+            requireFormerSource(round);
+        }
+        if (!preview) {
+            job.put(link);
+        }
         job.status().sync().allRules(round, command.reverse());
         try {
             var unused = new GroupSync(round).read(false);
@@ -78,6 +82,20 @@ record Lifecycle(Job job) {
                                 + " partition(s)"
                                 + (round.report().differences().isEmpty() ? "." : ", except:"),
                         List.of());
+    }
+
+    /** On the other cluster, a reverse would make the topics in use read-only. */
+    private static void requireFormerSource(Round round) {
+        Optional<String> moved = new TopicSync(round).movedHere();
+        if (moved.isPresent()) {
+            throw Job.refusal(
+                    "Topic '"
+                            + moved.get()
+                            + "' has moved from cluster "
+                            + round.cluster().id()
+                            + " to this one. Run 'kq mirror reverse' on that cluster, or exclude"
+                            + " the topic.");
+        }
     }
 
     private MirrorLink wanted(MirrorCommand.Create command, SourceCluster cluster) {

@@ -57,6 +57,7 @@ final class LinkStatus {
             MirrorLink link, MirrorHost host, Leaders leaders) {
         MetadataImage image = host.image();
         List<TopicImage> topics = image.topicsOf(link.name());
+        Losses losses = new Losses(image.mirrors(), link.name());
         return leaders.describeAll(
                         topics.stream().filter(TopicImage::isReadOnly).toList(), image.index())
                 .thenApply(
@@ -67,6 +68,7 @@ final class LinkStatus {
                                         link.state(),
                                         link.selection(),
                                         Stream.concat(copies.stream(), cutOver(topics).stream())
+                                                .map(losses::recall)
                                                 .map(this::withSourceEnd)
                                                 .toList(),
                                         problems,

@@ -6,6 +6,7 @@ import io.kq.mirror.source.SourceConnection;
 import io.kq.mirror.source.SourceException;
 import io.kq.mirror.source.SourceGroup;
 import io.kq.mirror.sync.GroupSnapshot;
+import io.kq.mirror.sync.GroupSync;
 import io.kq.mirror.sync.Report;
 import io.kq.mirror.sync.Round;
 import io.kq.mirror.sync.Target;
@@ -46,6 +47,7 @@ final class Promotion {
     private Map<TopicPartition, Long> lastEnds = Map.of();
     private long movedNanos;
     private Report report = new Report();
+    private List<String> leftovers = List.of();
 
     Promotion(Job job, MirrorCommand.Promote command) {
         this.job = job;
@@ -92,6 +94,7 @@ final class Promotion {
             movedNanos = job.target().nanoTime();
         }
         require(job.await(deadlineNanos, this::attempt));
+        leftovers.forEach(report::warn);
         Set<AclBinding> acls = job.target().image().acls().bindings();
         job.target().topics(command.topics()).stream()
                 .filter(topic -> acls.contains(SourceAcls.fence(topic.name())))
@@ -111,6 +114,7 @@ final class Promotion {
                         .findAny()
                         .map(partition -> partition + " is unavailable on the source."));
         require(job.await(deadlineNanos, () -> applyOnceReached(round, snapshot)));
+        leftovers = new GroupSync(round).leftovers(snapshot);
         require(round.report().differences().stream().findFirst());
     }
 

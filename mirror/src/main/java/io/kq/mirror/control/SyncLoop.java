@@ -44,6 +44,7 @@ final class SyncLoop implements Worker.Loop {
     private final MirrorLink link;
     private final LinkStatus status;
     private final Source source;
+    private final long startedNanos;
 
     /** Kept until the copies reach it: under traffic they would never reach the newest one. */
     private @Nullable GroupSnapshot pending;
@@ -56,6 +57,7 @@ final class SyncLoop implements Worker.Loop {
         this.link = link;
         this.status = status;
         this.source = target.openSource();
+        this.startedNanos = target.nanoTime();
     }
 
     @Override
@@ -81,7 +83,8 @@ final class SyncLoop implements Worker.Loop {
         problems = found;
         status.setFindings(
                 MirrorFindings.of(
-                        target.await(status.describe(link, target.host(), target.leaders()))));
+                        target.await(status.describe(link, target.host(), target.leaders())),
+                        Duration.ofNanos(target.nanoTime() - startedNanos)));
         return target.host().syncInterval();
     }
 

@@ -109,7 +109,9 @@ record Verification(Job job, List<String> named) {
     /** Listing the groups needs every broker of the source. Comparing a partition does not. */
     private GroupSnapshot snapshot(Round round) {
         try {
-            return job.status().sync().snapshot(round, false);
+            GroupSnapshot snapshot = job.status().sync().snapshot(round, false);
+            new GroupSync(round).leftovers(snapshot).forEach(round.report()::warn);
+            return snapshot;
         } catch (SourceException e) {
             round.report().differs(e.getMessage());
             return new GroupSync(round).withEnds(List.of(), job.target().nanoTime());

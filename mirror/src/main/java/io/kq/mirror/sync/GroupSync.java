@@ -1,10 +1,12 @@
 package io.kq.mirror.sync;
 
+import io.kq.broker.request.group.GroupLists;
 import io.kq.broker.request.group.GroupOffsets;
 import io.kq.broker.request.group.NamedPartition;
 import io.kq.broker.request.group.PartitionOffset;
 import io.kq.broker.request.group.ShareGroupOffsets;
 import io.kq.broker.request.group.ShareOffset;
+import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.image.TopicImage;
 import io.kq.mirror.source.SourceCluster;
 import io.kq.mirror.source.SourceGroup;
@@ -18,6 +20,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -29,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Copies the offsets of consumer groups and share groups. It overwrites no local progress. */
 public record GroupSync(Round round) {
+
+    private static final int GROUPS_PER_PAGE = 1_000;
 
     /** An offset that the source implies here. */
     private record Wanted(MirroredTopic topic, PartitionOffset at) {}
@@ -159,6 +164,62 @@ public record GroupSync(Round round) {
                                 : () -> setOffsets(group.id(), wanted));
             }
         }
+    }
+
+    /**
+     * Warnings of copied offsets that the source no longer shows. They are kept, because it may
+     * only hide their group.
+     */
+    public List<String> leftovers(GroupSnapshot snapshot) {
+        Target target = round.target();
+        GroupOffsets offsets = target.host().requests().groups().offsets();
+        Map<String, Set<TopicPartition>> shown = new HashMap<>();
+        snapshot.groups().forEach(group -> shown.put(group.id(), group.positions().keySet()));
+        Map<String, Integer> copiedEpochs = new HashMap<>();
+        for (TopicImage topic : target.readOnlyTopics(List.of())) {
+            copiedEpochs.put(topic.name(), topic.mirror().orElseThrow().copiedOffsetEpoch());
+        }
+        List<String> warnings = new ArrayList<>();
+        for (String id : localGroups()) {
+            ifExists(() -> offsets.fetch(target.context(), id, List.of())).stream()
+                    .filter(
+                            at ->
+                                    Objects.equals(
+                                            copiedEpochs.get(at.partition().topic()),
+                                            at.leaderEpoch()))
+                    .map(
+                            at ->
+                                    new TopicPartition(
+                                            at.partition().topic(), at.partition().partition()))
+                    .filter(partition -> !shown.getOrDefault(id, Set.of()).contains(partition))
+                    .findFirst()
+                    .ifPresent(partition -> warnings.add(leftover(id, partition)));
+        }
+        return warnings;
+    }
+
+    private static String leftover(String id, TopicPartition partition) {
+        return "Group '"
+                + id
+                + "' keeps an offset of "
+                + partition
+                + " that the source no longer has. Delete it here if it should start over.";
+    }
+
+    private List<String> localGroups() {
+        Target target = round.target();
+        GroupLists lists = target.host().requests().groups().lists();
+        List<String> ids = new ArrayList<>();
+        GroupLists.Page page;
+        do {
+            String after = ids.isEmpty() ? "" : ids.get(ids.size() - 1);
+            GroupLists.Query query =
+                    new GroupLists.Query(
+                            after, GROUPS_PER_PAGE, Set.of(ConsumerGroup.State.values()));
+            page = target.await(lists.page(target.context(), Set.of(), query));
+            page.groups().forEach(group -> ids.add(group.id()));
+        } while (page.more());
+        return ids.stream().filter(Names.groups(round.link().selection())).toList();
     }
 
     private void setOffsets(String id, List<Wanted> wanted) {

@@ -56,9 +56,12 @@ public final class LinkSync {
         Round later =
                 Round.begin(
                         round.target(), round.source(), round.mode(), List.copyOf(round.named()));
-        if (later.link().state() == MirrorLink.State.ACTIVE
-                && new TopicSync(later).lacksPartitions()) {
-            topicsAndAcls(later);
+        if (later.link().state() == MirrorLink.State.ACTIVE) {
+            TopicSync topics = new TopicSync(later);
+            if (!topics.uncopied().isEmpty()) {
+                topicsAndAcls(later);
+            }
+            topics.noteUncopied();
         }
         return new GroupSync(later).withEnds(groups, now);
     }

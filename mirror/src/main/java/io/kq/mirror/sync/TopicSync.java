@@ -40,12 +40,46 @@ public record TopicSync(Round round) {
                 .toList();
     }
 
-    boolean lacksPartitions() {
-        return selected().stream().anyMatch(topic -> localCount(topic) < topic.partitionCount());
+    /** The selected topics with a partition that has no copy. */
+    List<String> uncopied() {
+        return selected().stream()
+                .filter(topic -> localCount(topic) < topic.partitionCount())
+                .map(SourceCluster.Topic::name)
+                .toList();
+    }
+
+    /** Stores them for a failover's report, which cannot ask the source. */
+    void noteUncopied() {
+        List<String> uncopied = uncopied();
+        Set<String> noted = round.target().noted(MirrorNote.Kind.UNCOPIED);
+        round.target()
+                .note(
+                        MirrorNote.Kind.UNCOPIED,
+                        uncopied.stream().filter(name -> !noted.contains(name)).toList());
+        uncopied.forEach(noted::remove);
+        round.target()
+                .forget(MirrorNote.Kind.UNCOPIED, noted.stream().filter(round::covers).toList());
+    }
+
+    /**
+     * A topic whose latest cutover led from the source to this cluster. Each copy starts above its
+     * source's leader epochs, so they tell the direction.
+     */
+    public Optional<String> movedHere() {
+        for (SourceCluster.Topic topic : selected()) {
+            MirroredTopic copy = local(topic).flatMap(TopicImage::mirror).orElse(null);
+            if (copy != null
+                    && !copy.isReadOnly()
+                    && copy.sourceTopicId().equals(topic.id())
+                    && copy.firstEpoch() > topic.leaderEpoch()) {
+                return Optional.of(topic.name());
+            }
+        }
+        return Optional.empty();
     }
 
     private int localCount(SourceCluster.Topic topic) {
-        return local(topic).map(copy -> copy.partitions().size()).orElse(0);
+        return local(topic).filter(this::isCopy).map(copy -> copy.partitions().size()).orElse(0);
     }
 
     private Optional<TopicImage> local(SourceCluster.Topic topic) {
@@ -85,8 +119,9 @@ public record TopicSync(Round round) {
                 round.report()
                         .differs(
                                 subject(topic)
-                                        + " exists here, and is not this mirror's copy. Delete it,"
-                                        + " or exclude it.");
+                                        + " exists here, and is not this mirror's copy. On a former"
+                                        + " source, repeat 'kq mirror reverse' with --replace."
+                                        + " Otherwise exclude it, or delete it.");
             }
         }
         if (allConfigs) {
@@ -198,7 +233,8 @@ public record TopicSync(Round round) {
             round.report()
                     .differs(
                             subject(topic)
-                                    + " has an open transaction or an offline partition here.");
+                                    + " has an open transaction or an offline partition here."
+                                    + " When that has ended, repeat the command with --replace.");
         } else {
             round.change(
                     subject(topic),

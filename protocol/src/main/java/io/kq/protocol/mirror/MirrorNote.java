@@ -29,7 +29,11 @@ public record MirrorNote(String mirror, Kind kind, String key, String value) imp
          * A topic name that has had its cutover. It is not copied again if the topic is deleted
          * here.
          */
-        CUTOVER
+        CUTOVER,
+        /** A topic of the source whose copy could not be created, or lacks partitions. */
+        UNCOPIED,
+        /** What a partition lacked at its failover. */
+        LOSS
     }
 
     /** A note whose presence says all. */

@@ -61,6 +61,14 @@ class MirrorBacklogScenario {
             eventually("the backlog is copied", () -> metric("kq_mirror_lag_records") == 0);
             assertThat(kq.output("mirror", "verify", "old")).contains("equals its source");
             assertThat(west.node(0).log()).doesNotContain("OutOfMemoryError");
+
+            kq.output("mirror", "resume", "old", "--rate", "100KiB");
+            source.output(FILL.replace("1024", "256").split(" ", -1));
+            eventually("a new backlog shows", () -> describe(kq).get("lag").getAsLong() > 100);
+            east.node(0).kill();
+            JsonObject failover = kq.jsonLines("mirror", "failover", "old", "-o", "jsonl").get(0);
+            assertThat(failover.getAsJsonArray("partitions"))
+                    .anyMatch(one -> one.getAsJsonObject().get("lag").getAsLong() > 0);
         }
     }
 

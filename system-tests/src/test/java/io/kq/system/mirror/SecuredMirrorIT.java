@@ -50,7 +50,7 @@ class SecuredMirrorIT {
     void aMirrorNeedsClusterRightsIsAuditedAndRevealsNoCredentials() throws IOException {
         assertThat(Shell.in(directory).run("kq certs dev --dir certs --nodes 1").exitCode())
                 .isZero();
-        try (Cluster east = prepare("east", "admin=" + SECRET);
+        try (Cluster east = prepare("east", "app=east\nadmin=" + SECRET);
                 Cluster west = prepare("west", "admin=west\nviewer=west")) {
             east.node(0).addJvmOption("-Xlog:class+load:file=" + path("classes"));
             east.node(0).start();
@@ -72,7 +72,9 @@ class SecuredMirrorIT {
                         "the first users exist", () -> user.run("topics --list").exitCode() == 0);
             }
             source.ok("topics --create --topic orders --partitions 1");
-            source.ok("produce --topic orders");
+            source.ok("acls --add --allow-principal User:app --producer --topic orders");
+            User app = user("app", east, "app", "east");
+            app.ok("produce --topic orders");
 
             admin.ok("mirror create old");
             eventually(
@@ -82,7 +84,7 @@ class SecuredMirrorIT {
             admin.ok("cluster backup " + path("west/backup"));
             admin.ok("mirror promote old --fence");
 
-            assertThat(source.ok("acls --list")).contains("orders", "DENY");
+            assertThat(app.run("produce --topic orders").err()).contains("may not WRITE");
             assertThat(admin.ok("consume --topic orders --partition 0 --offset 0 --until-end"))
                     .isEqualTo("an order\n");
             awaitAudit("denied", "User:viewer", "StartMirrorTask");
