@@ -22,16 +22,22 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.TopicPartition;
+import io.kq.protocol.mirror.MirrorLink;
 import io.kq.protocol.mirror.MirrorPartition;
 import io.kq.protocol.mirror.MirrorTask;
 import io.kq.runtime.heap.HeapLimit;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Compares partitions that this node leads with the source's, reading both as a consumer would. */
 public final class LeaderComparison {
 
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderComparison.class);
     private static final int READ_BYTES = 1 << 20;
 
     /** A throttled or tiered source can respond without records. */
@@ -39,8 +45,19 @@ public final class LeaderComparison {
 
     private static final int WAIT_MILLIS = 500;
 
+    /** Together they outlast an election or a short restart on the source. */
+    private static final int RETRIES_MAX = 30;
+
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+
     private final MirrorHost host;
     private final Task task;
+
+    /** Null before the first read, and after a failed one. */
+    private @Nullable SourceCluster cluster;
+
+    /** Since the last successful read, so that an absent source is waited for only once. */
+    private int retryCount;
 
     public LeaderComparison(MirrorHost host, Task task) {
         this.host = host;
@@ -52,13 +69,11 @@ public final class LeaderComparison {
         Report report = new Report();
         long completed = 0;
         try (Source source = new Source(host.configDirectory(), mirror, task.cancellation())) {
-            SourceCluster cluster =
-                    source.connection()
-                            .cluster()
-                            .requireSourceOf(host.image().mirrors().require(mirror));
+            SourceConnection connection = source.connection();
+            MirrorLink link = host.image().mirrors().require(mirror);
             for (MirrorPartition one : partitions) {
                 try {
-                    compare(source.connection(), cluster, one, completed)
+                    compare(connection, link, one, completed)
                             .ifPresent(
                                     difference ->
                                             report.differs(
@@ -75,14 +90,9 @@ public final class LeaderComparison {
     }
 
     private Optional<String> compare(
-            SourceConnection connection,
-            SourceCluster cluster,
-            MirrorPartition one,
-            long completed) {
+            SourceConnection connection, MirrorLink link, MirrorPartition one, long completed) {
         TopicPartition partition = one.partition();
-        SourceCluster.Route route =
-                cluster.route(partition)
-                        .orElseThrow(() -> new SourceException("It has no leader on the source."));
+
         TopicImage topic =
                 host.image()
                         .topic(partition.topic())
@@ -100,12 +110,43 @@ public final class LeaderComparison {
                         !topic.mirror().orElseThrow().followsLogStart(),
                         host.memory().count(HeapLimit.MIRROR_COMPARED_KEYS));
         return new LogComparison(
-                        offset -> readSource(connection, new Position(partition, route, offset)),
+                        offset -> readRetrying(connection, link, partition, offset),
                         offset -> readCopy(leader.reads(), offset),
                         rules,
                         offset ->
                                 task.report("", completed + Math.min(offset, rules.endOffset()), 0))
                 .firstDifference();
+    }
+
+    /** A comparison can take hours, in which leaders move and idle connections are closed. */
+    private Chunk readRetrying(
+            SourceConnection connection, MirrorLink link, TopicPartition partition, long offset) {
+        while (true) {
+            try {
+                if (cluster == null) {
+                    cluster = connection.cluster().requireSourceOf(link);
+                }
+                SourceCluster.Route route =
+                        cluster.route(partition)
+                                .orElseThrow(
+                                        () ->
+                                                new SourceException(
+                                                        "It has no leader on the source."));
+                Chunk chunk = readSource(connection, new Position(partition, route, offset));
+                retryCount = 0;
+                return chunk;
+            } catch (SourceException e) {
+                if (++retryCount > RETRIES_MAX) {
+                    throw e;
+                }
+                LOG.info(
+                        "Failed to read for a comparison, retrying partition={} reason={}",
+                        partition,
+                        e.getMessage());
+                cluster = null;
+                task.cancellation().pause(RETRY_PAUSE);
+            }
+        }
     }
 
     private static Chunk readSource(SourceConnection connection, Position first) {
@@ -132,7 +173,13 @@ public final class LeaderComparison {
             if (start > offset) {
                 offset = start;
             } else if (!fetched.error().isEmpty()) {
-                throw new SourceException("The source responds with " + fetched.error() + ".");
+                String why = "The source responds with " + fetched.error() + ".";
+                boolean lasts =
+                        fetched.isOutOfRange()
+                                || fetched.error().equals("TOPIC_AUTHORIZATION_FAILED");
+                throw lasts
+                        ? new RejectedException(ErrorCode.FAILED_PRECONDITION, why)
+                        : new SourceException(why);
             } else if (fetched.records().hasRemaining() || offset >= fetched.highWatermark()) {
                 return new Chunk(fetched, decided);
             } else {

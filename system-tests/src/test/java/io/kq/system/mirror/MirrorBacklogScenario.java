@@ -4,6 +4,10 @@ import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import io.kq.client.ClientConfig;
+import io.kq.client.KqAdmin;
+import io.kq.protocol.mirror.MirrorCommand;
+import io.kq.protocol.mirror.MirrorTask;
 import io.kq.runtime.FreePorts;
 import io.kq.system.harness.Cluster;
 import io.kq.system.harness.EmbeddedCli;
@@ -12,8 +16,10 @@ import io.kq.system.harness.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,13 +68,39 @@ class MirrorBacklogScenario {
             assertThat(kq.output("mirror", "verify", "old")).contains("equals its source");
             assertThat(west.node(0).log()).doesNotContain("OutOfMemoryError");
 
-            kq.output("mirror", "resume", "old", "--rate", "100KiB");
+            verifyAcrossRestart(east, west);
+
+            kq.output("mirror", "pause", "old");
             source.output(FILL.replace("1024", "256").split(" ", -1));
+            kq.output("mirror", "resume", "old", "--rate", "100KiB");
             eventually("a new backlog shows", () -> describe(kq).get("lag").getAsLong() > 100);
             east.node(0).kill();
             JsonObject failover = kq.jsonLines("mirror", "failover", "old", "-o", "jsonl").get(0);
             assertThat(failover.getAsJsonArray("partitions"))
                     .anyMatch(one -> one.getAsJsonObject().get("lag").getAsLong() > 0);
+        }
+    }
+
+    private static void verifyAcrossRestart(Cluster east, Cluster west) {
+        try (KqAdmin admin =
+                KqAdmin.open(
+                        new ClientConfig(
+                                List.of(west.bootstrap()), "test", Duration.ofMinutes(1)))) {
+            CompletableFuture<MirrorTask> reading = new CompletableFuture<>();
+            CompletableFuture<MirrorTask> result =
+                    admin.mirrors()
+                            .run(
+                                    "old",
+                                    new MirrorCommand.Verify(List.of()),
+                                    task -> {
+                                        if (task.total() > 0) {
+                                            reading.complete(task);
+                                        }
+                                    });
+            CompletableFuture.anyOf(reading, result).join();
+            east.node(0).kill();
+            east.startDeadNodes();
+            assertThat(result.join().differences()).isEmpty();
         }
     }
 
