@@ -26,6 +26,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -52,10 +53,12 @@ class MirrorIT {
     private static KqAdmin eastAdmin;
     private static KqAdmin westAdmin;
     private static String registry;
+    private static String westRegistry;
 
     @BeforeAll
     static void start() throws IOException {
         registry = "127.0.0.1:" + FreePorts.row(1);
+        westRegistry = "127.0.0.1:" + FreePorts.row(1);
         east =
                 Operator.startNodes(
                         directory.resolve("east"),
@@ -73,6 +76,7 @@ class MirrorIT {
                         1,
                         directory,
                         objectStore("west"),
+                        "admin.listener=" + westRegistry,
                         "remote.upload.interval=100ms",
                         "log.retention.check.interval.ms=1s");
         source = Side.of(east);
@@ -151,18 +155,27 @@ class MirrorIT {
         SchemaVersion late = eastAdmin.schemas().register(schema("int")).join();
         migration.promote();
         assertThat(schemas.version(late.key(), false).join()).isEqualTo(late);
-        assertThat(schemas.register(schema("long")).join().id()).isGreaterThan(late.id());
+        SchemaVersion own = schemas.register(schema("long")).join();
+        assertThat(own.id()).isGreaterThan(late.id());
+        moveBack(own);
+    }
 
-        target.writeFile(directory, "new");
+    private static void moveBack(SchemaVersion schema) throws Exception {
+        target.write("emptied", "done", "waiting");
+        target.admin()
+                .alterShareGroupOffsets("movers", Map.of(Side.first("emptied"), 3L))
+                .all()
+                .get();
+        target.writeFile(directory, "new", "schema.registry.url=http://" + westRegistry);
         Operator back = new Operator(eastAdmin, "new");
         back.run(
                 new MirrorCommand.Create(
                         new MirrorSelection(
-                                List.of("payments", "prices"),
+                                List.of("payments", "prices", "emptied"),
                                 List.of(),
                                 List.of(),
                                 List.of(),
-                                Set.of(Part.SCHEMAS),
+                                Set.of(),
                                 false,
                                 0),
                         true,
@@ -174,6 +187,13 @@ class MirrorIT {
                 .extracting(acl -> acl.pattern().name())
                 .contains("orders")
                 .doesNotContain("payments");
+        assertThat(eastAdmin.schemas().version(schema.key(), false).join()).isEqualTo(schema);
+        var queue =
+                source.admin()
+                        .listShareGroupOffsets(Map.of("movers", new ListShareGroupOffsetsSpec()));
+        assertThat(queue.partitionsToOffsetInfo("movers").get().values())
+                .extracting(at -> at.startOffset())
+                .containsExactly(3L);
         back.run(new MirrorCommand.Delete(true));
     }
 
@@ -247,7 +267,7 @@ class MirrorIT {
                         () ->
                                 operator.run(
                                         new MirrorCommand.Create(only("dr"), true, false, false)))
-                .hasMessageContaining("Run 'kq mirror reverse' on that cluster");
+                .hasMessageContaining("would become read-only here");
         assertThatThrownBy(operator::describe).hasMessageContaining("does not exist");
 
         eventually("the commit is complete", () -> source.end("t-dr-open") == 2);
@@ -272,6 +292,22 @@ class MirrorIT {
                 .as("now the other cluster is the former source")
                 .isEmpty();
         back.run(new MirrorCommand.Delete(true));
+    }
+
+    @Test
+    void aStandbyIsACopyAgainAfterADrill() throws Exception {
+        source.create("t-standby", Map.of());
+        source.write("t-standby", "before");
+        Operator operator = mirror("standby");
+        operator.awaitEnd("t-standby", 1);
+        operator.run(new MirrorCommand.Failover(List.of(), Operator.TIMEOUT));
+        operator.run(new MirrorCommand.Delete(false));
+        source.write("t-standby", "during");
+
+        operator.run(new MirrorCommand.Create(only("standby"), true, true, false));
+        operator.awaitEnd("t-standby", 2);
+        assertThat(target.values("t-standby")).containsExactly("before", "during");
+        operator.run(new MirrorCommand.Delete(true));
     }
 
     @Test

@@ -52,7 +52,7 @@ record Lifecycle(Job job) {
                         preview ? Round.Mode.PREVIEW : Round.Mode.APPLY,
                         Set.of(),
                         new Report());
-        if (command.reverse()) {
+        if (command.reverse() && !command.replace()) {
             requireFormerSource(round);
         }
         if (!preview) {
@@ -93,8 +93,9 @@ record Lifecycle(Job job) {
                             + moved.get()
                             + "' has moved from cluster "
                             + round.cluster().id()
-                            + " to this one. Run 'kq mirror reverse' on that cluster, or exclude"
-                            + " the topic.");
+                            + " to this one, and would become read-only here. Reverse only on"
+                            + " the cluster that the applications do not use. If that is this"
+                            + " one, as after a drill, add --replace.");
         }
     }
 

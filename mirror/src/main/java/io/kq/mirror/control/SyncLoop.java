@@ -155,19 +155,23 @@ final class SyncLoop implements Worker.Loop {
         Map<String, UUID> ids =
                 topics.stream().collect(Collectors.toMap(TopicImage::name, TopicImage::id));
         Set<String> stored = target.noted(MirrorNote.Kind.STOP);
-        List<MirrorNote> stops = new ArrayList<>();
+        Set<String> matched = target.noted(MirrorNote.Kind.MATCHED);
+        List<MirrorNote> notes = new ArrayList<>();
         for (MirrorPartition one : target.describe(topics)) {
             String key =
                     new TopicIdPartition(
                                     requireNonNull(ids.get(one.partition().topic())),
                                     one.partition().partition())
                             .toString();
+            boolean keeps =
+                    link.selection().keepDeleted() && one.state() == MirrorPartition.State.COPYING;
+            if (!matched.remove(key) && keeps) {
+                notes.add(MirrorNote.flag(link.name(), MirrorNote.Kind.MATCHED, key));
+            }
             if (!stored.remove(key) && one.state() == MirrorPartition.State.STOPPED) {
-                stops.add(new MirrorNote(link.name(), MirrorNote.Kind.STOP, key, one.detail()));
-            } else if (link.selection().keepDeleted()
-                    && one.state() == MirrorPartition.State.COPYING
-                    && !one.detail().isEmpty()) {
-                stops.add(
+                notes.add(new MirrorNote(link.name(), MirrorNote.Kind.STOP, key, one.detail()));
+            } else if (keeps && !one.detail().isEmpty()) {
+                notes.add(
                         new MirrorNote(
                                 link.name(),
                                 MirrorNote.Kind.GAP,
@@ -176,8 +180,9 @@ final class SyncLoop implements Worker.Loop {
             }
         }
         if (isCurrent()) {
-            target.put(stops);
+            target.put(notes);
             target.forget(MirrorNote.Kind.STOP, stored);
+            target.forget(MirrorNote.Kind.MATCHED, matched);
         }
     }
 

@@ -39,13 +39,13 @@ public final class Copies {
                 PartitionCopy copy =
                         byLeader.computeIfAbsent(
                                 leader, led -> new PartitionCopy(host, led, link, mirrored));
+                String key = leader.log().partition().toString();
                 copy.update(
                         link,
+                        image.mirrors().note(link.name(), MirrorNote.Kind.STOP, key),
                         image.mirrors()
-                                .note(
-                                        link.name(),
-                                        MirrorNote.Kind.STOP,
-                                        leader.log().partition().toString()));
+                                .note(link.name(), MirrorNote.Kind.MATCHED, key)
+                                .isPresent());
                 copies.add(copy);
             }
         }

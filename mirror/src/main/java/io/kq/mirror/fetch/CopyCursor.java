@@ -21,6 +21,9 @@ final class CopyCursor {
     /** Keeps the placeholders of one gap within a few megabytes. */
     private static final long OFFSET_MAX = 1L << 47;
 
+    /** A copy that had caught up falls behind briefly whenever others fill a response. */
+    private static final long BACKLOG_AFTER_MILLIS = 5_000;
+
     private enum Phase {
         /** Fetches the last batch again. */
         CHECK,
@@ -50,6 +53,13 @@ final class CopyCursor {
     private long goalOffset = -1;
 
     private long goalMillis;
+
+    /** Until then, what it lacks is live traffic and no backlog. */
+    private long liveUntilMillis;
+
+    /** Whether the source is known to have had the records from before a reverse. */
+    private boolean matched;
+
     private String skipped = "";
     private String stop = "";
 
@@ -72,7 +82,13 @@ final class CopyCursor {
         stop = reason;
     }
 
+    /** An earlier leader has found the logs equal. */
+    void trustTail() {
+        matched = true;
+    }
+
     void resume() {
+        liveUntilMillis = 0;
         skipped = "";
         stop = "";
         recheck();
@@ -120,6 +136,7 @@ final class CopyCursor {
             return;
         }
         phase = Phase.COPY;
+        matched = true;
         List<BatchBytes> copies = continuation(batches, fetched.startOffset());
         if (stop.isEmpty() && !copies.isEmpty()) {
             appendUnlessIncomplete(copies, fetched.startOffset(), nowMillis);
@@ -145,7 +162,8 @@ final class CopyCursor {
                         .findFirst();
         if (difference.isPresent()) {
             diverged(difference.getAsLong());
-        } else if (isOriginal(last)
+        } else if (!matched
+                && isOriginal(last)
                 && batches.stream().noneMatch(batch -> BatchCopies.shareAnOffset(last, batch))) {
             stop(
                     "The source has deleted or compacted offset "
@@ -240,6 +258,7 @@ final class CopyCursor {
         long end = log.endOffset();
         if (end >= sourceEnd) {
             completeMillis = askedMillis;
+            liveUntilMillis = askedMillis + BACKLOG_AFTER_MILLIS;
             goalOffset = -1;
         } else if (end >= goalOffset) {
             completeMillis = goalOffset < 0 ? completeMillis : goalMillis;
@@ -257,6 +276,10 @@ final class CopyCursor {
             completeMillis = written > nowMillis ? earliest : Math.max(earliest, written);
         }
         return Math.max(0, nowMillis - completeMillis);
+    }
+
+    boolean hasBacklog(long nowMillis) {
+        return sourceEnd < 0 || (sourceEnd > log.endOffset() && nowMillis >= liveUntilMillis);
     }
 
     boolean isChecked() {

@@ -78,7 +78,10 @@ final class PartitionCopy {
     }
 
     /** Follows the metadata. A changed mirror lifts a stop, unless that is stored there too. */
-    synchronized void update(MirrorLink now, Optional<String> storedStop) {
+    synchronized void update(MirrorLink now, Optional<String> storedStop, boolean matched) {
+        if (matched) {
+            cursor.trustTail();
+        }
         if (now.generation() > link.generation()) {
             link = now;
             latest = null;
@@ -103,7 +106,7 @@ final class PartitionCopy {
     }
 
     synchronized boolean hasBacklog() {
-        return cursor.sourceEnd() < 0 || cursor.sourceEnd() > log.endOffset();
+        return cursor.hasBacklog(clock.epochMillis());
     }
 
     boolean awaitsFollowers() {

@@ -29,6 +29,7 @@ class CopySimulationTest {
         CopyCursor cursor = new CopyCursor(this, SALT, 0, EPOCH);
         OptionalLong tombstoneMillis = OptionalLong.empty();
         boolean open;
+        boolean keepsDeleted;
         long start;
         long nowMillis = 10;
 
@@ -91,7 +92,9 @@ class CopySimulationTest {
 
         @Override
         public void followStart(long offset) {
-            start = Math.max(start, Math.min(offset, endOffset()));
+            if (!keepsDeleted) {
+                start = Math.max(start, Math.min(offset, endOffset()));
+            }
         }
     }
 
@@ -249,6 +252,36 @@ class CopySimulationTest {
         copy.source.removeBatchAt(0).removeBatchAt(2);
         copy.settle();
         assertThat(copy.cursor.stopReason()).contains("delete.retention.ms");
+    }
+
+    @Test
+    void aMatchedTailMayOutliveTheSources() {
+        Copy copy = new Copy();
+        copy.keepsDeleted = true;
+        copy.batches.addAll(copy.source.write("a=1").batches());
+        copy.settle();
+        copy.source.deleteBefore(1);
+        copy.cursor.recheck();
+        copy.settle();
+        assertThat(copy.cursor.isChecked()).isTrue();
+
+        copy.cursor = new CopyCursor(copy, SALT, 0, EPOCH);
+        copy.cursor.trustTail();
+        copy.settle();
+        assertThat(copy.cursor.isChecked()).isTrue();
+    }
+
+    @Test
+    void aCopyThatFindsNoRoomInOneResponseHasNoBacklog() {
+        Copy copy = new Copy();
+        copy.source.write("a=1").write("b=1");
+        copy.fetch(1);
+        assertThat(copy.cursor.hasBacklog(copy.nowMillis)).isTrue();
+        copy.settle();
+        copy.source.write("c=1");
+        copy.fetch(0);
+        assertThat(copy.cursor.hasBacklog(copy.nowMillis + 1_000)).isFalse();
+        assertThat(copy.cursor.hasBacklog(copy.nowMillis + 6_000)).isTrue();
     }
 
     @Test

@@ -33,7 +33,12 @@ public record MirrorNote(String mirror, Kind kind, String key, String value) imp
         /** A topic of the source whose copy could not be created, or lacks partitions. */
         UNCOPIED,
         /** What a partition lacked at its failover. */
-        LOSS
+        LOSS,
+        /**
+         * A partition that keeps deleted records has matched the source, which may not show that
+         * later.
+         */
+        MATCHED
     }
 
     /** A note whose presence says all. */
