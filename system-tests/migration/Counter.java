@@ -1,3 +1,7 @@
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Properties;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KafkaStreams;
@@ -8,12 +12,12 @@ public final class Counter {
 
     private Counter() {}
 
-    /** Takes the cluster's address. */
-    public static void main(String[] arguments) {
+    /** Takes a file with the cluster's address and a login. */
+    public static void main(String[] arguments) throws IOException {
         Properties config = new Properties();
+        config.load(new StringReader(Files.readString(Path.of(arguments[0]))));
         config.put("application.id", "counter");
-        config.put("bootstrap.servers", arguments[0]);
-        config.put("state.dir", "state-" + arguments[0]);
+        config.put("state.dir", "state-" + config.get("bootstrap.servers"));
         config.put("processing.guarantee", "exactly_once_v2");
         config.put("statestore.cache.max.bytes", "0");
         config.put("default.key.serde", Serdes.StringSerde.class);

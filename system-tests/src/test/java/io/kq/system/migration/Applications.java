@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -60,7 +62,7 @@ final class Applications implements AutoCloseable {
     }
 
     /** Returns when each has done some work. Events keep coming. */
-    void startOn(String address, Admin admin) throws Exception {
+    void startOn(Map<String, Object> client, Admin admin) throws Exception {
         admin.createTopics(
                         Stream.of(EVENTS, COUNTS)
                                 .map(one -> new NewTopic(one.topic(), 1, (short) 1))
@@ -77,31 +79,31 @@ final class Applications implements AutoCloseable {
                                                 AlterConfigOp.OpType.SET))))
                 .all()
                 .get();
-        launch(address);
-        send(address);
-        consume(address, 1);
+        launch(client);
+        send(client);
+        consume(client, 1);
         var unused =
-                traffic.scheduleWithFixedDelay(() -> send(address), 0, 300, TimeUnit.MILLISECONDS);
+                traffic.scheduleWithFixedDelay(() -> send(client), 0, 300, TimeUnit.MILLISECONDS);
     }
 
     /** Leaves an event waiting for each of them. */
-    void stopOn(String address) throws InterruptedException {
+    void stopOn(Map<String, Object> client) throws InterruptedException {
         // The positions move after the first sync, so the promotion must copy them again.
-        consume(address, sent.get());
+        consume(client, sent.get());
         processes.forEach(Window::interrupt);
         processes.forEach(Window::awaitEnd);
         traffic.shutdown();
         assertThat(traffic.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
-        send(address);
+        send(client);
     }
 
     /** Each must get every event, and only the queue may get one twice. */
-    void finishOn(String address) throws IOException {
-        launch(address);
-        send(address);
+    void finishOn(Map<String, Object> client) throws IOException {
+        launch(client);
+        send(client);
         List<String> all =
                 IntStream.rangeClosed(1, sent.get()).mapToObj(Integer::toString).toList();
-        assertThat(consume(address, sent.get()))
+        assertThat(consume(client, sent.get()))
                 .as("Streams")
                 .isEqualTo(all.stream().map(event -> event + "=" + event).toList());
         assertThat(Files.readAllLines(sinkFile)).as("Connect").isEqualTo(all);
@@ -109,13 +111,15 @@ final class Applications implements AutoCloseable {
         assertThat(jobs).as("the queue").containsAll(all);
     }
 
-    private void launch(String address) throws IOException {
+    private void launch(Map<String, Object> client) throws IOException {
         Path directory = shell.directory();
+        Files.writeString(directory.resolve("client.properties"), properties("", client));
         String converter = ".converter=org.apache.kafka.connect.storage.StringConverter";
         Files.write(
                 directory.resolve("worker.properties"),
                 List.of(
-                        "bootstrap.servers=" + address,
+                        properties("", client),
+                        properties("consumer.", client),
                         "listeners=http://127.0.0.1:" + FreePorts.next(),
                         "key" + converter,
                         "value" + converter,
@@ -137,15 +141,26 @@ final class Applications implements AutoCloseable {
                                 + " sink.properties"));
         processes.add(
                 shell.open(
-                        java + Path.of("migration/Counter.java").toAbsolutePath() + " " + address));
+                        java
+                                + Path.of("migration/Counter.java").toAbsolutePath()
+                                + " client.properties"));
     }
 
-    private void send(String address) {
+    private static String properties(String prefix, Map<String, Object> client) {
+        return client.entrySet().stream()
+                .map(one -> prefix + one.getKey() + "=" + one.getValue())
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static Map<String, Object> with(Map<String, Object> client, Map<String, String> more) {
+        Map<String, Object> all = new HashMap<>(client);
+        all.putAll(more);
+        return all;
+    }
+
+    private void send(Map<String, Object> client) {
         try (var producer =
-                new KafkaProducer<>(
-                        Map.of("bootstrap.servers", address),
-                        new StringSerializer(),
-                        new StringSerializer())) {
+                new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
             var unused =
                     producer.send(
                             new ProducerRecord<>(
@@ -156,11 +171,11 @@ final class Applications implements AutoCloseable {
     }
 
     /** Waits until each has processed the event, and returns the output of Streams. */
-    private List<String> consume(String address, int event) {
+    private List<String> consume(Map<String, Object> client, int event) {
         String last = Integer.toString(event);
         try (var worker =
                 new KafkaShareConsumer<>(
-                        Map.of("bootstrap.servers", address, "group.id", "workers"),
+                        with(client, Map.of("group.id", "workers")),
                         new StringDeserializer(),
                         new StringDeserializer())) {
             worker.subscribe(List.of(EVENTS.topic()));
@@ -173,9 +188,9 @@ final class Applications implements AutoCloseable {
                         return jobs.contains(last);
                     });
         }
-        checkpoint = read(address, EVENTS, checkpoint, last, checkpointed);
+        checkpoint = read(client, EVENTS, checkpoint, last, checkpointed);
         List<String> counts = new ArrayList<>();
-        read(address, COUNTS, 0, last + "=", counts);
+        read(client, COUNTS, 0, last + "=", counts);
         eventually(
                 "the sink has " + last,
                 TIMEOUT,
@@ -184,16 +199,20 @@ final class Applications implements AutoCloseable {
     }
 
     private static long read(
-            String address, TopicPartition partition, long from, String last, List<String> values) {
+            Map<String, Object> client,
+            TopicPartition partition,
+            long from,
+            String last,
+            List<String> values) {
         try (var consumer =
                 new KafkaConsumer<>(
-                        Map.of(
-                                "bootstrap.servers",
-                                address,
-                                "isolation.level",
-                                "read_committed",
-                                "auto.offset.reset",
-                                "none"),
+                        with(
+                                client,
+                                Map.of(
+                                        "isolation.level",
+                                        "read_committed",
+                                        "auto.offset.reset",
+                                        "none")),
                         new StringDeserializer(),
                         new StringDeserializer())) {
             consumer.assign(List.of(partition));

@@ -116,6 +116,25 @@ final class KafkaContents {
                 new UserScramCredentialDeletion("former", ScramMechanism.SCRAM_SHA_512));
     }
 
+    /** A user who may do only what {@link Applications} needs. */
+    static void createApplicationUser(Admin admin, String name)
+            throws ExecutionException, InterruptedException {
+        alter(admin, user(name, ScramMechanism.SCRAM_SHA_512));
+        List<AclBinding> acls = new ArrayList<>();
+        for (String topic : List.of("events", "counts")) {
+            acls.add(acl(ALLOW, name, READ, literal(ResourceType.TOPIC, topic), "*"));
+            acls.add(acl(ALLOW, name, WRITE, literal(ResourceType.TOPIC, topic), "*"));
+        }
+        for (String group : List.of("counter", "workers", "connect-warehouse")) {
+            acls.add(acl(ALLOW, name, READ, literal(ResourceType.GROUP, group), "*"));
+        }
+        for (ResourceType type : List.of(ResourceType.TOPIC, ResourceType.TRANSACTIONAL_ID)) {
+            ResourcePattern ofStreams = new ResourcePattern(type, "counter-", PatternType.PREFIXED);
+            acls.add(acl(ALLOW, name, AclOperation.ALL, ofStreams, "*"));
+        }
+        admin.createAcls(acls).all().get();
+    }
+
     private static void alter(Admin admin, UserScramCredentialAlteration... changes)
             throws ExecutionException, InterruptedException {
         admin.alterUserScramCredentials(List.of(changes)).all().get();

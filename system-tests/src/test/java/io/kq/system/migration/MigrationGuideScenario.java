@@ -74,6 +74,10 @@ class MigrationGuideScenario {
         return external(host, Login.password("SCRAM-SHA-512", "alice"));
     }
 
+    private Map<String, Object> shop(String host) {
+        return external(host, Login.password("SCRAM-SHA-512", "shop"));
+    }
+
     @Test
     void bothSetsOfClientsChangeOnlyTheAddress() throws Exception {
         String page = Files.readString(Path.of("..", PAGE));
@@ -90,6 +94,7 @@ class MigrationGuideScenario {
                 DocumentPlayer player = new DocumentPlayer(PAGE, shell, ports)) {
             KafkaContents.createAclsAndQuotas(kafka, "");
             KafkaContents.createUsers(kafka);
+            KafkaContents.createApplicationUser(kafka, "shop");
             KafkaContents.createTopics(kafka, internal(KAFKA));
             produce(internal(KAFKA), "internal before");
             produce(alice(KAFKA), "external before");
@@ -97,17 +102,17 @@ class MigrationGuideScenario {
 
             int cutover = page.indexOf("## Cutover");
             announce("Starting the applications on Kafka");
-            applications.startOn(KAFKA + ":" + ports.base(), kafka);
+            applications.startOn(shop(KAFKA), kafka);
             SoftAssertions outputs = new SoftAssertions();
             outputs.setAfterAssertionErrorCollected(differs -> announce(differs.toString()));
             announce("Following the page under traffic");
             outputs.check(() -> player.play(page.substring(0, cutover)));
             announce("Cutting over");
-            applications.stopOn(KAFKA + ":" + ports.base());
+            applications.stopOn(shop(KAFKA));
             outputs.check(() -> player.play(page.substring(cutover)));
             outputs.assertThat(queuePosition(KQ)).isPositive().isEqualTo(queuePosition(KAFKA));
             announce("Starting the applications on kq");
-            applications.finishOn(KQ + ":" + ports.base());
+            applications.finishOn(shop(KQ));
 
             announce("Comparing clients, permissions and quotas");
             produce(internal(KQ), "internal after");
