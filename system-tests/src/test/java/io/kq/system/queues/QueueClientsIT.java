@@ -260,14 +260,14 @@ class QueueClientsIT {
 
     @Test
     void aStallAtTheLimitShowsInHealthAndToTheMember() {
-        Queue queue = queue("stalled", 1);
+        Queue queue = new Queue(client, admin, "stalled", 1);
         queue.configure(
                 Map.of(
                         "share.partition.max.record.locks",
                         "100",
                         "errors.deadletterqueue.topic.name",
                         "dlq.missing"));
-        queue.produce(101);
+        queue.create(Map.of()).produce(101);
         String why = "0 in backoff, 100 waiting for their dead letters";
         try (KqShareConsumer consumer = queue.consumer()) {
             take(consumer, 100).forEach(Delivery::reject);
@@ -292,7 +292,7 @@ class QueueClientsIT {
 
     @Test
     void backoffsBeyondTheLimitBlockNothingAndAnOperatorEndsThem() {
-        Queue queue = queue("waiting", 3);
+        Queue queue = new Queue(client, admin, "waiting", 3);
         queue.configure(
                 Map.of(
                         "share.partition.max.record.locks",
@@ -301,7 +301,7 @@ class QueueClientsIT {
                         "fixed",
                         "share.release.backoff.ms",
                         "3600000"));
-        queue.produce(450);
+        queue.create(Map.of()).produce(450);
         try (KqShareConsumer consumer = queue.consumer()) {
             for (int i = 0; i < 9; i++) {
                 take(consumer, 50).forEach(Delivery::release);
@@ -354,9 +354,9 @@ class QueueClientsIT {
 
     @Test
     void redriveRestoresTheRecordOnce() {
-        Queue queue = queue("copied", 1);
+        Queue queue = new Queue(client, admin, "copied", 1);
         queue.addDeadLetterTopic(true);
-        queue.produce(2);
+        queue.create(Map.of()).produce(2);
         kq("consume copied --group copied --share --reject --max-messages 2");
         eventually("two dead letters", () -> queue.total(Partition::deadLetters) == 2);
         assertThat(kq("dead-letters list copied"))
@@ -375,9 +375,9 @@ class QueueClientsIT {
 
     @Test
     void redriveWithoutCopiesReadsTheSourceAndStopsWhereItIsGone() {
-        Queue queue = queue("bare-letters", 1);
+        Queue queue = new Queue(client, admin, "bare-letters", 1);
         queue.addDeadLetterTopic(false);
-        queue.produce(2);
+        queue.create(Map.of()).produce(2);
         kq("consume bare-letters --group bare-letters --share --reject --max-messages 2");
         eventually("two dead letters", () -> queue.total(Partition::deadLetters) == 2);
         admin.deleteRecords(Map.of(new TopicPartition("bare-letters", 0), 1L)).join();
