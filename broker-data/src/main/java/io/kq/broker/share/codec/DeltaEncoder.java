@@ -40,6 +40,12 @@ public final class DeltaEncoder {
     /** The state to write. Its pages include the base, until {@link #onStored}. */
     public StoredState encode(
             StateOwner owner, ShareSnapshot snapshot, Map<Integer, byte[]> changedPages) {
+        if (snapshot.ranges().isEmpty() && basePage.length > 0) {
+            // The queue is drained, and a page without bytes is removed.
+            base = snapshot;
+            basePage = new byte[0];
+            baseStored = false;
+        }
         // Only metadata.version 8 has locks, so no older node is given a delta.
         boolean whole = snapshot.holders().isEmpty() || snapshot.ranges().size() < RANGES_MIN;
         byte[] bytes = whole ? SnapshotCodec.bytes(snapshot) : deltaOrRebase(snapshot);

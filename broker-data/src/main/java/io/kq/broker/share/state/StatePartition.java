@@ -121,9 +121,13 @@ public final class StatePartition {
     }
 
     private StoredState withBase(ShareKey key, StoredState state) {
-        Map<Integer, byte[]> own = pages.get(key);
-        byte[] base = own == null ? null : own.get(StoredState.BASE_PAGE);
+        byte[] base = base(key);
         return base != null && state.isStarted() ? state.withBase(base) : state;
+    }
+
+    private byte @Nullable [] base(ShareKey key) {
+        Map<Integer, byte[]> own = pages.get(key);
+        return own == null ? null : own.get(StoredState.BASE_PAGE);
     }
 
     private CompletableFuture<List<Result>> applyNow(List<StateCommand> commands) {
@@ -167,7 +171,9 @@ public final class StatePartition {
                 if (!stored.owner().admits(caller)) {
                     yield fenced(stored);
                 }
-                changes.put(key, command.state());
+                changes.put(
+                        key,
+                        stored.owner().sequence() == 0 ? firstWrite(command) : command.state());
                 yield Result.DONE;
             }
             case READ_PAGES -> {
@@ -187,6 +193,15 @@ public final class StatePartition {
                 yield Result.DONE;
             }
         };
+    }
+
+    /** An owner refers only to a base of its own, so its first write removes an earlier one. */
+    private StoredState firstWrite(StateCommand write) {
+        Map<Integer, byte[]> changed = new TreeMap<>(write.state().pages());
+        if (base(write.key()) != null) {
+            changed.putIfAbsent(StoredState.BASE_PAGE, new byte[0]);
+        }
+        return new StoredState(write.state().owner(), write.state().snapshot(), changed);
     }
 
     private Result claim(

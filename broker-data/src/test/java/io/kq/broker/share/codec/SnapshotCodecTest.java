@@ -103,6 +103,9 @@ class SnapshotCodecTest {
                     encoder.onStored();
                 }
             }
+            StoredState drained =
+                    encoder.encode(StateOwner.NONE, ShareSnapshot.startingAt(9, 1), Map.of());
+            assertThat(drained.pages().getOrDefault(StoredState.BASE_PAGE, base)).isEmpty();
         }
     }
 

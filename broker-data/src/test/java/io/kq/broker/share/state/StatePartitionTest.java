@@ -21,6 +21,7 @@ import io.kq.runtime.heap.StoreHeap;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -89,6 +90,20 @@ class StatePartitionTest implements StatePartition.Log {
         assertFails(StateCommand.claim(KEY, 5, 1), ErrorCode.FENCED_STATE_EPOCH);
         assertFails(StateCommand.claim(KEY, 4, 9), ErrorCode.FENCED_STATE_EPOCH);
         assertThat(claim(6, 2).isStarted()).isFalse();
+    }
+
+    @Test
+    void aBaseFollowsTheSnapshotUntilTheNextOwnerWrites() {
+        StateOwner first = claim(5, 1).owner();
+        Map<Integer, byte[]> base = Map.of(StoredState.BASE_PAGE, new byte[] {9});
+        states.apply(StateCommand.write(KEY, first.at(1), new byte[] {1}, base)).join();
+        states.apply(StateCommand.write(KEY, first.at(2), new byte[] {2})).join();
+        partition.close();
+        partition = load();
+        StoredState second = claim(5, 2);
+        assertThat(second.snapshot()).containsExactly(2, 9);
+        states.apply(StateCommand.write(KEY, second.owner().at(1), new byte[] {3})).join();
+        assertThat(claim(5, 3).snapshot()).containsExactly(3);
     }
 
     @Test
