@@ -37,6 +37,7 @@ final class ShareLoader {
 
     private final long deadlineNanos;
     private final CompletableFuture<ShareClaim> result = new CompletableFuture<>();
+    private volatile boolean mustExist;
 
     ShareLoader(
             ShareEnvironment environment,
@@ -60,6 +61,12 @@ final class ShareLoader {
     CompletableFuture<ShareClaim> load() {
         attempt(0);
         return result;
+    }
+
+    /** The same, but fails where that would choose a start offset. */
+    CompletableFuture<ShareClaim> loadExisting() {
+        mustExist = true;
+        return load();
     }
 
     private void attempt(int failures) {
@@ -102,6 +109,9 @@ final class ShareLoader {
 
     /** A snapshot that differs from the stored one is stored before any record is delivered. */
     private CompletableFuture<ShareClaim> fit(StoredState stored, long sentNanos) {
+        if (mustExist && !stored.isStarted()) {
+            throw new RejectedException(ErrorCode.FENCED_STATE_EPOCH, "It has been deleted.");
+        }
         long grantedNanos = environment.clock().nanoTime();
         ShareSnapshot snapshot =
                 stored.isStarted()

@@ -62,10 +62,12 @@ public final class SharePartitions {
             Executor disk,
             Executor deadLetterThread) {}
 
+    /** {@code confirmed} completes when the coordinator has named the state epoch. */
     private record Slot(
             ShareKey key,
             PartitionLeader leader,
             long stateEpoch,
+            CompletableFuture<Void> confirmed,
             CompletableFuture<LedShare> share) {
 
         @Nullable LedShare loaded() {
@@ -97,7 +99,22 @@ public final class SharePartitions {
      */
     public CompletableFuture<LedShare> open(
             ShareKey key, PartitionLeader leader, ShareStart start, long firstSeenEnd) {
-        Slot slot = new Slot(key, leader, start.stateEpoch(), new CompletableFuture<>());
+        return open(key, leader, start, firstSeenEnd, true);
+    }
+
+    private CompletableFuture<LedShare> open(
+            ShareKey key,
+            PartitionLeader leader,
+            ShareStart start,
+            long firstSeenEnd,
+            boolean confirmed) {
+        Slot slot =
+                new Slot(
+                        key,
+                        leader,
+                        start.stateEpoch(),
+                        confirmed ? completedFuture(null) : new CompletableFuture<>(),
+                        new CompletableFuture<>());
         Slot old;
         synchronized (this) {
             old = slot(key);
@@ -108,6 +125,9 @@ public final class SharePartitions {
                                 "This node no longer leads " + leader.partition() + "."));
             }
             if (old != null && !old.isOver() && old.stateEpoch() >= start.stateEpoch()) {
+                if (confirmed) {
+                    old.confirmed().complete(null);
+                }
                 return old.share();
             }
             if (old == null && !host.memory().tryAdd(PARTITION_BYTES)) {
@@ -120,17 +140,15 @@ public final class SharePartitions {
             end(old);
         }
         GroupRules group = host.groups().apply(key.groupId());
-        var unused =
+        ShareLoader loader =
                 new ShareLoader(
-                                host.environment(),
-                                host.disk(),
-                                key,
-                                start,
-                                leader,
-                                group,
-                                firstSeenEnd)
-                        .load()
-                        .thenApply(claim -> start(claim, leader, group))
+                        host.environment(), host.disk(), key, start, leader, group, firstSeenEnd);
+        CompletableFuture<ShareClaim> claimed =
+                confirmed
+                        ? loader.load()
+                        : loader.loadExisting().thenCompose(claim -> onceConfirmed(slot, claim));
+        var unused =
+                claimed.thenApply(claim -> start(claim, leader, group))
                         .whenComplete(
                                 (share, failure) -> {
                                     if (failure == null) {
@@ -143,10 +161,14 @@ public final class SharePartitions {
         return slot.share();
     }
 
+    private CompletableFuture<ShareClaim> onceConfirmed(Slot slot, ShareClaim claim) {
+        return slot.confirmed().thenApplyAsync(done -> claim, host.disk());
+    }
+
     /**
-     * Starts to load a share partition that has pages, while its coordinator, which may have failed
-     * with the last leader, is asked for the state epoch. If the stored epoch is void, {@link
-     * #open} replaces it.
+     * Reads a share partition's pages while its coordinator, which may have failed with the last
+     * leader, is asked for the state epoch. The stored state may be void, so it runs only after an
+     * {@link #open} with its epoch.
      */
     public void preload(ShareKey key, PartitionLeader leader) {
         Slot slot = slot(key);
@@ -160,8 +182,10 @@ public final class SharePartitions {
                                 stored -> {
                                     if (hasPages(stored)) {
                                         ShareStart start =
-                                                new ShareStart(stored.owner().stateEpoch(), 0);
-                                        var unusedShare = open(key, leader, start, -1);
+                                                new ShareStart(
+                                                        stored.owner().stateEpoch(),
+                                                        ShareStart.BY_CONFIG);
+                                        var unusedShare = open(key, leader, start, -1, false);
                                     }
                                 })
                         .exceptionally(Bugs.orSkip("Failed to preload a share partition"));
@@ -390,7 +414,9 @@ public final class SharePartitions {
 
     private static boolean isUnused(Slot slot) {
         LedShare share = slot.loaded();
-        return slot.isOver() || (share != null && share.partition().isIdleFor(IDLE_MAX));
+        return slot.isOver()
+                || !slot.confirmed().isDone()
+                || (share != null && share.partition().isIdleFor(IDLE_MAX));
     }
 
     private void dropStale(Collection<Slot> candidates, Map<TopicIdPartition, ShareStart> starts) {
@@ -417,17 +443,16 @@ public final class SharePartitions {
     }
 
     private static void end(Slot slot) {
+        RejectedException reason =
+                new RejectedException(
+                        ErrorCode.NOT_READY, "The share partition is being reloaded.");
+        slot.confirmed().completeExceptionally(reason);
         var unused =
                 slot.share()
                         .thenAccept(
                                 share -> {
                                     slot.leader().readReplica().removeWatcher(share);
-                                    share.partition()
-                                            .end(
-                                                    new RejectedException(
-                                                            ErrorCode.NOT_READY,
-                                                            "The share partition is being"
-                                                                    + " reloaded."));
+                                    share.partition().end(reason);
                                 });
     }
 }

@@ -12,6 +12,7 @@ import io.kq.broker.share.ShareRead;
 import io.kq.broker.statelog.StateLog;
 import io.kq.metadata.group.ShareStart;
 import io.kq.metadata.record.FeatureLevel;
+import io.kq.protocol.ShareStateTopic;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.record.CompressionCodec;
 import io.kq.protocol.record.RecordBatchBuilder;
@@ -49,20 +50,20 @@ class PreloadTest {
             starts.put(jobs, new ShareStart(stateEpoch, 0));
             node.coordinator = new CompletableFuture<>();
 
+            long before = stateEnd(node);
             CompletableFuture<Long> offset = fetch(node, jobs, "b");
-            eventually(
-                    "the parked record",
-                    () ->
-                            node.shares.reports().stream()
-                                    .anyMatch(
-                                            one ->
-                                                    one.backlog().leaderEpoch() == 1
-                                                            && one.backlog().waiting() == 1));
+            // The claim and the read of the pages each commit a record.
+            eventually("the pages are read", () -> stateEnd(node) >= before + 2);
+            assertThat(node.shares.reports()).as("running share partitions").isEmpty();
             assertThat(offset).isNotDone();
 
             node.coordinator.complete(null);
             assertThat(offset.join()).isEqualTo(expectedOffset);
         }
+    }
+
+    private static long stateEnd(LoneShareNode node) {
+        return node.leader(ShareStateTopic.NAME).reads().highWatermark();
     }
 
     private void parkTheFirstOfTwo(LoneShareNode node, TopicIdPartition jobs) {
