@@ -137,6 +137,10 @@ public final class MeteredObjectStore implements ObjectStore {
             onResponse(request, meter);
             return result;
         } catch (ObjectStoreException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                // A stopping node has cancelled the request, which says nothing about the store.
+                throw e;
+            }
             if (e.kind().isOutage()) {
                 onFailure(request, meter, started, e);
             } else if (e.kind() != ObjectStoreException.Kind.SOURCE) {

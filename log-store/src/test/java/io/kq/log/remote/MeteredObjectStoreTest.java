@@ -77,6 +77,26 @@ class MeteredObjectStoreTest implements ObjectStoreContract {
     }
 
     @Test
+    void anInterruptedRequestNeitherBeginsNorEndsAnOutage() {
+        memory.faults((request, key) -> Fault.FAIL);
+        failInterrupted();
+        assertThat(store.outage()).isEmpty();
+
+        assertFails(Kind.UNAVAILABLE, () -> store.get("a"));
+        failInterrupted();
+        assertThat(store.outage()).isPresent();
+    }
+
+    private void failInterrupted() {
+        Thread.currentThread().interrupt();
+        try {
+            assertFails(Kind.UNAVAILABLE, () -> store.get("a"));
+        } finally {
+            Thread.interrupted();
+        }
+    }
+
+    @Test
     void aRequestThatHangsIsAnOutage() throws IOException {
         List<Outage> meanwhile = new ArrayList<>();
         memory.faults(
