@@ -22,6 +22,9 @@ final class CertificateRenewal {
     /** A node looks for new files every ten seconds. */
     private static final Duration RELOAD = Duration.ofSeconds(11);
 
+    /** The nodes must connect before it ends, also if their restart under load is slow. */
+    private static final Duration SHORT_LIFETIME = TIMEOUT.plus(RELOAD);
+
     private final Certificates certificates;
     private final List<Certificates.Issued> longLived = new ArrayList<>();
 
@@ -45,19 +48,13 @@ final class CertificateRenewal {
         return certificates.ofClients();
     }
 
-    /**
-     * @param startup how long this machine took to start the cluster, by which the short-lived
-     *     certificates must last longer
-     */
-    void renew(ClusterUnderLoad load, Roles roles, Duration startup)
-            throws IOException, GeneralSecurityException {
+    void renew(ClusterUnderLoad load, Roles roles) throws IOException, GeneralSecurityException {
         List<NodeProcess> nodes = load.cluster().nodes();
         load.begin("renew certificates", roles.victim());
         nodes.forEach(NodeProcess::stop);
         Instant expiry = Instant.MIN;
         for (NodeProcess node : nodes) {
-            Certificates.Issued shortLived =
-                    certificates.issue(node, startup.multipliedBy(2).plus(RELOAD));
+            Certificates.Issued shortLived = certificates.issue(node, SHORT_LIFETIME);
             certificates.install(node, shortLived);
             expiry = shortLived.expiry();
         }
@@ -68,7 +65,7 @@ final class CertificateRenewal {
         Instant expired = expiry.plusSeconds(1);
         eventually(
                 "the old certificates expire",
-                TIMEOUT.plus(startup.multipliedBy(2)),
+                SHORT_LIFETIME.plus(TIMEOUT),
                 () -> Instant.now().isAfter(expired));
         assertThat(load.workload().awaitInSync(nodes.size(), TIMEOUT)).as("full ISRs").isTrue();
         NodeProcess controller = load.controller();

@@ -20,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -42,7 +41,6 @@ final class Testbed implements AutoCloseable {
     private final Path passwordFile;
     private final Cluster cluster;
     private final Optional<CertificateRenewal> certificates;
-    private Duration startup = Duration.ZERO;
 
     Testbed(Path directory, Set<Feature> features, Path distribution)
             throws IOException, GeneralSecurityException {
@@ -130,9 +128,7 @@ final class Testbed implements AutoCloseable {
                 new LoopDisk(node, directory).create();
             }
         }
-        long beganNanos = System.nanoTime();
         cluster.startDeadNodes();
-        startup = Duration.ofNanos(System.nanoTime() - beganNanos);
         eventually("the cluster is healthy", TIMEOUT, () -> !kq("cluster health").isEmpty());
         if (has(Feature.ACLS)) {
             // Another distribution may be a release without groups of users.
@@ -262,7 +258,7 @@ final class Testbed implements AutoCloseable {
 
     void renewCertificates(ClusterUnderLoad load, Roles roles)
             throws IOException, GeneralSecurityException {
-        certificates.orElseThrow().renew(load, roles, startup);
+        certificates.orElseThrow().renew(load, roles);
     }
 
     /** Kills the nodes. Fails if one has logged a bug. */
