@@ -3,6 +3,7 @@ package io.kq.metadata.raft;
 import io.kq.protocol.rpc.tls.TlsCredentials;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
@@ -41,9 +42,11 @@ final class RaftPortTls {
 
     /**
      * A resumed session has the certificate of the original handshake, and Ratis has one client
-     * session cache for its whole life. Zero would mean no limit.
+     * session cache for its whole life, so no session may be resumed. A short timeout does not
+     * prevent it: the JDK accepts a ticket of any age. But it issues none if the timeout exceeds
+     * the seven days that TLS 1.3 allows.
      */
-    private static final int RESUMPTION_SECONDS = 1;
+    private static final Duration TIMEOUT_WITHOUT_TICKETS = Duration.ofDays(8);
 
     private final TlsCredentials credentials;
     private final ChannelGroup accepted = new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE);
@@ -100,14 +103,15 @@ final class RaftPortTls {
     }
 
     /** By the JDK's provider: BoringSSL ignores the session timeout for TLS 1.3. */
-    private SslContext serverContext() {
+    SslContext serverContext() {
         try {
             return GrpcSslContexts.configure(
                             SslContextBuilder.forServer(credentials.keyManager()), SslProvider.JDK)
                     .protocols(TlsCredentials.VERSION)
                     .trustManager(credentials.nodeTrust())
                     .clientAuth(ClientAuth.REQUIRE)
-                    .sessionTimeout(RESUMPTION_SECONDS)
+                    .sessionTimeout(TIMEOUT_WITHOUT_TICKETS.toSeconds())
+                    .sessionCacheSize(1)
                     .build();
         } catch (SSLException e) {
             throw new IllegalStateException("cannot set up TLS on the Raft port", e);
