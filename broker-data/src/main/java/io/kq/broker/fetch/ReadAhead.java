@@ -48,7 +48,8 @@ public final class ReadAhead {
         ReadReplica replica = request.replica();
         if (expected.size() >= PARTITIONS_MAX
                 || expected.containsKey(replica)
-                || replica.reads().isHot(request.offset())) {
+                || replica.reads().isHot(request.offset())
+                || replica.reads().isRemote(request.offset())) {
             return;
         }
         Expected next = new Expected(request, sendsFiles);
@@ -72,6 +73,17 @@ public final class ReadAhead {
         }
     }
 
+    /** Whether a read may have to wait, either for the disk or in {@link #take}. Never blocks. */
+    boolean mayBlock(SliceRequest request, int bytesMax) {
+        Expected next = expected.get(request.replica());
+        if (next == null) {
+            return !request.step().isInMemory();
+        }
+        return next.slice == null
+                || !next.matches(request, bytesMax)
+                || !request.step().isCheckInMemory();
+    }
+
     /**
      * The verified slice that a read with these arguments returns, for the caller to close. Blocks
      * while it is being read. The caller has checked that the offset may still be served.
@@ -84,18 +96,15 @@ public final class ReadAhead {
             return null;
         }
         next.expiry.cancel(false);
-        boolean continues =
-                next.request.offset() == request.offset()
-                        && next.request.isolation() == request.isolation();
-        predictable = continues;
-        if (continues && next.request.bytesMax() == bytesMax) {
+        predictable = next.startsAt(request);
+        if (next.matches(request, bytesMax)) {
             return next.take();
         }
         next.discard();
         return null;
     }
 
-    /** A read that is likely to be requested. Its methods block while it is loaded. */
+    /** A read that is likely to be requested. Its synchronized methods block while it is loaded. */
     private static final class Expected {
 
         private final SliceRequest request;
@@ -104,8 +113,8 @@ public final class ReadAhead {
         /** Replaced before the object is shared. */
         private Future<?> expiry = CompletableFuture.completedFuture(null);
 
-        /** Guarded by this. */
-        private @Nullable LogSlice slice;
+        /** Written under this object's lock. */
+        private volatile @Nullable LogSlice slice;
 
         /** Guarded by this. */
         private boolean taken;
@@ -113,6 +122,14 @@ public final class ReadAhead {
         Expected(SliceRequest request, boolean sendsFiles) {
             this.request = request;
             this.limits = new PollLimits(0, request.bytesMax(), Duration.ZERO, sendsFiles);
+        }
+
+        boolean startsAt(SliceRequest actual) {
+            return request.offset() == actual.offset() && request.isolation() == actual.isolation();
+        }
+
+        boolean matches(SliceRequest actual, int bytesMax) {
+            return startsAt(actual) && request.bytesMax() == bytesMax;
         }
 
         synchronized void load() {

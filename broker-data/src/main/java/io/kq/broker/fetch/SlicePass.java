@@ -6,7 +6,8 @@ import java.util.Optional;
 
 /**
  * A poll for slices of logs, with a read for each request in their order. It waits until there are
- * enough bytes or an error. Hot data is read on the poll's loop.
+ * enough bytes or an error. Hot data and finished read-aheads are served on the poll's loop,
+ * because a hand-off to another thread takes far longer than such a read.
  */
 record SlicePass(List<SliceRequest> requests, PollLimits limits, ReadAhead ahead)
         implements PartitionPoll.Pass<List<SliceRead>> {
@@ -24,7 +25,7 @@ record SlicePass(List<SliceRequest> requests, PollLimits limits, ReadAhead ahead
     @Override
     public boolean mayBlock(boolean last) {
         for (SliceRequest request : requests) {
-            if (!request.step().isInMemory()) {
+            if (ahead.mayBlock(request, request.bytesWithin(limits))) {
                 return true;
             }
         }
@@ -33,7 +34,7 @@ record SlicePass(List<SliceRequest> requests, PollLimits limits, ReadAhead ahead
 
     @Override
     public Optional<List<SliceRead>> read(boolean last, boolean inBackground) {
-        return new SliceReader(requests, limits, inBackground ? ahead : null).read(last);
+        return new SliceReader(requests, limits, ahead).read(last);
     }
 
     @Override

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One run of a {@link SlicePass} over its partitions, in their order. The first batch is returned
  * whatever its size, so that a consumer always advances; all others only within both limits
- * (KIP-74). One thread; blocks unless every request {@linkplain ReadStep#isInMemory is in memory}.
+ * (KIP-74). One thread; {@link SlicePass#mayBlock} tells whether it blocks.
  */
 final class SliceReader {
 
@@ -42,7 +42,7 @@ final class SliceReader {
     /**
      * A pass that has not begun.
      *
-     * @param ahead of the consumer's connection; null if the pass must not block or is itself ahead
+     * @param ahead of the consumer's connection; null if the pass is itself ahead
      */
     SliceReader(List<SliceRequest> requests, PollLimits limits, @Nullable ReadAhead ahead) {
         this.ahead = ahead;
@@ -109,7 +109,7 @@ final class SliceReader {
         }
         long roomBytes = Math.max(0, limits.bytesMax() - totalBytes);
         int bytesMax = (int) Math.min(request.bytesMax(), roomBytes);
-        LogSlice slice = takeReadAhead(request, marks, bytesMax);
+        LogSlice slice = takeReadAhead(request, marks);
         if (slice == null) {
             slice = withRecords(request, marks, bytesMax);
         }
@@ -121,8 +121,9 @@ final class SliceReader {
         return new EmptySlice(request.offset());
     }
 
-    private @Nullable LogSlice takeReadAhead(SliceRequest request, Watermarks marks, int bytesMax) {
-        LogSlice slice = ahead == null ? null : ahead.take(request, bytesMax);
+    /** Regardless of the room that is left: reading a smaller slice instead would block. */
+    private @Nullable LogSlice takeReadAhead(SliceRequest request, Watermarks marks) {
+        LogSlice slice = ahead == null ? null : ahead.take(request, request.bytesWithin(limits));
         if (slice == null) {
             return null;
         }
@@ -141,7 +142,7 @@ final class SliceReader {
         if (ahead == null || slice.sizeBytes() == 0 || slice.isHot()) {
             return read;
         }
-        int bytesMax = Math.min(request.bytesMax(), limits.bytesMax());
+        int bytesMax = request.bytesWithin(limits);
         SliceRequest next =
                 new SliceRequest(
                         request.replica(), slice.nextOffset(), bytesMax, -1, request.isolation());

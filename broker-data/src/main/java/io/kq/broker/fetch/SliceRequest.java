@@ -21,4 +21,9 @@ public record SliceRequest(
     boolean hasNews() {
         return offset < replica.reads().committedWatermarks().end(isolation) || step().hasNews();
     }
+
+    /** Its limit if it is the first partition with data in its response. */
+    int bytesWithin(PollLimits limits) {
+        return Math.min(bytesMax, limits.bytesMax());
+    }
 }

@@ -42,6 +42,9 @@ class ReadAheadTest {
     private final EmbeddedChannel timers = new EmbeddedChannel();
     private final ReadAhead ahead = node.operations.readAhead(timers.eventLoop());
 
+    /** Of the last fetch. */
+    private volatile boolean servedOnTheLoop;
+
     @BeforeEach
     void consumeFourBatches() {
         timers.freezeTime();
@@ -73,16 +76,21 @@ class ReadAheadTest {
         PollLimits limits = new PollLimits(1, 1 << 20, Duration.ZERO);
         return CompletableFuture.completedFuture(node.policy.context(TestPolicy.ROOT))
                 .thenComposeAsync(
-                        context ->
-                                node.operations
-                                        .fetch(
-                                                context,
-                                                wanted,
-                                                SliceConsumer.ofLeaders(Isolation.READ_UNCOMMITTED),
-                                                limits,
-                                                loop,
-                                                ahead)
-                                        .start(),
+                        context -> {
+                            var result =
+                                    node.operations
+                                            .fetch(
+                                                    context,
+                                                    wanted,
+                                                    SliceConsumer.ofLeaders(
+                                                            Isolation.READ_UNCOMMITTED),
+                                                    limits,
+                                                    loop,
+                                                    ahead)
+                                            .start();
+                            servedOnTheLoop = result.isDone();
+                            return result;
+                        },
                         loop)
                 .join()
                 .reads()
@@ -105,8 +113,23 @@ class ReadAheadTest {
     }
 
     @Test
+    void aFinishedReadAheadNeedsNoBackgroundThread() {
+        // A fetch can come while the slice is open but not yet checked.
+        eventually(
+                "a fetch of cold data is served on the loop",
+                () -> {
+                    consume(0, 2);
+                    consume(2, 2);
+                    eventually("the last batch is read ahead", () -> store.openSlices() == 1);
+                    assertThat(consume(4, 2)).containsExactly(4L, 5L);
+                    return servedOnTheLoop;
+                });
+    }
+
+    @Test
     void aSeekGetsItsOwnOffset() {
         assertThat(consume(1, 2)).containsExactly(1L, 3L);
+        assertThat(servedOnTheLoop).isFalse();
     }
 
     @Test
@@ -114,6 +137,7 @@ class ReadAheadTest {
         node.write(topic, batch("b"));
 
         assertThat(consume(4, 3)).containsExactly(4L, 6L);
+        assertThat(servedOnTheLoop).isFalse();
     }
 
     @Test
@@ -123,6 +147,7 @@ class ReadAheadTest {
         passTime();
 
         assertThat(consume(4, 2)).containsExactly(4L, 6L);
+        assertThat(servedOnTheLoop).isFalse();
     }
 
     @Test
