@@ -1,5 +1,8 @@
 package io.kq.broker;
 
+import static io.kq.internal.v1.MarkerServiceGrpc.getWriteMarkerMethod;
+import static io.kq.internal.v1.TransactionCoordinatorServiceGrpc.getDecideTransactionMethod;
+
 import io.kq.broker.StopSequence.Stage;
 import io.kq.broker.config.TransactionKeys;
 import io.kq.broker.request.group.GroupRequests;
@@ -14,6 +17,9 @@ import io.kq.broker.request.transaction.TransactionRouter;
 import io.kq.broker.request.transaction.UploadedOutcomes;
 import io.kq.broker.rpc.log.GrpcRemoteMarkers;
 import io.kq.broker.rpc.log.MarkerService;
+import io.kq.broker.rpc.server.MultiplexService;
+import io.kq.broker.rpc.server.MultiplexService.Method;
+import io.kq.broker.rpc.server.NodeServer;
 import io.kq.broker.rpc.transaction.GrpcRemoteTransactions;
 import io.kq.broker.rpc.transaction.TransactionCoordinatorService;
 import io.kq.runtime.Clock;
@@ -21,6 +27,7 @@ import io.kq.runtime.EventLoop;
 import io.kq.runtime.Threads;
 import io.kq.runtime.work.PendingWork;
 import io.kq.runtime.work.WorkKind;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 
@@ -62,11 +69,24 @@ record NodeTransactions(
         node.knowledge()
                 .transactions()
                 .connect(new ClusterPorts(router, markers, producerIds, pending));
-        node.born()
-                .server()
-                .serveNodesEarly(
-                        new TransactionCoordinatorService(router, node.environment().clock()));
-        node.born().server().serveNodesEarly(new MarkerService(log));
+        serveNodes(node.born().server(), log, node.environment().clock(), stop);
+    }
+
+    private void serveNodes(NodeServer server, LogOperations log, Clock clock, StopSequence stop) {
+        TransactionCoordinatorService coordinators =
+                new TransactionCoordinatorService(router, clock);
+        MarkerService markers = new MarkerService(log);
+        MultiplexService streams =
+                new MultiplexService(
+                        List.of(
+                                new Method<>(getDecideTransactionMethod(), coordinators::decide),
+                                new Method<>(getWriteMarkerMethod(), markers::write)),
+                        server.nodeCalls(),
+                        clock);
+        server.serveNodesEarly(coordinators);
+        server.serveNodesEarly(markers);
+        server.serveNodesEarly(streams);
+        stop.add(Stage.LEAVE, "multiplexed calls", streams);
     }
 
     /** Ends the transactions that a restore, or the loss of a tiered log, has left open. */

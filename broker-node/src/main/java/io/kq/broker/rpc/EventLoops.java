@@ -144,6 +144,11 @@ public final class EventLoops implements AutoCloseable {
                 .orElse(server);
     }
 
+    /** For timeouts of calls to other nodes. Its tasks must not block. */
+    public ScheduledExecutorService nodeTimers() {
+        return nodeWork;
+    }
+
     /** A channel to another node, on the threads of the node port. */
     public NettyChannelBuilder channel(HostPort address) {
         NettyChannelBuilder channel =

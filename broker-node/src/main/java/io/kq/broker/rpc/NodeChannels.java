@@ -1,7 +1,11 @@
 package io.kq.broker.rpc;
 
+import com.google.protobuf.MessageLite;
 import io.grpc.Channel;
+import io.grpc.MethodDescriptor;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Ways to the node ports of the other nodes. A channel is made at the first use, kept, and replaced
@@ -20,5 +24,15 @@ public interface NodeChannels {
     /** The same on a connection of its own, where a probe does not wait behind replicated data. */
     default Optional<Channel> toProbe(int nodeId) {
         return toNode(nodeId);
+    }
+
+    /**
+     * As {@link UnaryCall#ask}, for small and frequent calls: they may share a stream.
+     *
+     * @return empty if the node's address is not known
+     */
+    default <Q extends MessageLite, A> Optional<CompletableFuture<A>> askMultiplexed(
+            int nodeId, MethodDescriptor<Q, A> method, Q request, Duration timeout) {
+        return toNode(nodeId).map(channel -> UnaryCall.ask(channel, method, request, timeout));
     }
 }

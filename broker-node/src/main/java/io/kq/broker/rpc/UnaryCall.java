@@ -51,14 +51,14 @@ public final class UnaryCall {
             Duration timeout) {
         return channels.toNode(nodeId)
                 .map(channel -> ask(channel, method, request, timeout))
-                .orElseGet(
-                        () ->
-                                CompletableFuture.failedFuture(
-                                        new RejectedException(
-                                                ErrorCode.UNREACHABLE,
-                                                "The address of node "
-                                                        + nodeId
-                                                        + " is not known.")));
+                .orElseGet(() -> unknownAddress(nodeId));
+    }
+
+    /** The result of a call to a node that has no channel. */
+    public static <A> CompletableFuture<A> unknownAddress(int nodeId) {
+        return CompletableFuture.failedFuture(
+                new RejectedException(
+                        ErrorCode.UNREACHABLE, "The address of node " + nodeId + " is not known."));
     }
 
     /** The same; fails with what gRPC says, for those who need to know why nobody answered. */

@@ -1,7 +1,5 @@
 package io.kq.broker.rpc.log;
 
-import io.grpc.Channel;
-import io.grpc.MethodDescriptor;
 import io.kq.broker.request.log.RemoteMarkers;
 import io.kq.broker.rpc.NodeChannels;
 import io.kq.broker.rpc.UnaryCall;
@@ -9,8 +7,6 @@ import io.kq.internal.v1.FindCommitsRequest;
 import io.kq.internal.v1.FindCommitsResponse;
 import io.kq.internal.v1.MarkerServiceGrpc;
 import io.kq.internal.v1.WriteMarkerRequest;
-import io.kq.protocol.ErrorCode;
-import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.record.TransactionMarker;
 import io.kq.protocol.rpc.TopicIds;
@@ -47,7 +43,9 @@ public final class GrpcRemoteMarkers implements RemoteMarkers {
                         .setCoordinatorEpoch(marker.coordinatorEpoch())
                         .setEpochBumped(epochBumped)
                         .build();
-        return ask(nodeId, MarkerServiceGrpc.getWriteMarkerMethod(), request, timeout)
+        return channels.askMultiplexed(
+                        nodeId, MarkerServiceGrpc.getWriteMarkerMethod(), request, timeout)
+                .orElseGet(() -> UnaryCall.unknownAddress(nodeId))
                 .thenAccept(response -> {});
     }
 
@@ -61,7 +59,8 @@ public final class GrpcRemoteMarkers implements RemoteMarkers {
                     .setTopicId(TopicIds.toBytes(partition.topicId()))
                     .setPartition(partition.partition());
         }
-        return ask(
+        return UnaryCall.askNode(
+                        channels,
                         nodeId,
                         MarkerServiceGrpc.getFindCommitsMethod(),
                         request.build(),
@@ -79,16 +78,5 @@ public final class GrpcRemoteMarkers implements RemoteMarkers {
                 ProducerCalls.epoch(commit.getProducerEpoch()),
                 true,
                 commit.getCoordinatorEpoch());
-    }
-
-    private <Q, A> CompletableFuture<A> ask(
-            int nodeId, MethodDescriptor<Q, A> method, Q request, Duration timeout) {
-        Channel channel = channels.toNode(nodeId).orElse(null);
-        if (channel == null) {
-            return CompletableFuture.failedFuture(
-                    new RejectedException(
-                            ErrorCode.UNREACHABLE, "node " + nodeId + " is unreachable"));
-        }
-        return UnaryCall.ask(channel, method, request, timeout);
     }
 }

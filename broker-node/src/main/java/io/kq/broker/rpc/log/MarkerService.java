@@ -15,6 +15,7 @@ import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.record.TransactionMarker;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /** Appends and finds markers for other nodes. Served on the node port only. */
 public final class MarkerService extends MarkerServiceImplBase {
@@ -29,6 +30,11 @@ public final class MarkerService extends MarkerServiceImplBase {
     @Override
     public void writeMarker(
             WriteMarkerRequest request, StreamObserver<WriteMarkerResponse> observer) {
+        Answers.unary(observer, () -> write(request), response -> response);
+    }
+
+    /** WriteMarker, for any transport. */
+    public CompletableFuture<WriteMarkerResponse> write(WriteMarkerRequest request) {
         TopicIdPartition partition =
                 new TopicIdPartition(
                         UuidBytes.parse(request.getTopicId(), "topic_id"), request.getPartition());
@@ -38,10 +44,8 @@ public final class MarkerService extends MarkerServiceImplBase {
                         ProducerCalls.epoch(request.getProducerEpoch()),
                         request.getCommit(),
                         request.getCoordinatorEpoch());
-        Answers.unary(
-                observer,
-                () -> markers.writeLocally(partition, marker, request.getEpochBumped()),
-                done -> WriteMarkerResponse.getDefaultInstance());
+        return markers.writeLocally(partition, marker, request.getEpochBumped())
+                .thenApply(done -> WriteMarkerResponse.getDefaultInstance());
     }
 
     @Override

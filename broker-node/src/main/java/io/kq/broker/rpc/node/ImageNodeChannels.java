@@ -1,11 +1,14 @@
 package io.kq.broker.rpc.node;
 
+import com.google.protobuf.MessageLite;
 import io.grpc.Channel;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.kq.broker.config.HostPort;
 import io.kq.broker.config.HostPort.Peer;
 import io.kq.broker.move.StaleEndpoints;
+import io.kq.broker.rpc.CallMultiplexer;
 import io.kq.broker.rpc.EventLoops;
 import io.kq.broker.rpc.NodeChannels;
 import io.kq.metadata.MetadataSource;
@@ -20,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +75,7 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
     private static final class Entry {
         private final HostPort address;
         private final ManagedChannel channel;
+        private final CallMultiplexer multiplexer;
         private volatile long redialledNanos;
 
         /** The node's broker epoch when the channel was last asked for. */
@@ -78,9 +83,15 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
 
         private volatile @Nullable Demand unmet;
 
-        Entry(HostPort address, ManagedChannel channel, long liveEpoch, long nowNanos) {
+        Entry(
+                HostPort address,
+                ManagedChannel channel,
+                CallMultiplexer multiplexer,
+                long liveEpoch,
+                long nowNanos) {
             this.address = address;
             this.channel = channel;
+            this.multiplexer = multiplexer;
             this.liveEpoch = liveEpoch;
             this.redialledNanos = nowNanos;
         }
@@ -121,15 +132,22 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
 
     @Override
     public Optional<Channel> toNode(int nodeId) {
-        return channel(new Key(nodeId, false));
+        return entry(new Key(nodeId, false)).map(entry -> entry.channel);
     }
 
     @Override
     public Optional<Channel> toProbe(int nodeId) {
-        return channel(new Key(nodeId, true));
+        return entry(new Key(nodeId, true)).map(entry -> entry.channel);
     }
 
-    private Optional<Channel> channel(Key key) {
+    @Override
+    public <Q extends MessageLite, A> Optional<CompletableFuture<A>> askMultiplexed(
+            int nodeId, MethodDescriptor<Q, A> method, Q request, Duration timeout) {
+        return entry(new Key(nodeId, false))
+                .map(entry -> entry.multiplexer.ask(method, request, timeout));
+    }
+
+    private Optional<Entry> entry(Key key) {
         HostPort address = addressOf(key.nodeId());
         if (address == null) {
             return Optional.empty();
@@ -143,7 +161,7 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
         }
         redialIfBroken(entry);
         recordDemand(key.nodeId(), entry);
-        return Optional.of(entry.channel);
+        return Optional.of(entry);
     }
 
     private boolean lacksConnection(int nodeId, Entry entry) {
@@ -210,8 +228,15 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
             }
             // What still runs on it ends by itself: the node is not there any more.
             old.channel.shutdown();
+            old.multiplexer.close();
         }
-        return new Entry(address, open(address), epoch, clock.nanoTime());
+        ManagedChannel channel = open(address);
+        return new Entry(
+                address,
+                channel,
+                new CallMultiplexer(channel, loops.nodeTimers(), clock),
+                epoch,
+                clock.nanoTime());
     }
 
     /**

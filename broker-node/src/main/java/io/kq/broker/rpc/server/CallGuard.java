@@ -83,6 +83,25 @@ final class CallGuard implements ServerInterceptor {
         }
     }
 
+    /** What the caller is told of a handler's failure. Any but a rejection is reported as a bug. */
+    static RejectedException rejection(Throwable failure, String call) {
+        Throwable cause = unwrapped(failure);
+        if (cause instanceof RejectedException rejected) {
+            return rejected;
+        }
+        Bugs.report("Failed to serve a request method=" + call, cause);
+        return new RejectedException(ErrorCode.INTERNAL, "a bug in kq; see the node's log")
+                .indefinite();
+    }
+
+    private static Throwable unwrapped(Throwable failure) {
+        Throwable cause = failure;
+        while (cause instanceof CompletionException && cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return cause;
+    }
+
     /** Translates how a call ends. */
     private static final class GuardedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
@@ -145,34 +164,21 @@ final class CallGuard implements ServerInterceptor {
         }
 
         private StatusRuntimeException toStatus(Throwable cause) {
-            if (cause instanceof RejectedException rejected) {
-                return RejectionCodec.toStatus(rejected);
-            }
+
             if (cause instanceof StatusRuntimeException status) {
                 return status;
             }
             if (cause instanceof StatusException status) {
                 return new StatusRuntimeException(status.getStatus(), status.getTrailers());
             }
-            Bugs.report(
-                    "Failed to serve a request method="
-                            + getMethodDescriptor().getFullMethodName()
-                            + " requestId="
-                            + trace.requestId().orElse("-")
-                            + " traceparent="
-                            + trace.parent().orElse("-"),
-                    cause);
             return RejectionCodec.toStatus(
-                    new RejectedException(ErrorCode.INTERNAL, "a bug in kq; see the node's log")
-                            .indefinite());
-        }
-
-        private static Throwable unwrapped(Throwable failure) {
-            Throwable cause = failure;
-            while (cause instanceof CompletionException && cause.getCause() != null) {
-                cause = cause.getCause();
-            }
-            return cause;
+                    rejection(
+                            cause,
+                            getMethodDescriptor().getFullMethodName()
+                                    + " requestId="
+                                    + trace.requestId().orElse("-")
+                                    + " traceparent="
+                                    + trace.parent().orElse("-")));
         }
     }
 

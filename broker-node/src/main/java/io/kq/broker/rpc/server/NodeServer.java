@@ -173,6 +173,10 @@ public final class NodeServer implements AutoCloseable {
         return Map.of("client", clientCalls, "node", nodeCalls);
     }
 
+    public CallCounts nodeCalls() {
+        return nodeCalls;
+    }
+
     /** What the client port serves, without a socket, for callers within this process. */
     public Channel inner() {
         return inner.channel();

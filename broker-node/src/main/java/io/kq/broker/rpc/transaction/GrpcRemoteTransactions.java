@@ -31,10 +31,12 @@ import java.util.concurrent.CompletableFuture;
 public final class GrpcRemoteTransactions implements RemoteTransactions {
 
     private final Forwarder forwarder;
+    private final NodeChannels channels;
 
     /** Calls on behalf of the node with that id. */
     public GrpcRemoteTransactions(int nodeId, NodeChannels channels) {
         this.forwarder = new Forwarder(nodeId, channels);
+        this.channels = channels;
     }
 
     @Override
@@ -53,8 +55,15 @@ public final class GrpcRemoteTransactions implements RemoteTransactions {
 
     private CompletableFuture<TransactionStatus> decide(
             Target target, DecideTransactionRequest request) {
-        return send(target, TransactionCoordinatorServiceGrpc.getDecideTransactionMethod(), request)
-                .thenApply(response -> TransactionCodec.decode(response.getStatus()));
+        var method = TransactionCoordinatorServiceGrpc.getDecideTransactionMethod();
+        // The other requests are forwarded for clients, whose trace headers a stream would drop.
+        var decided =
+                request.hasAdd()
+                        ? channels.askMultiplexed(
+                                        target.nodeId(), method, request, target.timeout())
+                                .orElseGet(() -> unknownAddress(target))
+                        : send(target, method, request);
+        return decided.thenApply(response -> TransactionCodec.decode(response.getStatus()));
     }
 
     @Override
@@ -118,13 +127,13 @@ public final class GrpcRemoteTransactions implements RemoteTransactions {
             Target target, MethodDescriptor<Q, A> method, Q request) {
         return forwarder
                 .send(target.nodeId(), method, request, target.timeout(), target.context())
-                .orElseGet(
-                        () ->
-                                failedFuture(
-                                        new RejectedException(
-                                                ErrorCode.NOT_COORDINATOR,
-                                                "the address of node "
-                                                        + target.nodeId()
-                                                        + " is unknown")));
+                .orElseGet(() -> unknownAddress(target));
+    }
+
+    private static <A> CompletableFuture<A> unknownAddress(Target target) {
+        return failedFuture(
+                new RejectedException(
+                        ErrorCode.NOT_COORDINATOR,
+                        "the address of node " + target.nodeId() + " is unknown"));
     }
 }

@@ -53,16 +53,20 @@ public final class TransactionCoordinatorService extends TransactionCoordinatorS
     @Override
     public void decideTransaction(
             DecideTransactionRequest request, StreamObserver<DecideTransactionResponse> observer) {
-        Answers.unary(
-                observer,
-                () -> decide(request),
-                status ->
-                        DecideTransactionResponse.newBuilder()
-                                .setStatus(TransactionCodec.encode(status))
-                                .build());
+        Answers.unary(observer, () -> decide(request), response -> response);
     }
 
-    private CompletableFuture<TransactionStatus> decide(DecideTransactionRequest proto) {
+    /** DecideTransaction, for any transport. */
+    public CompletableFuture<DecideTransactionResponse> decide(DecideTransactionRequest request) {
+        return route(request)
+                .thenApply(
+                        status ->
+                                DecideTransactionResponse.newBuilder()
+                                        .setStatus(TransactionCodec.encode(status))
+                                        .build());
+    }
+
+    private CompletableFuture<TransactionStatus> route(DecideTransactionRequest proto) {
         String id = proto.getTransactionalId();
         TransactionRequest request = CoordinatorCodec.decode(proto);
         return request instanceof TransactionRequest.Add add && proto.getAdd().getAcceptsStale()
