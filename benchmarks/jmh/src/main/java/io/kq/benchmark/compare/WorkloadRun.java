@@ -4,6 +4,7 @@ import io.kq.benchmark.compare.cluster.Cluster;
 import io.kq.benchmark.compare.cluster.Proc;
 import io.kq.benchmark.compare.load.Backlog;
 import io.kq.benchmark.compare.load.BareLog;
+import io.kq.benchmark.compare.load.CompilerPriority;
 import io.kq.benchmark.compare.load.Round;
 import io.kq.benchmark.compare.report.Contender;
 import io.kq.benchmark.compare.report.Row;
@@ -68,11 +69,18 @@ final class WorkloadRun {
         for (Contender contender : List.copyOf(contenders)) {
             attempt(contender, PREPARATION_MAX, () -> prepare(contender));
         }
+        Cluster kq = testbed.cluster(Contender.KQ);
+        Optional<Path> profiles = options.profiles();
+        if (profiles.isPresent()) {
+            // A JVM's first recording discards its compiled code. The next one replaces these
+            // files.
+            kq.startRecording(workload.name());
+            kq.stopRecording(workload.name(), Files.createDirectories(profiles.get()));
+        }
         if (workload.warmUpWeight() > 0 && !options.time().isZero()) {
             warmUp(log.elapsed().plus(warmUpAllowance));
         }
-        Cluster kq = testbed.cluster(Contender.KQ);
-        Optional<Path> profiles = options.profiles();
+
         if (profiles.isPresent()) {
             kq.startRecording(workload.name());
         }
@@ -175,10 +183,11 @@ final class WorkloadRun {
         if (round.number() > 0) {
             settle();
         }
+
         List<Long> pids = round.cluster().pids();
         Proc.Share compilers = Proc.compilers(pids);
         Proc.Share steal = Proc.steal();
-        Map<String, Double> figures = new TreeMap<>(workload.load().run(round));
+        Map<String, Double> figures = new TreeMap<>(CompilerPriority.run(workload.load(), round));
         figures.put(Sample.STEAL, Proc.steal().percentSince(steal));
         if (workload.warmUpWeight() > 0) {
             figures.put(Sample.JIT, Proc.compilers(pids).percentSince(compilers));

@@ -3,6 +3,7 @@ package io.kq.benchmark.tiered;
 import io.kq.benchmark.compare.Log;
 import io.kq.benchmark.compare.cluster.Cluster;
 import io.kq.benchmark.compare.cluster.Machine;
+import io.kq.benchmark.compare.load.CompilerPriority;
 import io.kq.benchmark.compare.load.Load;
 import io.kq.benchmark.compare.load.Round;
 import java.time.Duration;
@@ -51,7 +52,8 @@ record Rounds(Cluster cluster, Machine machine, Plan plan, Log log) {
     private Map<String, Double> run(Variant variant, int number) throws Exception {
         cluster.topics().awaitRemoval();
         machine.settle();
-        Map<String, Double> figures = variant.load().run(round(number));
+
+        Map<String, Double> figures = CompilerPriority.run(variant.load(), round(number));
         String name = number == 0 ? "warm-up" : "round " + number;
         log.say(variant.name() + ", " + name + ": " + new TreeMap<>(figures));
         return figures;

@@ -5,7 +5,9 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Reads Linux's /proc. */
@@ -40,22 +42,31 @@ public final class Proc {
         for (long pid : pids) {
             Path process = Path.of("/proc", Long.toString(pid));
             total += ticks(Files.readString(process.resolve("stat")));
-            try (DirectoryStream<Path> threads =
-                    Files.newDirectoryStream(process.resolve("task"))) {
-                for (Path thread : threads) {
-                    compilers += compilerTicks(thread);
-                }
-            }
+            compilers += compilerThreads(pid).values().stream().mapToLong(Long::longValue).sum();
         }
         return new Share(compilers, total);
     }
 
-    private static long compilerTicks(Path thread) {
+    /** The clock ticks of a JVM's compiler threads, by thread id. */
+    public static Map<Long, Long> compilerThreads(long pid) throws IOException {
+        Map<Long, Long> compilers = new HashMap<>();
+        try (DirectoryStream<Path> threads =
+                Files.newDirectoryStream(Path.of("/proc", Long.toString(pid), "task"))) {
+            for (Path thread : threads) {
+                String stat = statOf(thread);
+                if (stat.contains(" CompilerThre) ")) {
+                    compilers.put(Long.valueOf(thread.getFileName().toString()), ticks(stat));
+                }
+            }
+        }
+        return compilers;
+    }
+
+    private static String statOf(Path thread) {
         try {
-            String stat = Files.readString(thread.resolve("stat"));
-            return stat.contains(" CompilerThre) ") ? ticks(stat) : 0;
+            return Files.readString(thread.resolve("stat"));
         } catch (IOException threadEnded) {
-            return 0;
+            return "";
         }
     }
 
