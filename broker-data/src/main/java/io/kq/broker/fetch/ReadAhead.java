@@ -136,7 +136,7 @@ public final class ReadAhead {
             if (taken) {
                 return;
             }
-            SliceReader reader = new SliceReader(List.of(request), limits, null);
+            SliceReader reader = new SliceReader(List.of(request), limits, null, true);
             LogSlice read = reader.read(true).orElseThrow().get(0).slice();
             // A hot slice was not verified.
             if (read.sizeBytes() > 0 && !read.isHot()) {

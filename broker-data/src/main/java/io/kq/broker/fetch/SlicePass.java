@@ -24,17 +24,20 @@ record SlicePass(List<SliceRequest> requests, PollLimits limits, ReadAhead ahead
 
     @Override
     public boolean mayBlock(boolean last) {
+        int roomBytes = Math.max(0, limits.bytesMax());
         for (SliceRequest request : requests) {
-            if (ahead.mayBlock(request, request.bytesWithin(limits))) {
+            int bytesMax = Math.min(request.bytesMax(), roomBytes);
+            if (ahead.mayBlock(request, bytesMax)) {
                 return true;
             }
+            roomBytes -= Math.max(0, bytesMax);
         }
         return false;
     }
 
     @Override
     public Optional<List<SliceRead>> read(boolean last, boolean inBackground) {
-        return new SliceReader(requests, limits, ahead).read(last);
+        return new SliceReader(requests, limits, ahead, inBackground).read(last);
     }
 
     @Override

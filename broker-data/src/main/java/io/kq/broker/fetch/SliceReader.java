@@ -29,6 +29,7 @@ final class SliceReader {
     private final List<SliceRequest> requests;
     private final PollLimits limits;
     private final @Nullable ReadAhead ahead;
+    private final boolean inBackground;
     private final List<SliceRead> reads;
 
     /** The indexes of the reads that were made ahead, and so are verified. */
@@ -44,7 +45,12 @@ final class SliceReader {
      *
      * @param ahead of the consumer's connection; null if the pass is itself ahead
      */
-    SliceReader(List<SliceRequest> requests, PollLimits limits, @Nullable ReadAhead ahead) {
+    SliceReader(
+            List<SliceRequest> requests,
+            PollLimits limits,
+            @Nullable ReadAhead ahead,
+            boolean inBackground) {
+        this.inBackground = inBackground;
         this.ahead = ahead;
         this.requests = requests;
         this.limits = limits;
@@ -109,7 +115,11 @@ final class SliceReader {
         }
         long roomBytes = Math.max(0, limits.bytesMax() - totalBytes);
         int bytesMax = (int) Math.min(request.bytesMax(), roomBytes);
-        LogSlice slice = takeReadAhead(request, marks);
+        // An oversized first batch can leave too little room, but a loop must not read less
+        // instead.
+        LogSlice slice =
+                takeReadAhead(
+                        request, marks, inBackground ? bytesMax : request.bytesWithin(limits));
         if (slice == null) {
             slice = withRecords(request, marks, bytesMax);
         }
@@ -121,9 +131,8 @@ final class SliceReader {
         return new EmptySlice(request.offset());
     }
 
-    /** Regardless of the room that is left: reading a smaller slice instead would block. */
-    private @Nullable LogSlice takeReadAhead(SliceRequest request, Watermarks marks) {
-        LogSlice slice = ahead == null ? null : ahead.take(request, request.bytesWithin(limits));
+    private @Nullable LogSlice takeReadAhead(SliceRequest request, Watermarks marks, int bytesMax) {
+        LogSlice slice = ahead == null ? null : ahead.take(request, bytesMax);
         if (slice == null) {
             return null;
         }

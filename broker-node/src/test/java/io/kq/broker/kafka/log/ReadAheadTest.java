@@ -69,11 +69,17 @@ class ReadAheadTest {
         eventually("all slices are closed", () -> store.openSlices() == 0);
     }
 
+    private static FetchPartition position(Requests of, long offset, int batchesMax) {
+        return new FetchPartition(
+                new PartitionRef(of.topic(), null, 0), offset, batchesMax * BATCH_BYTES, -1, -1);
+    }
+
     private SliceRead fetch(long offset, int batchesMax) {
-        PartitionRef ref = new PartitionRef(topic.topic(), null, 0);
-        List<FetchPartition> wanted =
-                List.of(new FetchPartition(ref, offset, batchesMax * BATCH_BYTES, -1, -1));
-        PollLimits limits = new PollLimits(1, 1 << 20, Duration.ZERO);
+        return fetch(List.of(position(topic, offset, batchesMax)), 1 << 20).get(0);
+    }
+
+    private List<SliceRead> fetch(List<FetchPartition> wanted, int bytesMax) {
+        PollLimits limits = new PollLimits(1, bytesMax, Duration.ZERO);
         return CompletableFuture.completedFuture(node.policy.context(TestPolicy.ROOT))
                 .thenComposeAsync(
                         context -> {
@@ -93,8 +99,7 @@ class ReadAheadTest {
                         },
                         loop)
                 .join()
-                .reads()
-                .get(0);
+                .reads();
     }
 
     /** The base offset and the next offset of what is returned. */
@@ -124,6 +129,22 @@ class ReadAheadTest {
                     assertThat(consume(4, 2)).containsExactly(4L, 5L);
                     return servedOnTheLoop;
                 });
+    }
+
+    @Test
+    void aReadAheadThatDoesNotFitGivesWayToASmallerSlice() {
+        Requests other = node.topic(1);
+        node.write(other, batch("a"));
+        node.write(topic, batch("b"));
+        consume(0, 2);
+        consume(2, 2);
+        eventually("two batches are read ahead", () -> store.openSlices() == 1);
+
+        List<SliceRead> reads =
+                fetch(List.of(position(other, 0, 2), position(topic, 4, 2)), 2 * BATCH_BYTES);
+
+        assertThat(reads).extracting(read -> read.slice().nextOffset()).containsExactly(1L, 5L);
+        reads.forEach(read -> read.slice().close());
     }
 
     @Test
