@@ -1,8 +1,5 @@
 package io.kq.broker;
 
-import static io.kq.internal.v1.MarkerServiceGrpc.getWriteMarkerMethod;
-import static io.kq.internal.v1.TransactionCoordinatorServiceGrpc.getDecideTransactionMethod;
-
 import io.kq.broker.StopSequence.Stage;
 import io.kq.broker.config.TransactionKeys;
 import io.kq.broker.request.group.GroupRequests;
@@ -17,8 +14,6 @@ import io.kq.broker.request.transaction.TransactionRouter;
 import io.kq.broker.request.transaction.UploadedOutcomes;
 import io.kq.broker.rpc.log.GrpcRemoteMarkers;
 import io.kq.broker.rpc.log.MarkerService;
-import io.kq.broker.rpc.server.MultiplexService;
-import io.kq.broker.rpc.server.MultiplexService.Method;
 import io.kq.broker.rpc.server.NodeServer;
 import io.kq.broker.rpc.transaction.GrpcRemoteTransactions;
 import io.kq.broker.rpc.transaction.TransactionCoordinatorService;
@@ -69,24 +64,15 @@ record NodeTransactions(
         node.knowledge()
                 .transactions()
                 .connect(new ClusterPorts(router, markers, producerIds, pending));
-        serveNodes(node.born().server(), log, node.environment().clock(), stop);
-    }
-
-    private void serveNodes(NodeServer server, LogOperations log, Clock clock, StopSequence stop) {
         TransactionCoordinatorService coordinators =
-                new TransactionCoordinatorService(router, clock);
-        MarkerService markers = new MarkerService(log);
-        MultiplexService streams =
-                new MultiplexService(
-                        List.of(
-                                new Method<>(getDecideTransactionMethod(), coordinators::decide),
-                                new Method<>(getWriteMarkerMethod(), markers::write)),
-                        server.nodeCalls(),
-                        clock);
+                new TransactionCoordinatorService(router, node.environment().clock());
+        MarkerService partitions = new MarkerService(log);
+        NodeServer server = node.born().server();
         server.serveNodesEarly(coordinators);
-        server.serveNodesEarly(markers);
-        server.serveNodesEarly(streams);
-        stop.add(Stage.LEAVE, "multiplexed calls", streams);
+        server.serveNodesEarly(partitions);
+        server.serveMultiplexed(
+                List.of(coordinators.multiplexed(), partitions.multiplexed()),
+                node.environment().clock());
     }
 
     /** Ends the transactions that a restore, or the loss of a tiered log, has left open. */

@@ -5,9 +5,11 @@ import io.kq.broker.request.log.LastCommits;
 import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.log.Markers;
 import io.kq.broker.rpc.Answers;
+import io.kq.broker.rpc.MultiplexedMethod;
 import io.kq.broker.rpc.UuidBytes;
 import io.kq.internal.v1.FindCommitsRequest;
 import io.kq.internal.v1.FindCommitsResponse;
+import io.kq.internal.v1.MarkerServiceGrpc;
 import io.kq.internal.v1.MarkerServiceGrpc.MarkerServiceImplBase;
 import io.kq.internal.v1.WriteMarkerRequest;
 import io.kq.internal.v1.WriteMarkerResponse;
@@ -33,8 +35,11 @@ public final class MarkerService extends MarkerServiceImplBase {
         Answers.unary(observer, () -> write(request), response -> response);
     }
 
-    /** WriteMarker, for any transport. */
-    public CompletableFuture<WriteMarkerResponse> write(WriteMarkerRequest request) {
+    public MultiplexedMethod<?, ?> multiplexed() {
+        return new MultiplexedMethod<>(MarkerServiceGrpc.getWriteMarkerMethod(), this::write);
+    }
+
+    private CompletableFuture<WriteMarkerResponse> write(WriteMarkerRequest request) {
         TopicIdPartition partition =
                 new TopicIdPartition(
                         UuidBytes.parse(request.getTopicId(), "topic_id"), request.getPartition());

@@ -1,10 +1,9 @@
 package io.kq.broker.rpc.server;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.MessageLite;
-import io.grpc.MethodDescriptor;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.kq.broker.rpc.MultiplexedMethod;
 import io.kq.internal.v1.MultiplexRequest;
 import io.kq.internal.v1.MultiplexResponse;
 import io.kq.internal.v1.MultiplexServiceGrpc.MultiplexServiceImplBase;
@@ -15,37 +14,22 @@ import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.runtime.Clock;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 
 /**
- * Serves some unary methods of the node port over streams too. Their calls fail and are counted as
- * ordinary ones are, but have no headers and pass no interceptors. Any thread.
+ * Serves some unary methods of the node port over streams too. Their calls are counted by method,
+ * but have no headers, pass no interceptors, and are not cancelled when the caller times out. Any
+ * thread.
  */
-public final class MultiplexService extends MultiplexServiceImplBase implements AutoCloseable {
+final class MultiplexService extends MultiplexServiceImplBase implements AutoCloseable {
 
-    /** A method that any node may call in any name, and whose handler never blocks. */
-    public record Method<Q, A extends MessageLite>(
-            MethodDescriptor<Q, A> descriptor, Function<Q, CompletableFuture<A>> handler) {
-
-        private CompletableFuture<ByteString> call(ByteString request) {
-            try {
-                return handler.apply(descriptor.parseRequest(request.newInput()))
-                        .thenApply(MessageLite::toByteString);
-            } catch (RuntimeException failure) {
-                return CompletableFuture.failedFuture(failure);
-            }
-        }
-    }
-
-    private final List<Method<?, ?>> methods;
+    private final List<MultiplexedMethod<?, ?>> methods;
     private final CallCounts counts;
     private final Clock clock;
     private final Set<Session> sessions = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    public MultiplexService(List<Method<?, ?>> methods, CallCounts counts, Clock clock) {
+    MultiplexService(List<MultiplexedMethod<?, ?>> methods, CallCounts counts, Clock clock) {
         this.methods = List.copyOf(methods);
         this.counts = counts;
         this.clock = clock;
@@ -65,9 +49,7 @@ public final class MultiplexService extends MultiplexServiceImplBase implements 
         return session;
     }
 
-    /**
-     * Ends the streams, for which a stopping server would wait. Callers then use ordinary calls.
-     */
+    /** Ends the streams, for which a stopping server would wait. */
     @Override
     public void close() {
         closed = true;
@@ -99,7 +81,9 @@ public final class MultiplexService extends MultiplexServiceImplBase implements 
         }
 
         private void serve(
-                Method<?, ?> method, ByteString request, MultiplexResponse.Builder response) {
+                MultiplexedMethod<?, ?> method,
+                ByteString request,
+                MultiplexResponse.Builder response) {
             MethodCounts calls = counts.of(method.descriptor());
             long startNanos = clock.nanoTime();
             calls.begin();

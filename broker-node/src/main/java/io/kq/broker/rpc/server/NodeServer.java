@@ -18,6 +18,7 @@ import io.kq.broker.net.KafkaDetection;
 import io.kq.broker.net.KafkaTraffic;
 import io.kq.broker.rpc.EventLoops;
 import io.kq.broker.rpc.GrpcServices;
+import io.kq.broker.rpc.MultiplexedMethod;
 import io.kq.broker.rpc.access.AcceptingListener;
 import io.kq.broker.rpc.access.LoginPatience;
 import io.kq.broker.rpc.access.NodeGate;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -60,6 +62,7 @@ public final class NodeServer implements AutoCloseable {
     private final Map<String, Server> named = new TreeMap<>();
     private final Server node;
     private final InnerPort inner;
+    private volatile Optional<MultiplexService> multiplex = Optional.empty();
 
     /**
      * Opens both ports.
@@ -152,6 +155,13 @@ public final class NodeServer implements AutoCloseable {
         addForNodes(bound(List.of(internalService)), false);
     }
 
+    /** Serves these methods of the node port over streams too. Once, before {@link #serve}. */
+    public void serveMultiplexed(List<MultiplexedMethod<?, ?>> methods, Clock clock) {
+        MultiplexService service = new MultiplexService(methods, nodeCalls, clock);
+        multiplex = Optional.of(service);
+        serveNodesEarly(service);
+    }
+
     /**
      * The gate reads requests, so it wraps each service: an interceptor of the whole server sees
      * them before they are parsed.
@@ -171,10 +181,6 @@ public final class NodeServer implements AutoCloseable {
     /** What was asked of each port, by what people call it. */
     public Map<String, CallCounts> calls() {
         return Map.of("client", clientCalls, "node", nodeCalls);
-    }
-
-    public CallCounts nodeCalls() {
-        return nodeCalls;
     }
 
     /** What the client port serves, without a socket, for callers within this process. */
@@ -226,6 +232,7 @@ public final class NodeServer implements AutoCloseable {
         client.shutdown();
         named.values().forEach(Server::shutdown);
         node.shutdown();
+        multiplex.ifPresent(MultiplexService::close);
         try {
             long half = grace.toMillis() / 2;
             if (!client.awaitTermination(half, TimeUnit.MILLISECONDS)) {

@@ -3,6 +3,7 @@ package io.kq.broker.rpc.transaction;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.grpc.MethodDescriptor;
+import io.kq.broker.request.RequestOrigin;
 import io.kq.broker.request.group.RemoteCoordinator.Target;
 import io.kq.broker.request.transaction.RemoteTransactions;
 import io.kq.broker.rpc.NodeChannels;
@@ -56,9 +57,10 @@ public final class GrpcRemoteTransactions implements RemoteTransactions {
     private CompletableFuture<TransactionStatus> decide(
             Target target, DecideTransactionRequest request) {
         var method = TransactionCoordinatorServiceGrpc.getDecideTransactionMethod();
-        // The other requests are forwarded for clients, whose trace headers a stream would drop.
+        // A stream would drop the trace headers of a client's request.
+        boolean own = target.context().origin().protocol() == RequestOrigin.Protocol.INTERNAL;
         var decided =
-                request.hasAdd()
+                own
                         ? channels.askMultiplexed(
                                         target.nodeId(), method, request, target.timeout())
                                 .orElseGet(() -> unknownAddress(target))

@@ -6,6 +6,7 @@ import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.RequestOrigin;
 import io.kq.broker.request.transaction.TransactionRouter;
 import io.kq.broker.rpc.Answers;
+import io.kq.broker.rpc.MultiplexedMethod;
 import io.kq.internal.v1.AddPendingOffsetsRequest;
 import io.kq.internal.v1.AddPendingOffsetsResponse;
 import io.kq.internal.v1.CutCommitsRequest;
@@ -16,6 +17,7 @@ import io.kq.internal.v1.ReadTransactionRequest;
 import io.kq.internal.v1.ReadTransactionResponse;
 import io.kq.internal.v1.ScanTransactionsRequest;
 import io.kq.internal.v1.ScanTransactionsResponse;
+import io.kq.internal.v1.TransactionCoordinatorServiceGrpc;
 import io.kq.internal.v1.TransactionCoordinatorServiceGrpc.TransactionCoordinatorServiceImplBase;
 import io.kq.internal.v1.WriteGroupMarkerRequest;
 import io.kq.internal.v1.WriteGroupMarkerResponse;
@@ -56,8 +58,12 @@ public final class TransactionCoordinatorService extends TransactionCoordinatorS
         Answers.unary(observer, () -> decide(request), response -> response);
     }
 
-    /** DecideTransaction, for any transport. */
-    public CompletableFuture<DecideTransactionResponse> decide(DecideTransactionRequest request) {
+    public MultiplexedMethod<?, ?> multiplexed() {
+        return new MultiplexedMethod<>(
+                TransactionCoordinatorServiceGrpc.getDecideTransactionMethod(), this::decide);
+    }
+
+    private CompletableFuture<DecideTransactionResponse> decide(DecideTransactionRequest request) {
         return route(request)
                 .thenApply(
                         status ->

@@ -12,6 +12,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.kq.broker.rpc.Answers;
 import io.kq.broker.rpc.CallMultiplexer;
+import io.kq.broker.rpc.MultiplexedMethod;
 import io.kq.internal.v1.FindCommitsRequest;
 import io.kq.internal.v1.FindCommitsResponse;
 import io.kq.internal.v1.MarkerServiceGrpc;
@@ -125,9 +126,7 @@ class MultiplexTest {
     private MultiplexService openStream() {
         MultiplexService streams =
                 new MultiplexService(
-                        List.of(new MultiplexService.Method<>(METHOD, this::handle)),
-                        counts,
-                        clock);
+                        List.of(new MultiplexedMethod<>(METHOD, this::handle)), counts, clock);
         services.add(List.of(streams.bindService()), true);
         clock.advance(LONG);
         eventually("the stream is open", this::aCallUsesTheStream);
