@@ -34,7 +34,9 @@ public final class BatchQueue<O> {
          */
         void decideBatch();
 
-        /** How long the next batch should wait for more operations. */
+        /**
+         * How much longer the next batch should wait for more operations. Zero ends a wait early.
+         */
         Duration linger();
 
         void reject(O operation, RejectedException error);
@@ -73,6 +75,10 @@ public final class BatchQueue<O> {
 
     private long submittedNanos;
     private boolean scheduled;
+
+    /** Not null while the scheduled batch waits for more operations. */
+    private EventLoop.@Nullable Cancellable lingering;
+
     private boolean closed;
 
     /** An empty queue. It does not call {@code owner} before the first operation is added. */
@@ -187,6 +193,11 @@ public final class BatchQueue<O> {
         return returned.isEmpty() && urgent.isEmpty() && ordinary.isEmpty();
     }
 
+    /** The operations that wait for a batch. */
+    public int size() {
+        return returned.size() + urgent.size() + ordinary.size();
+    }
+
     public boolean hasBatchInFlight() {
         return inFlight != null;
     }
@@ -224,6 +235,11 @@ public final class BatchQueue<O> {
     }
 
     private void schedule() {
+        if (lingering != null && owner.linger().isZero()) {
+            lingering.cancel();
+            lingering = null;
+            scheduled = false;
+        }
         if (scheduled || !canDecide()) {
             return;
         }
@@ -232,11 +248,12 @@ public final class BatchQueue<O> {
         if (linger.isZero()) {
             loop.submit(this::decide);
         } else {
-            loop.schedule(linger, this::decide);
+            lingering = loop.schedule(linger, this::decide);
         }
     }
 
     private void decide() {
+        lingering = null;
         scheduled = false;
         if (canDecide()) {
             owner.decideBatch();

@@ -64,8 +64,8 @@ final class CoordinatorTenure
     /** Of the last batch that the soft state reflects. */
     private long sequence;
 
-    /** How long after the submission of a batch the next one is held back. */
-    private long paceNanos;
+    /** Decides how long the next batch is held back. */
+    private BatchTiming.LastEntry lastEntry = BatchTiming.LastEntry.NONE;
 
     /** How long the last entry took from submission until it was applied. */
     private long lastCommitNanos;
@@ -212,8 +212,7 @@ final class CoordinatorTenure
                 && queue.isEmpty()
                 && now - queue.submittedNanos() >= IDLE.toNanos()
                 && ports.followed().getAsBoolean()) {
-            paceNanos = 0;
-            submit(newBatch(ports.committed().get()));
+            submit(newBatch(ports.committed().get()), 0);
         }
         scheduleTick(now, needsFastTicks() ? TICK : IDLE_TICK);
     }
@@ -292,8 +291,8 @@ final class CoordinatorTenure
 
     @Override
     public Duration linger() {
-        long pause = queue.submittedNanos() + paceNanos - ports.clock().nanoTime();
-        return pause < BatchTiming.PAUSE_MIN.toNanos() ? Duration.ZERO : Duration.ofNanos(pause);
+        long elapsedNanos = ports.clock().nanoTime() - queue.submittedNanos();
+        return Duration.ofNanos(BatchTiming.lingerNanos(lastEntry, queue.size(), elapsedNanos));
     }
 
     @Override
@@ -304,11 +303,12 @@ final class CoordinatorTenure
         }
         nowMillis = Math.max(nowMillis, ports.clock().epochMillis());
         TurnBatch batch = newBatch(image);
-        decideAll(batch);
+        int paced = decideAll(batch);
+        lastEntry = BatchTiming.LastEntry.NONE;
         ports.decisions().patterns().resume(ports.loop(), ports.clock());
         tickSooner();
         if (batch.needsEntry()) {
-            submit(batch);
+            submit(batch, paced);
         } else {
             batch.answer();
         }
@@ -319,7 +319,8 @@ final class CoordinatorTenure
         return new TurnBatch(image, ports.decisions(), pacing(), ports.clock(), nowMillis);
     }
 
-    private void decideAll(TurnBatch batch) {
+    /** Returns how many operations it took, or 0 if the next batch must follow at once. */
+    private int decideAll(TurnBatch batch) {
         int count =
                 queue.drain(
                         OPERATIONS_PER_BATCH_MAX,
@@ -329,21 +330,20 @@ final class CoordinatorTenure
                             return !batch.isFull();
                         });
         batch.decideChanges();
-        // What is waiting already is not held back, nor are members that wait for their share:
-        // their answers bring the next step.
-        paceNanos =
-                queue.isEmpty() && batch.changedGroups().isEmpty()
-                        ? BatchTiming.pauseNanos(count)
-                        : 0;
+
         queue.putBack(
                 batch.postponed().stream()
                         .map(again -> new Waiting(again.operation(), again.reply()))
                         .toList());
+        // What is waiting already is not held back, nor are members that wait for their share:
+        // their answers bring the next step.
+        return queue.isEmpty() && batch.changedGroups().isEmpty() ? count : 0;
     }
 
-    private void submit(TurnBatch batch) {
+    private void submit(TurnBatch batch, int paced) {
         ShardBatch records = new ShardBatch(term, sequence + 1, nowMillis, batch.records());
-        queue.submit(() -> ports.log().apply(records), entry -> onApplied(batch), batch::fail);
+        queue.submit(
+                () -> ports.log().apply(records), entry -> onApplied(batch, paced), batch::fail);
     }
 
     @Override
@@ -357,9 +357,10 @@ final class CoordinatorTenure
         onLost.run();
     }
 
-    private void onApplied(TurnBatch batch) {
+    private void onApplied(TurnBatch batch, int paced) {
         sequence++;
         lastCommitNanos = ports.clock().nanoTime() - queue.submittedNanos();
+        lastEntry = new BatchTiming.LastEntry(paced, queue.size(), lastCommitNanos);
         ShardImage image = ports.committed().get();
         services.forEach(service -> service.onCommitted(batch.records(), image));
         batch.answer();

@@ -24,7 +24,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A shard whose log commits at once, or not at all, and coordinators that follow each other. */
+/**
+ * A shard whose log commits at once, later or not at all, and coordinators that follow each other.
+ */
 final class SimulatedShard {
 
     static final UUID A = new UUID(0, 1);
@@ -38,6 +40,8 @@ final class SimulatedShard {
 
     /** Passes whenever a decision's records are added to an entry. */
     Duration timePerWrite = Duration.ZERO;
+
+    Duration commitTime = Duration.ZERO;
 
     final GroupDecisions decisions;
     final TransactionEnvironment transactions = TransactionEnvironment.of(RETENTION);
@@ -102,8 +106,10 @@ final class SimulatedShard {
         Runnable commit = () -> applied.complete(commit(batch));
         if (stalled) {
             held.add(commit);
-        } else {
+        } else if (commitTime.isZero()) {
             commit.run();
+        } else {
+            loop.schedule(commitTime, commit);
         }
         return applied;
     }
