@@ -22,6 +22,9 @@ import java.util.concurrent.TimeUnit;
 /** The threads that all sockets of the node's gRPC run on. Any thread; close blocks. */
 public final class EventLoops implements AutoCloseable {
 
+    /** How much another node may send on a channel before this one has handled it. */
+    public static final int CHANNEL_WINDOW_BYTES = 20 << 20;
+
     /** A token can list hundreds of groups. */
     private static final int METADATA_BYTES_MAX = 32 << 10;
 
@@ -153,6 +156,7 @@ public final class EventLoops implements AutoCloseable {
     public NettyChannelBuilder channel(HostPort address) {
         NettyChannelBuilder channel =
                 TunedTransport.channel(address.host(), address.port(), nodeWork)
+                        .flowControlWindow(CHANNEL_WINDOW_BYTES)
                         .intercept(new ListenerGuard());
         return tls.map(t -> TunedTransport.secured(channel, t::toNodes)).orElse(channel);
     }

@@ -9,6 +9,7 @@ import io.grpc.Status;
 import io.kq.broker.partition.core.follower.FollowerEffect.Acknowledge;
 import io.kq.broker.partition.core.follower.FollowerEffect.Subscribe;
 import io.kq.broker.partition.follower.Follower;
+import io.kq.broker.rpc.EventLoops;
 import io.kq.internal.v1.ReplicaData;
 import io.kq.internal.v1.ReplicaProgress;
 import io.kq.internal.v1.ReplicaSubscription;
@@ -36,8 +37,12 @@ final class LeaderStream {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LeaderStream.class);
 
-    /** May be under way at once, but for one larger batch. */
-    private static final long WINDOW_BYTES = 4 << 20;
+    /**
+     * May be in flight, but for one larger batch. HTTP/2 renews its own window when half is used.
+     * This is as much as a follower of Kafka fetches in a round trip; more would delay what waits
+     * behind a catch-up.
+     */
+    private static final long WINDOW_BYTES = EventLoops.CHANNEL_WINDOW_BYTES / 2;
 
     /**
      * Less credit than this waits for something else to be said. With {@code flush=fsync} that
