@@ -23,10 +23,12 @@ import io.kq.protocol.rpc.netty.TunedTransport;
 import io.kq.runtime.ManualClock;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -78,7 +80,7 @@ class MultiplexTest {
         server =
                 TunedTransport.server(
                                 NettyServerBuilder.forAddress(
-                                        new InetSocketAddress("127.0.0.1", 0)),
+                                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
                                 loops)
                         .fallbackHandlerRegistry(services)
                         .intercept(new CallGuard(counts, clock, true))
@@ -141,7 +143,7 @@ class MultiplexTest {
     }
 
     private static RejectedException failureOf(CompletableFuture<?> call) {
-        return (RejectedException) catchThrowable(call::join).getCause();
+        return (RejectedException) Objects.requireNonNull(catchThrowable(call::join).getCause());
     }
 
     private static void assertOutcomeUnknown(CompletableFuture<?> call, ErrorCode code) {
