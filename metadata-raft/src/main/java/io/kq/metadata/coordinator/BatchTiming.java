@@ -19,7 +19,7 @@ final class BatchTiming {
     /**
      * An applied entry.
      *
-     * @param answered its operations
+     * @param answered its operations, without the partial ones
      * @param queued the operations that arrived while it was in flight
      */
     record LastEntry(int answered, int queued, long commitNanos) {

@@ -319,7 +319,7 @@ final class CoordinatorTenure
         return new TurnBatch(image, ports.decisions(), pacing(), ports.clock(), nowMillis);
     }
 
-    /** Returns how many operations it took, or 0 if the next batch must follow at once. */
+    /** Returns how many clients it answers, or 0 if the next batch must follow at once. */
     private int decideAll(TurnBatch batch) {
         int count =
                 queue.drain(
@@ -337,7 +337,9 @@ final class CoordinatorTenure
                         .toList());
         // What is waiting already is not held back, nor are members that wait for their share:
         // their answers bring the next step.
-        return queue.isEmpty() && batch.changedGroups().isEmpty() ? count : 0;
+        return queue.isEmpty() && batch.changedGroups().isEmpty()
+                ? count - batch.partialCount()
+                : 0;
     }
 
     private void submit(TurnBatch batch, int paced) {

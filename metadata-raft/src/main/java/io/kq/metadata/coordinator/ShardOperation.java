@@ -31,6 +31,13 @@ public interface ShardOperation<R> {
     }
 
     /**
+     * Whether its client sends several of these at once, and goes on only when all are answered.
+     */
+    default boolean isPartial() {
+        return false;
+    }
+
+    /**
      * The decision is part of the next log entry and will not be made again. If that entry is lost,
      * the coordinator's term ends, so soft state may follow the decision from here on.
      */

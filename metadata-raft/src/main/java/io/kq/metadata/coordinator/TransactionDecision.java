@@ -55,6 +55,11 @@ record TransactionDecision(
     }
 
     @Override
+    public boolean isPartial() {
+        return request instanceof TransactionRequest.Add;
+    }
+
+    @Override
     public Decided<Result> decide(ShardImage image, long nowMillis) {
         FeatureLevel.require(
                 FeatureLevel.METADATA_TRANSACTIONS, limits.metadataVersion(), "A transaction");

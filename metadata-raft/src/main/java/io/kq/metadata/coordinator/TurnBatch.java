@@ -52,6 +52,7 @@ final class TurnBatch {
     private int seen;
 
     private boolean confirmed;
+    private int partialCount;
 
     /** Whoever waits for a change, and how it is told of the group afterwards. */
     private record Reply(CompletableFuture<?> future, Consumer<ConsumerGroup> done) {}
@@ -90,6 +91,9 @@ final class TurnBatch {
     /** Decides, or adds to what is decided at the end of the turn. */
     <R> void add(ShardOperation<R> operation, CompletableFuture<R> reply) {
         waiting.add(reply);
+        if (operation.isPartial()) {
+            partialCount++;
+        }
         if (operation.standsBeside()) {
             decide(operation, reply);
         } else {
@@ -272,6 +276,11 @@ final class TurnBatch {
     /** Whether there is something to be written, if only the fact that it was asked. */
     boolean needsEntry() {
         return confirmed || !records.isEmpty();
+    }
+
+    /** How many of its operations are {@linkplain ShardOperation#isPartial partial}. */
+    int partialCount() {
+        return partialCount;
     }
 
     List<ShardRecord> records() {

@@ -364,6 +364,19 @@ class TransactionCoordinatorTest implements TransactionPorts {
     }
 
     @Test
+    void aLoneProducersCommitDoesNotWaitAfterItsEnlistments() {
+        ProducerEpoch producer = afterTwoPartitions();
+        shard.stalls();
+        var unused = submit("t", new Add(producer, PARTITION, false));
+        CompletableFuture<TransactionStatus> open =
+                submit("t", new Add(producer, OTHER_PARTITION, false));
+        shard.clock.advance(Duration.ofMillis(10));
+        shard.answers();
+
+        assertThat(submit("t", new End(result(open).producer(), true, true))).isCompleted();
+    }
+
+    @Test
     void aWriteWaitsForOthersNoLongerThanALogEntryTakes() {
         CompletableFuture<TransactionStatus> only =
                 submit("t", new Add(afterTwoPartitions(), PARTITION, false));
