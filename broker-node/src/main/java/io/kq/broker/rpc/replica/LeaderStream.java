@@ -48,7 +48,7 @@ final class LeaderStream {
      * Less credit than this waits for something else to be said. With {@code flush=fsync} that
      * comes a moment later, and the leader has the rest of the window meanwhile.
      */
-    private static final long LONE_CREDIT_BYTES_MIN = WINDOW_BYTES / 8;
+    private static final long LONE_CREDIT_BYTES_MIN = 512 << 10;
 
     /** One replica's subscription here. */
     private record Subscription(long id, Follower follower, long generation) {}
