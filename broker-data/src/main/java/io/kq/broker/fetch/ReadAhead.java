@@ -73,13 +73,18 @@ public final class ReadAhead {
         }
     }
 
-    /** Whether a read may have to wait, either for the disk or in {@link #take}. Never blocks. */
-    boolean mayBlock(SliceRequest request, int bytesMax) {
+    /**
+     * Whether a read may have to wait, either for the disk or in {@link #take}. Never blocks.
+     *
+     * @param roomBytes the least that the partitions before it leave of the response
+     */
+    boolean mayBlock(SliceRequest request, int bytesMax, long roomBytes) {
         Expected next = expected.get(request.replica());
         if (next == null) {
             return !request.step().isInMemory();
         }
         return next.slice == null
+                || bytesMax > roomBytes
                 || !next.matches(request, bytesMax)
                 || !request.step().isCheckInMemory();
     }

@@ -24,10 +24,10 @@ record SlicePass(List<SliceRequest> requests, PollLimits limits, ReadAhead ahead
 
     @Override
     public boolean mayBlock(boolean last) {
-        int roomBytes = Math.max(0, limits.bytesMax());
+        long roomBytes = limits.bytesMax();
         for (SliceRequest request : requests) {
-            int bytesMax = Math.min(request.bytesMax(), roomBytes);
-            if (ahead.mayBlock(request, bytesMax)) {
+            int bytesMax = request.bytesWithin(limits);
+            if (ahead.mayBlock(request, bytesMax, roomBytes)) {
                 return true;
             }
             roomBytes -= Math.max(0, bytesMax);
