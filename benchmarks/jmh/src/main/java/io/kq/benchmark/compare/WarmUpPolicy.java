@@ -14,6 +14,9 @@ final class WarmUpPolicy {
 
     private static final int ROUNDS_WITHOUT_GAIN = 2;
 
+    /** The compilers work in bursts, so one quiet round does not show that they are done. */
+    private static final int QUIET_ROUNDS = 3;
+
     private WarmUpPolicy() {}
 
     /**
@@ -21,14 +24,21 @@ final class WarmUpPolicy {
      * little left to do. The second condition keeps noise from ending a slow rise.
      *
      * @param figures of the warm-up rounds so far
-     * @param jitPercent the compilers' share of the brokers' CPU in the last round
+     * @param jitPercents the compilers' share of the brokers' CPU in those rounds
      */
-    static boolean isWarm(List<Double> figures, Unit unit, double jitPercent) {
+    static boolean isWarm(List<Double> figures, Unit unit, List<Double> jitPercents) {
         int earlier = figures.size() - ROUNDS_WITHOUT_GAIN;
         return earlier > 0
-                && jitPercent <= Sample.WARM_JIT_PERCENT_MAX
+                && compilersAreQuiet(jitPercents)
                 && figures.subList(earlier, figures.size()).stream()
                         .noneMatch(recent -> beatsAll(recent, figures.subList(0, earlier), unit));
+    }
+
+    private static boolean compilersAreQuiet(List<Double> jitPercents) {
+        int earlier = jitPercents.size() - QUIET_ROUNDS;
+        return earlier >= 0
+                && jitPercents.subList(earlier, jitPercents.size()).stream()
+                        .allMatch(percent -> percent <= Sample.WARM_JIT_PERCENT_MAX);
     }
 
     private static boolean beatsAll(double figure, List<Double> others, Unit unit) {

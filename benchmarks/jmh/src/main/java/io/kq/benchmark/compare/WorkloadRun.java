@@ -53,6 +53,7 @@ final class WorkloadRun {
     /** The first row's figure in all rounds so far, those of the warm-up included. */
     private final Map<Contender, List<Double>> histories = new EnumMap<>(Contender.class);
 
+    private final Map<Contender, List<Double>> jitPercents = new EnumMap<>(Contender.class);
     private final Set<Contender> warm = EnumSet.noneOf(Contender.class);
     private boolean retried;
 
@@ -174,7 +175,9 @@ final class WorkloadRun {
         Row row = workload.rows().get(0);
         List<Double> history = histories.computeIfAbsent(contender, first -> new ArrayList<>());
         history.add(Objects.requireNonNull(figures.get(row.figure())));
-        if (WarmUpPolicy.isWarm(history, row.unit(), figures.getOrDefault(Sample.JIT, 0.0))) {
+        List<Double> jit = jitPercents.computeIfAbsent(contender, first -> new ArrayList<>());
+        jit.add(figures.getOrDefault(Sample.JIT, 0.0));
+        if (WarmUpPolicy.isWarm(history, row.unit(), jit)) {
             warm.add(contender);
         }
     }

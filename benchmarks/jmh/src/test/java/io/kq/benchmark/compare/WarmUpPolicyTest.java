@@ -12,17 +12,23 @@ import org.junit.jupiter.api.Test;
 
 class WarmUpPolicyTest {
 
+    private static final List<Double> QUIET = List.of(0.0, 0.0, 0.0);
+
     @Test
     void warmUpEndsAfterTwoRoundsWithoutGain() {
-        assertThat(WarmUpPolicy.isWarm(List.of(100.0, 100.0), PER_SECOND, 0)).isFalse();
-        assertThat(WarmUpPolicy.isWarm(List.of(100.0, 110.0, 90.0), PER_SECOND, 0)).isFalse();
-        assertThat(WarmUpPolicy.isWarm(List.of(100.0, 102.0, 90.0), PER_SECOND, 0)).isTrue();
-        assertThat(WarmUpPolicy.isWarm(List.of(100.0, 102.0, 90.0), MILLISECONDS, 0)).isFalse();
+        assertThat(WarmUpPolicy.isWarm(List.of(100.0, 100.0), PER_SECOND, QUIET)).isFalse();
+        assertThat(WarmUpPolicy.isWarm(List.of(100.0, 110.0, 90.0), PER_SECOND, QUIET)).isFalse();
+        assertThat(WarmUpPolicy.isWarm(List.of(100.0, 102.0, 90.0), PER_SECOND, QUIET)).isTrue();
+        assertThat(WarmUpPolicy.isWarm(List.of(100.0, 102.0, 90.0), MILLISECONDS, QUIET)).isFalse();
     }
 
     @Test
     void warmUpContinuesWhileTheCompilersAreBusy() {
-        assertThat(WarmUpPolicy.isWarm(List.of(100.0, 100.0, 100.0), PER_SECOND, 30)).isFalse();
+        List<Double> flat = List.of(100.0, 100.0, 100.0, 100.0);
+
+        assertThat(WarmUpPolicy.isWarm(flat, PER_SECOND, List.of(5.0, 5.0, 5.0, 30.0))).isFalse();
+        assertThat(WarmUpPolicy.isWarm(flat, PER_SECOND, List.of(5.0, 30.0, 5.0, 5.0))).isFalse();
+        assertThat(WarmUpPolicy.isWarm(flat, PER_SECOND, List.of(30.0, 5.0, 5.0, 5.0))).isTrue();
     }
 
     @Test
