@@ -45,12 +45,19 @@ final class Reachability {
 
     private long suspectIndex;
 
+    /**
+     * When a symptom was last blamed on the whole cluster. Nodes recover from a common fault one by
+     * one, so the last ones need the usual time from then on.
+     */
+    private long excusedNanos;
+
     Reachability(long sessionNanos, long nowNanos) {
         this.sessionNanos = sessionNanos;
         this.createdNanos = nowNanos;
         this.heartbeatNanos = nowNanos;
         this.reachedNanos = nowNanos;
         this.progressNanos = nowNanos;
+        this.excusedNanos = nowNanos;
     }
 
     /** Present from the decision to fence the node until it has been well for a whole session. */
@@ -130,7 +137,9 @@ final class Reachability {
         if (isSuspect(nowNanos)) {
             suspectNanos = nowNanos;
             suspectIndex = committedIndex;
-            if (verdict.isEmpty() && mayFence) {
+            if (!mayFence) {
+                excusedNanos = nowNanos;
+            } else if (verdict.isEmpty()) {
                 verdict = cause(nowNanos);
             }
         } else if (nowNanos - suspectNanos >= sessionNanos && appliedIndex >= suspectIndex) {
@@ -139,10 +148,11 @@ final class Reachability {
     }
 
     private Optional<Unreachable> cause(long nowNanos) {
-        if (confirmed && nowNanos - reachedNanos >= sessionNanos) {
+        long unexcused = nowNanos - excusedNanos;
+        if (confirmed && Math.min(nowNanos - reachedNanos, unexcused) >= sessionNanos) {
             return Optional.of(Unreachable.NODE_PORT);
         }
-        return heartbeatNanos - progressNanos >= STALL_SESSIONS * sessionNanos
+        return Math.min(heartbeatNanos - progressNanos, unexcused) >= STALL_SESSIONS * sessionNanos
                 ? Optional.of(Unreachable.METADATA)
                 : Optional.empty();
     }

@@ -310,16 +310,13 @@ final class SessionKeeper {
     private void fenceUnreachable(ReachabilityKeeper keeper, long nowNanos) {
         keeper.tick(nowNanos);
         for (int brokerId : keeper.unreachable().keySet()) {
+            // With many partitions a fencing takes a while, and those behind it may recover.
+            BooleanSupplier stillTrue = () -> keeper.unreachable().containsKey(brokerId);
             tenure.image()
                     .broker(brokerId)
                     .filter(broker -> !broker.fenced())
-                    .ifPresent(
-                            broker ->
-                                    fence(
-                                            brokerId,
-                                            broker.brokerEpoch(),
-                                            "unreachable",
-                                            () -> true));
+                    .map(BrokerImage::brokerEpoch)
+                    .ifPresent(epoch -> fence(brokerId, epoch, "unreachable", stillTrue));
         }
     }
 

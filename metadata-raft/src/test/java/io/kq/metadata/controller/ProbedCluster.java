@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Real controllers and scripted nodes on a network whose links can be blocked in one direction. The
- * log commits at once, and node 0 is the first controller.
+ * log commits at once by default, and node 0 is the first controller.
  */
 final class ProbedCluster {
 
@@ -54,6 +54,7 @@ final class ProbedCluster {
 
     int heartbeatSteps = STEPS_PER_HEARTBEAT;
     int electionBackoff = 1;
+    Duration commitTime = Duration.ZERO;
     boolean transfersFail;
     boolean fencesUnreachable = true;
 
@@ -126,7 +127,10 @@ final class ProbedCluster {
                 events.add("unfenced " + unfenced.brokerId());
             }
         }
-        return CompletableFuture.completedFuture(new AppliedEntry(image.index(), entryTerm, false));
+        AppliedEntry entry = new AppliedEntry(image.index(), entryTerm, false);
+        CompletableFuture<AppliedEntry> committed = new CompletableFuture<>();
+        loop.schedule(commitTime, () -> committed.complete(entry));
+        return committed;
     }
 
     /** Lets time pass, and returns the events of that time. */

@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.metadata.controller.ReachabilityPorts.Findings;
 import io.kq.runtime.RandomSource;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sessions last 3 s. Node 0 is the controller, and the first nodes are the voters. */
 class ReachabilityKeeperTest {
@@ -130,6 +134,52 @@ class ReachabilityKeeperTest {
         cluster = new ProbedCluster(3, 7);
         cluster.blocked = (from, to) -> to >= 3;
         assertThat(cluster.run(120)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theLastBrokersToRecoverFromACommonFaultAreNotFenced(boolean nodePort) {
+        cluster = new ProbedCluster(3, 9);
+        Set<Integer> blocked = new HashSet<>();
+        cluster.blocked = (from, to) -> blocked.contains(to);
+        Set<Integer> affected = nodePort ? blocked : cluster.withoutMetadata;
+        affected.addAll(List.of(3, 4, 5, 6, 7, 8));
+        assertThat(cluster.run(60)).isEmpty();
+
+        affected.removeAll(List.of(3, 4, 5));
+        assertThat(cluster.run(1)).isEmpty();
+        affected.removeAll(List.of(6, 7));
+
+        assertThat(cluster.run(20)).as("only the one that stays away").containsExactly("fenced 8");
+    }
+
+    @Test
+    void aNodeGetsTimeToRecoverAfterAnOverload() {
+        cluster.electionBackoff = 8;
+        cluster.withoutMetadata.add(2);
+        assertThat(cluster.run(60)).isEmpty();
+
+        cluster.electionBackoff = 1;
+        assertThat(cluster.run(5)).isEmpty();
+        heal();
+
+        assertThat(cluster.run(60)).isEmpty();
+    }
+
+    @Test
+    void aQueuedFencingIsDroppedWithItsVerdict() {
+        cluster = new ProbedCluster(3, 7);
+        cluster.commitTime = Duration.ofMillis(800);
+        cluster.blocked = (from, to) -> to >= 5;
+        for (int step = 0; step < 100 && cluster.findings.unreachable().isEmpty(); step++) {
+            cluster.run(0.1);
+        }
+        assertThat(cluster.findings.unreachable()).containsOnlyKeys(5, 6);
+        assertThat(cluster.events).doesNotContain("fenced 6");
+
+        cluster.fencesUnreachable = false;
+
+        assertThat(cluster.run(10)).doesNotContain("fenced 6");
     }
 
     @Test
