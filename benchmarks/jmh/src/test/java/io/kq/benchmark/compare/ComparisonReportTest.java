@@ -90,7 +90,8 @@ class ComparisonReportTest {
         assertThat(readme)
                 .content()
                 .contains("| Delay (s) | 2.00 | 4.00 | 2.00x | **Kafka**, ranges overlap |")
-                .doesNotContain("Rate (1/s)");
+                .contains("Conditions of " + DELAY.workload())
+                .doesNotContain("Rate (1/s)", "Conditions of " + RATE.workload());
         assertThat(docs.resolve("benchmarks.svg"))
                 .content()
                 .containsSubsequence("Rate", "2.00x better", "Delay", "2.00x worse");
@@ -110,7 +111,7 @@ class ComparisonReportTest {
 
     private void store(Row row, List<List<Sample>> samples) {
         List<Sample> all = samples.stream().flatMap(List::stream).toList();
-        results.replace(row.workload(), "Conditions.", all);
+        results.replace(row.workload(), "Conditions of " + row.workload() + ".", all);
     }
 
     private static List<Sample> samples(Row row, Contender contender, double... values) {

@@ -73,6 +73,10 @@ public final class Results {
         return runs;
     }
 
+    String conditions(String workload) {
+        return conditions.getOrDefault(workload, "");
+    }
+
     double highestSteal(List<String> workloads) {
         return samples.stream()
                 .filter(one -> one.figure().equals(Sample.STEAL))

@@ -5,9 +5,11 @@ import static io.kq.benchmark.compare.report.Contender.KQ_CLIENT;
 import static io.kq.benchmark.compare.report.Contender.REFERENCE;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /** Markdown tables of results. */
 public final class Tables {
@@ -46,8 +48,10 @@ public final class Tables {
         List<String> lines = new ArrayList<>();
         lines.add(line("Workload", "Kafka", "kq", "Ratio", "Ahead"));
         lines.add("|---|--:|--:|--:|---|");
+        Set<String> conditions = new LinkedHashSet<>();
         for (Outcome outcome : results.outcomes(rows)) {
             if (outcome.row().inReadme() || outcome.isBehind()) {
+                conditions.add(results.conditions(outcome.row().workload()));
                 lines.add(
                         line(
                                 outcome.row().title() + outcome.mark(),
@@ -57,8 +61,8 @@ public final class Tables {
                                 ahead(outcome, "Kafka")));
             }
         }
-        String conditions = String.join(" ", results.runs().keySet());
-        return String.join("\n", lines) + "\n\n" + conditions + caveats(rows, results) + "\n";
+        String footer = String.join(" ", conditions) + caveats(rows, results);
+        return String.join("\n", lines) + "\n\n" + footer + "\n";
     }
 
     private static String caveats(List<Row> rows, Results results) {
