@@ -32,6 +32,12 @@ final class ControllerIsolation {
     private boolean resigned;
     private long resignedNanos;
 
+    /** From the certainty that nobody can call the controller until somebody does. */
+    private boolean isolated;
+
+    /** All sessions expire during an isolation, and their nodes reconnect one by one. */
+    private long graceEndNanos;
+
     /** What to do about a session that has expired. */
     enum Response {
         FENCE,
@@ -44,6 +50,7 @@ final class ControllerIsolation {
         this.sessionNanos = sessionNanos;
         this.beganNanos = nowNanos;
         this.lastContactNanos = nowNanos;
+        this.graceEndNanos = nowNanos;
     }
 
     /** Another node has called the controller. */
@@ -51,6 +58,10 @@ final class ControllerIsolation {
         contacts.put(nodeId, nowNanos);
         responding.remove(nodeId);
         lastContactNanos = nowNanos;
+        if (isolated) {
+            isolated = false;
+            graceEndNanos = nowNanos + Reachability.DOUBT_SESSIONS * sessionNanos;
+        }
     }
 
     /** The peers that should be probed. */
@@ -90,19 +101,24 @@ final class ControllerIsolation {
     Response onExpiry(List<Integer> peers, boolean mayResign, long nowNanos) {
         int witnesses = responding(peers).size();
         if (witnesses <= peers.stream().filter(id -> isHeard(id, nowNanos)).count()) {
-            return Response.FENCE;
+            return fenceAfterGrace(nowNanos);
         }
         if (resigned && nowNanos - resignedNanos < sessionNanos / 2) {
             return Response.WAIT;
         }
         boolean certain =
                 witnesses >= PEERS_FOR_CERTAINTY && nowNanos - lastContactNanos > sessionNanos / 2;
+        isolated |= certain;
         if (mayResign && (certain || !resigned)) {
             resigned = true;
             resignedNanos = nowNanos;
             return Response.RESIGN;
         }
-        return certain ? Response.WAIT : Response.FENCE;
+        return certain ? Response.WAIT : fenceAfterGrace(nowNanos);
+    }
+
+    private Response fenceAfterGrace(long nowNanos) {
+        return nowNanos - graceEndNanos < 0 ? Response.WAIT : Response.FENCE;
     }
 
     private boolean isHeard(int nodeId, long nowNanos) {

@@ -51,6 +51,8 @@ final class Reachability {
      */
     private long excusedNanos;
 
+    private boolean excused;
+
     Reachability(long sessionNanos, long nowNanos) {
         this.sessionNanos = sessionNanos;
         this.createdNanos = nowNanos;
@@ -120,9 +122,17 @@ final class Reachability {
     /** Whether its node port is being checked. That ends within a bounded time. */
     boolean isInDoubt(long nowNanos) {
         long limitNanos = DOUBT_SESSIONS * sessionNanos;
+        if (!excused && isOverdue(nowNanos) && nowNanos - excusedNanos < limitNanos) {
+            return true;
+        }
         return everReached
                 ? isOverdue(nowNanos) && nowNanos - reachedNanos < limitNanos
                 : nowNanos - createdNanos < limitNanos;
+    }
+
+    /** A verdict outlasts the symptoms, but only to keep a fenced node from flapping. */
+    boolean needsFencing(long nowNanos) {
+        return verdict.isPresent() && !excused && isSuspect(nowNanos);
     }
 
     /**
@@ -131,13 +141,14 @@ final class Reachability {
      * @param mayFence false while the fault is more likely the controller's or the whole cluster's
      */
     void judge(boolean mayFence, long nowNanos) {
+        excused = !mayFence;
         if (!isHeard(nowNanos)) {
             return;
         }
         if (isSuspect(nowNanos)) {
             suspectNanos = nowNanos;
             suspectIndex = committedIndex;
-            if (!mayFence) {
+            if (excused) {
                 excusedNanos = nowNanos;
             } else if (verdict.isEmpty()) {
                 verdict = cause(nowNanos);

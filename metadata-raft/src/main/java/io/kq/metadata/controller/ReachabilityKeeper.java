@@ -135,6 +135,11 @@ final class ReachabilityKeeper {
         return findings.unreachable();
     }
 
+    boolean needsFencing(int nodeId) {
+        Node node = nodes.get(nodeId);
+        return node != null && node.state.needsFencing(ports.clock().nanoTime());
+    }
+
     /** Heartbeats are as slow as votes, so sessions are extended together with elections. */
     int sessionFactor() {
         return Math.min(SESSION_FACTOR_MAX, own.electionBackoff().getAsInt());

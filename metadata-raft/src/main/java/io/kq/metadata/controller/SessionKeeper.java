@@ -311,10 +311,10 @@ final class SessionKeeper {
         keeper.tick(nowNanos);
         for (int brokerId : keeper.unreachable().keySet()) {
             // With many partitions a fencing takes a while, and those behind it may recover.
-            BooleanSupplier stillTrue = () -> keeper.unreachable().containsKey(brokerId);
+            BooleanSupplier stillTrue = () -> keeper.needsFencing(brokerId);
             tenure.image()
                     .broker(brokerId)
-                    .filter(broker -> !broker.fenced())
+                    .filter(broker -> !broker.fenced() && stillTrue.getAsBoolean())
                     .map(BrokerImage::brokerEpoch)
                     .ifPresent(epoch -> fence(brokerId, epoch, "unreachable", stillTrue));
         }

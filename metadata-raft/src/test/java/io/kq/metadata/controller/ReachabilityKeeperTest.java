@@ -167,19 +167,50 @@ class ReachabilityKeeperTest {
     }
 
     @Test
-    void aQueuedFencingIsDroppedWithItsVerdict() {
+    void aQueuedFencingIsDroppedIfTheNodeRecovers() {
         cluster = new ProbedCluster(3, 7);
-        cluster.commitTime = Duration.ofMillis(800);
+        cluster.commitTime = Duration.ofMillis(900);
         cluster.blocked = (from, to) -> to >= 5;
         for (int step = 0; step < 100 && cluster.findings.unreachable().isEmpty(); step++) {
             cluster.run(0.1);
         }
         assertThat(cluster.findings.unreachable()).containsOnlyKeys(5, 6);
-        assertThat(cluster.events).doesNotContain("fenced 6");
 
-        cluster.fencesUnreachable = false;
+        heal();
+        cluster.run(10);
 
-        assertThat(cluster.run(10)).doesNotContain("fenced 6");
+        assertThat(cluster.events)
+                .as("the first may have had its turn")
+                .filteredOn(event -> event.startsWith("fenced"))
+                .hasSizeLessThan(2);
+    }
+
+    @Test
+    void aSlowlyElectedControllerDoesNotUnfenceIt() {
+        blockInbound(2);
+        assertThat(cluster.run(10)).containsExactly("fenced 2");
+
+        cluster.electionBackoff = 2;
+        cluster.elect(1);
+        assertThat(cluster.run(4)).isEmpty();
+        cluster.electionBackoff = 1;
+
+        assertThat(cluster.run(30)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void brokersGetTimeToReconnectToAControllerThatWasIsolated(int voters) {
+        cluster = new ProbedCluster(voters, 6);
+        cluster.transfersFail = true;
+        blockInbound(0);
+        cluster.run(30);
+
+        cluster.blocked = (from, to) -> to == 0 && from > 1;
+        assertThat(cluster.run(3)).noneMatch(event -> event.startsWith("fenced"));
+        cluster.blocked = (from, to) -> to == 0 && from == 5;
+
+        assertThat(cluster.run(5)).as("only the one that stays away").containsExactly("fenced 5");
     }
 
     @Test
