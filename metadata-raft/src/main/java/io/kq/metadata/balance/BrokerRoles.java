@@ -29,12 +29,12 @@ public record BrokerRoles(
     /**
      * Classifies the brokers of an image.
      *
-     * @param controllerAge how long this controller has been active. After an outage of the whole
-     *     cluster all brokers have been down for long, so it first gives them time to return.
+     * @param uptime how long this controller has been active with any broker up. After an outage
+     *     all brokers have been down for long, so it first gives them time to return.
      */
     public static BrokerRoles of(
-            MetadataImage image, BalanceConfig config, long nowMillis, Duration controllerAge) {
-        boolean mayBeLost = controllerAge.compareTo(config.settleTime()) >= 0;
+            MetadataImage image, BalanceConfig config, long nowMillis, Duration uptime) {
+        boolean mayBeLost = uptime.compareTo(config.settleTime()) >= 0;
         BalancerRun run = image.balancer().run();
         long settledUntil =
                 Math.max(nowMillis - config.settleTime().toMillis(), run.requestedAtMillis());

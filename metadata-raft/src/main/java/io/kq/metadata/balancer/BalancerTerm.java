@@ -9,6 +9,7 @@ import io.kq.metadata.balance.MoveSchedule;
 import io.kq.metadata.decision.BalanceDecisions;
 import io.kq.metadata.decision.BalanceOperation;
 import io.kq.metadata.image.BalancerImage;
+import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.placement.MoveRules;
 import io.kq.metadata.record.BalancerRun;
@@ -41,7 +42,9 @@ final class BalancerTerm {
     private final PlanPreview preview;
     private final MoveProgress progress = new MoveProgress();
     private final RevertedMoves reverted = new RevertedMoves();
-    private final long beganNanos;
+
+    /** The start of the term, or the last step at which all brokers were down. */
+    private long outageEndNanos;
 
     private @Nullable Planning planning;
     private long nextDiskCheckNanos;
@@ -53,8 +56,8 @@ final class BalancerTerm {
     BalancerTerm(BalancerPorts ports) {
         this.ports = ports;
         this.preview = new PlanPreview(ports);
-        this.beganNanos = ports.clock().nanoTime();
-        this.nextDiskCheckNanos = beganNanos;
+        this.outageEndNanos = ports.clock().nanoTime();
+        this.nextDiskCheckNanos = outageEndNanos;
     }
 
     /** Any thread. */
@@ -109,6 +112,9 @@ final class BalancerTerm {
     }
 
     private CompletableFuture<Void> step(MetadataImage image) {
+        if (image.replicaHosts().stream().allMatch(BrokerImage::fenced)) {
+            outageEndNanos = ports.clock().nanoTime();
+        }
         BalancerImage balancer = image.balancer();
         if (!balancer.isEnabled()) {
             planning = null;
@@ -129,7 +135,7 @@ final class BalancerTerm {
                 image,
                 config,
                 ports.clock().epochMillis(),
-                Duration.ofNanos(now - beganNanos),
+                Duration.ofNanos(now - outageEndNanos),
                 progress.stalledTargets(config.moveTimeout(), now));
     }
 

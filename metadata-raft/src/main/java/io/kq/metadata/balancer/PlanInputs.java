@@ -17,10 +17,10 @@ record PlanInputs(
             MetadataImage image,
             BalanceConfig config,
             long nowMillis,
-            Duration controllerAge,
+            Duration uptime,
             Set<Integer> stalled) {
         return new PlanInputs(
-                BrokerRoles.of(image, config, nowMillis, controllerAge).withStalled(stalled),
+                BrokerRoles.of(image, config, nowMillis, uptime).withStalled(stalled),
                 config,
                 image.balancer().policy(),
                 image.balancer().run().requestedAtMillis());

@@ -132,6 +132,19 @@ class BalancerTest {
     }
 
     @Test
+    void aControllerThatOutlivedAllBrokersGivesThemTimeToReturn() {
+        BalancedCluster cluster = cluster(5, true);
+        List.of(4, 3, 2, 1, 0).forEach(cluster.brokers::crash);
+        cluster.advance(LONG);
+        List.of(0, 1, 2, 3).forEach(cluster::start);
+        cluster.advance(CONFIG.settleTime().minusSeconds(2));
+        assertThat(cluster.status().summary()).isEqualTo("Waiting: broker 4 is down.");
+        assertThat(cluster.startedMoves()).isZero();
+        cluster.balance();
+        assertThat(cluster.replicaCounts().get(4)).isZero();
+    }
+
+    @Test
     void aNewControllerGivesBrokersTimeToReturnFromAnOutage() {
         BalancedCluster cluster = cluster(4, true);
         cluster.brokers.crash(1);
