@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Measures the schema registry on one node with the default heap. Results are printed and stored in
+# Measures the schema registry on one node. Results are printed and stored in
 # benchmarks/results/schemas.txt.
 #
 #   benchmarks/schemas.sh [--smoke] [ROW...]
 #
 # --smoke uses tiny sizes that only show that it runs, and stores nothing. Rows that are not measured keep their results.
 #
-#   lookup    REST lookups by id at 1,000 and at 100,000 versions.
+#   lookup    REST lookups by id at 1,000 and at 100,000 versions, which need a heap of 2 GiB.
 #   produce   uncompressed gRPC produce throughput without and with id validation.
 #   unused    start time and idle memory against BASELINE, a distribution built from a commit without the registry.
 #             Both start without a class archive. Skipped if BASELINE is not set.
@@ -67,7 +67,7 @@ measure_start() { # measure_start NAME: appends milliseconds and KiB to NAME.rou
 row_lookup() {
   local port
   port=$(free_base 1)
-  KQ_CONF_DATA_DIRS=$memory/data KQ_CONF_SCHEMA_REGISTRY_LISTENER=127.0.0.1:$port start_node
+  KQ_HEAP_OPTS=-Xmx2g KQ_CONF_DATA_DIRS=$memory/data KQ_CONF_SCHEMA_REGISTRY_LISTENER=127.0.0.1:$port start_node
   load LookupById "$KQ_BOOTSTRAP_SERVER" "http://127.0.0.1:$port" "$versions" "$lookups"
   stop_node
 }
