@@ -132,7 +132,7 @@ final class Reachability {
 
     /** A verdict outlasts the symptoms, but only to keep a fenced node from flapping. */
     boolean needsFencing(long nowNanos) {
-        return verdict.isPresent() && !excused && isSuspect(nowNanos);
+        return verdict.isPresent() && isSuspect(nowNanos) && cause(nowNanos).isPresent();
     }
 
     /**

@@ -166,8 +166,9 @@ class ReachabilityKeeperTest {
         assertThat(cluster.run(60)).isEmpty();
     }
 
-    @Test
-    void aQueuedFencingIsDroppedIfTheNodeRecovers() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aQueuedFencingIsDroppedIfTheNodeRecovers(boolean afterAnOverload) {
         cluster = new ProbedCluster(3, 7);
         cluster.commitTime = Duration.ofMillis(900);
         cluster.blocked = (from, to) -> to >= 5;
@@ -175,6 +176,13 @@ class ReachabilityKeeperTest {
             cluster.run(0.1);
         }
         assertThat(cluster.findings.unreachable()).containsOnlyKeys(5, 6);
+        if (afterAnOverload) {
+            cluster.electionBackoff = 8;
+            cluster.run(10);
+            cluster.commitTime = Duration.ZERO;
+            cluster.electionBackoff = 1;
+            cluster.run(1);
+        }
 
         heal();
         cluster.run(10);
