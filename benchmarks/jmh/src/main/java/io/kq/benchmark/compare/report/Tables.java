@@ -50,7 +50,7 @@ public final class Tables {
         lines.add("|---|--:|--:|--:|---|");
         Set<String> conditions = new LinkedHashSet<>();
         for (Outcome outcome : results.outcomes(rows)) {
-            if (outcome.row().inReadme() || outcome.isBehind()) {
+            if (isInReadme(outcome)) {
                 conditions.add(results.conditions(outcome.row().workload()));
                 lines.add(
                         line(
@@ -65,14 +65,17 @@ public final class Tables {
         return String.join("\n", lines) + "\n\n" + footer + "\n";
     }
 
+    private static boolean isInReadme(Outcome outcome) {
+        return outcome.row().inReadme() || outcome.isBehind();
+    }
+
     private static String caveats(List<Row> rows, Results results) {
         List<Outcome> outcomes = results.outcomes(rows);
-        long cold = outcomes.stream().filter(Outcome::isCold).count();
+        boolean cold = outcomes.stream().filter(Tables::isInReadme).anyMatch(Outcome::isCold);
         long missing =
                 rows.size() - outcomes.stream().filter(one -> one.ratio(KQ).isPresent()).count();
-        String ofMeasured = " of the " + outcomes.size() + " measured rows (†)";
         String ofAll = " of all " + rows.size() + " rows";
-        return (cold == 0 ? "" : " Brokers were still warming up in " + cold + ofMeasured + ".")
+        return (cold ? " Brokers were still warming up in rows with †." : "")
                 + (missing == 0 ? "" : " There is no ratio for " + missing + ofAll + ".");
     }
 
