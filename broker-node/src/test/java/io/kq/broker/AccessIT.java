@@ -1,5 +1,6 @@
 package io.kq.broker;
 
+import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -237,7 +238,11 @@ class AccessIT {
     private void replaceWithShareGroup() {
         Channel root = node.as(GuardedNode.ROOT);
         var deleted = PublicMethod.of("kq.v1.GroupService").get("kq.v1.GroupService/DeleteGroup");
-        Objects.requireNonNull(deleted).call(root);
+        eventually(
+                "the members of the earlier calls have expired",
+                () ->
+                        Objects.requireNonNull(deleted).call(root).refusals().stream()
+                                .noneMatch(why -> why.code() == ErrorCode.GROUP_NOT_EMPTY));
         AlterShareOffsetsRequest.Builder request =
                 AlterShareOffsetsRequest.newBuilder().setGroup(PublicMethod.GROUP);
         request.addOffsetsBuilder().setTopic(PublicMethod.TOPIC);
