@@ -111,5 +111,6 @@ public final class KafkaServer implements KafkaAcceptor, AutoCloseable {
         if (!channels.newCloseFuture().awaitUninterruptibly(DRAIN_TIMEOUT.toMillis())) {
             channels.close().awaitUninterruptibly(DRAIN_TIMEOUT.toMillis());
         }
+        context.memory().close();
     }
 }

@@ -29,7 +29,7 @@ final class MemoryPool {
     private final int[] sharesByRank = new int[Long.SIZE];
 
     /** What the pool takes from as well; null if its memory is not on the heap. */
-    private final @Nullable RequestHeap heap;
+    private @Nullable RequestHeap heap;
 
     private long limitBytes;
     private long overdraftUpToBytes;
@@ -79,6 +79,14 @@ final class MemoryPool {
 
     synchronized boolean hasWaiters() {
         return !waiters.isEmpty();
+    }
+
+    /** Returns all that it has taken from the heap, and takes no more from it. */
+    synchronized void releaseHeap() {
+        if (heap != null) {
+            heap.adjustAdmitted(-usedBytes);
+            heap = null;
+        }
     }
 
     Share open() {

@@ -50,6 +50,11 @@ final class RequestMemory {
         return framePool.usedBytes() + heldPool.usedBytes();
     }
 
+    /** A request that waits for a stopped node's timers never ends, and its process may live on. */
+    void close() {
+        heldPool.releaseHeap();
+    }
+
     Account open() {
         return new Account();
     }

@@ -24,6 +24,7 @@ import io.kq.runtime.heap.RequestHeap.Priority;
 import java.net.SocketAddress;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -49,9 +50,20 @@ final class CallMemory {
     private final HeapBudget budget;
     private final Map<Optional<SocketAddress>, Integer> callCounts = new ConcurrentHashMap<>();
 
+    /** Calls that are over, but whose work is not. */
+    private final Set<Account> lingering = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean stopped;
+
     CallMemory(RequestHeap heap) {
         this.heap = heap;
         this.budget = HeapBudget.within(heap);
+    }
+
+    /** Work that waits for a stopped node's timers never ends, and its process may live on. */
+    void close() {
+        stopped = true;
+        lingering.forEach(Account::releaseIfOver);
     }
 
     /** The same method, to be wrapped by {@link RequestSizeLimit#apply}. */
@@ -145,6 +157,9 @@ final class CallMemory {
         synchronized void close() {
             if (!closed) {
                 closed = true;
+                if (workCount > 0) {
+                    lingering.add(this);
+                }
                 releaseIfOver();
                 callCounts.computeIfPresent(connection, (key, n) -> n == 1 ? null : n - 1);
             }
@@ -162,7 +177,8 @@ final class CallMemory {
         }
 
         private synchronized void releaseIfOver() {
-            if (closed && workCount == 0) {
+            if (closed && (workCount == 0 || stopped)) {
+                lingering.remove(this);
                 keptBytes = 0;
                 releaseAnswered();
             }

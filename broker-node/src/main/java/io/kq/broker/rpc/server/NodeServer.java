@@ -48,8 +48,8 @@ public final class NodeServer implements AutoCloseable {
     private final HealthStatusManager health = new HealthStatusManager();
     private final CallCounts clientCalls = new CallCounts();
     private final CallCounts nodeCalls = new CallCounts();
-    private final GatedRegistry clientServices =
-            new GatedRegistry(clientCalls, new CallMemory(RequestHeap.PROCESS)::apply);
+    private final CallMemory callMemory = new CallMemory(RequestHeap.PROCESS);
+    private final GatedRegistry clientServices = new GatedRegistry(clientCalls, callMemory::apply);
 
     /** Not charged: replication must not fail because of clients. */
     private final GatedRegistry nodeServices = new GatedRegistry(nodeCalls, method -> method);
@@ -233,6 +233,7 @@ public final class NodeServer implements AutoCloseable {
         named.values().forEach(Server::shutdown);
         node.shutdown();
         multiplex.ifPresent(MultiplexService::close);
+        callMemory.close();
         try {
             long half = grace.toMillis() / 2;
             if (!client.awaitTermination(half, TimeUnit.MILLISECONDS)) {

@@ -13,6 +13,7 @@ import io.kq.kafka.shaded.common.message.DescribeGroupsRequestData;
 import io.kq.kafka.shaded.common.message.SyncGroupRequestData;
 import io.kq.kafka.shaded.common.message.SyncGroupRequestData.SyncGroupRequestAssignment;
 import io.kq.kafka.shaded.common.message.SyncGroupResponseData;
+import io.kq.runtime.heap.RequestHeap;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -123,6 +124,17 @@ class MemoryShortageTest {
 
         assertThat(client.frames()).hasSize(1);
         assertThat(server.failures).isNotEmpty().containsOnly("REQUEST_STALLED");
+    }
+
+    @Test
+    void aStoppedNodeReleasesRequestsThatNeverEnd() {
+        long before = RequestHeap.PROCESS.usedBytes();
+        client.send(syncGroup(100 * KIB), 4);
+        assertThat(RequestHeap.PROCESS.usedBytes()).isGreaterThan(before);
+
+        server.stop();
+
+        assertThat(RequestHeap.PROCESS.usedBytes()).isEqualTo(before);
     }
 
     @Test

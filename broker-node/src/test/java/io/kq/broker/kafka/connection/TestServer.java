@@ -119,6 +119,12 @@ final class TestServer implements Authenticator, KafkaTraffic, AutoCloseable {
         return server.usedBytes();
     }
 
+    /** As a node does: requests in progress get no response. */
+    void stop() {
+        clients.forEach(TestClient::close);
+        server.close();
+    }
+
     @Override
     public RequestContext admit(KafkaConnection connection, ApiKeys api, String clientId) {
         if (!authenticated && api != ApiKeys.API_VERSIONS && !api.name.startsWith("Sasl")) {

@@ -153,6 +153,22 @@ class CallMemoryTest {
     }
 
     @Test
+    void aStoppedNodeReleasesCallsWhoseWorkNeverEnds() {
+        Call<?, ?> early = unary(1);
+        Call<?, ?> late = unary(2);
+        early.listener.onHalfClose();
+        late.listener.onHalfClose();
+        early.listener.onCancel();
+
+        memory.close();
+        late.listener.onCancel();
+
+        assertThat(heap.usedBytes()).isZero();
+        early.work.cancel(false);
+        assertThat(heap.usedBytes()).isZero();
+    }
+
+    @Test
     void aConnectionWithVeryManyCallsLeavesRoomForOthers() {
         assertRejected(
                 () -> {
