@@ -47,6 +47,7 @@ final class BalancerTerm {
     private long outageEndNanos;
 
     private @Nullable Planning planning;
+    private boolean lastStepPlanned;
     private long nextDiskCheckNanos;
     private volatile boolean over;
 
@@ -123,9 +124,8 @@ final class BalancerTerm {
                     : advance(new Planning(ports, inputs(image)), image);
         }
         Planning current = planningFor(inputs(image));
-        return current.isCheckDue()
-                ? current.check(balancer.run().active())
-                : advance(current, image);
+        lastStepPlanned = current.isCheckDue();
+        return lastStepPlanned ? current.check(balancer.run().active()) : advance(current, image);
     }
 
     private PlanInputs inputs(MetadataImage image) {
@@ -141,11 +141,18 @@ final class BalancerTerm {
 
     private Planning planningFor(PlanInputs inputs) {
         Planning current = planning;
-        if (current == null || !current.inputs().equals(inputs)) {
+        if (current == null || !isValid(current, inputs)) {
             current = new Planning(ports, inputs);
             planning = current;
         }
         return current;
+    }
+
+    /** A new plan gets one step to start moves, or repeated requests would only ever replan. */
+    private boolean isValid(Planning current, PlanInputs inputs) {
+        return lastStepPlanned && !current.schedule().pending().isEmpty()
+                ? current.inputs().equalsExceptForRequest(inputs)
+                : current.inputs().equals(inputs);
     }
 
     private CompletableFuture<Void> advance(Planning current, MetadataImage image) {

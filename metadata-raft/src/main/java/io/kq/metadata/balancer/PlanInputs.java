@@ -26,6 +26,10 @@ record PlanInputs(
                 image.balancer().run().requestedAtMillis());
     }
 
+    boolean equalsExceptForRequest(PlanInputs other) {
+        return other.equals(new PlanInputs(roles, config, policy, other.requestedAtMillis));
+    }
+
     /** Images share what has not changed, so this takes constant time. */
     @SuppressWarnings("ReferenceEquality")
     static boolean haveSamePartitions(MetadataImage one, MetadataImage other) {

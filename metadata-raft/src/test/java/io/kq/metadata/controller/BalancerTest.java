@@ -102,6 +102,22 @@ class BalancerTest {
     }
 
     @Test
+    void aRunThatIsRequestedAgainAtEveryStepStillMovesReplicas() {
+        BalancedCluster cluster = cluster(3, false);
+        cluster.add(3, "");
+
+        cluster.until(
+                "the cluster is even",
+                () -> {
+                    cluster.command(Action.RUN);
+                    return cluster.replicaCounts().equals(List.of(9, 9, 9, 9));
+                });
+
+        cluster.balance();
+        assertThat(cluster.copiedBytes).isEqualTo(9 * 500 * MIB);
+    }
+
+    @Test
     void aRollingRestartHoldsAllMovesBack() {
         BalancedCluster cluster = cluster(3, true);
         cluster.add(3, "");
