@@ -150,7 +150,8 @@ final class BalancerTerm {
 
     /** A new plan gets one step to start moves, or repeated requests would only ever replan. */
     private boolean isValid(Planning current, PlanInputs inputs) {
-        return lastStepPlanned && !current.schedule().pending().isEmpty()
+        boolean isNew = lastStepPlanned && !current.schedule().pending().isEmpty();
+        return isNew
                 ? current.inputs().equalsExceptForRequest(inputs)
                 : current.inputs().equals(inputs);
     }
