@@ -24,6 +24,8 @@ record Balancing(ClusterUnderLoad load, Testbed testbed) {
 
     void growAndShrink(NodeProcess victim) throws IOException, GeneralSecurityException {
         try (NodeProcess added = testbed.prepareBroker(Schedule.NODES)) {
+            // An earlier operation may have assigned its replicas explicitly, which pins them.
+            load.admin().alterBalance(BalanceCommand.unpin(load.plan().topic())).join();
             load.begin("balancing, kill -9", victim);
             added.start();
             added.awaitReady();
