@@ -33,6 +33,7 @@ import io.kq.broker.rest.RestGate;
 import io.kq.broker.rpc.access.Authentication;
 import io.kq.broker.rpc.access.ClientAccess;
 import io.kq.broker.rpc.http.AllowedHosts;
+import io.kq.broker.rpc.node.ControllerSignOuts;
 import io.kq.broker.rpc.quota.QuotaGate;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.record.DecoySecret;
@@ -43,6 +44,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
@@ -64,22 +66,21 @@ final class NodeAccess {
     private final OpenLogins logins;
     private final RequestPolicy policy;
     private final QuotaGate quotaGate;
+    private final BooleanSupplier caughtUp;
 
     /**
      * Reads the token signing keys, if any are configured.
      *
      * @throws io.kq.broker.config.StartRefusedException they cannot be used
      */
-    NodeAccess(
-            AccessConfig config,
-            PortTls tls,
-            MetadataSource metadata,
-            SignOuts signOuts,
-            LogTraffic traffic,
-            NodeEnvironment environment,
-            StopSequence stop) {
+    NodeAccess(NodeServices node, BooleanSupplier caughtUp, LogTraffic traffic, StopSequence stop) {
+        AccessConfig config = node.config().access();
+        MetadataSource metadata = node.knowledge().source();
+        NodeEnvironment environment = node.environment();
+        SignOuts signOuts = new ControllerSignOuts(node.controller(), metadata);
         this.listeners = config.listeners();
-        this.tls = tls;
+        this.tls = node.born().sockets().ports();
+        this.caughtUp = caughtUp;
 
         clock = environment.clock();
         AuditLog audit = new AuditLog(clock);
@@ -201,7 +202,7 @@ final class NodeAccess {
     }
 
     ClientAccess grpcClients() {
-        return new ClientAccess(new Authentication(ofClients, ofAdmin), logins, policy);
+        return new ClientAccess(new Authentication(ofClients, ofAdmin), logins, policy, caughtUp);
     }
 
     /** For the schema registry on the admin port. */
@@ -225,7 +226,8 @@ final class NodeAccess {
         return new RestGate(
                 authenticator,
                 policy,
-                new RestGate.Rules(hosts, certificatesRequired, readOnly, trust));
+                new RestGate.Rules(hosts, certificatesRequired, readOnly, trust),
+                caughtUp);
     }
 
     QuotaGate grpcQuotas() {

@@ -51,7 +51,6 @@ import io.kq.broker.rpc.log.LogService;
 import io.kq.broker.rpc.log.LogServiceConfig;
 import io.kq.broker.rpc.node.ControllerProducerIds;
 import io.kq.broker.rpc.node.ControllerService;
-import io.kq.broker.rpc.node.ControllerSignOuts;
 import io.kq.broker.rpc.node.GrpcVoterWords;
 import io.kq.broker.rpc.node.MetadataFeedService;
 import io.kq.broker.rpc.node.ReachabilityService;
@@ -129,7 +128,7 @@ record NodeServices(
                 NodeShares.start(this, partitions, logOperations, admin, groups, stop);
         LogService logs = logService(logOperations);
 
-        NodeAccess access = access(logs, stop);
+        NodeAccess access = new NodeAccess(this, lifecycle::hasCaughtUp, logs.traffic(), stop);
         NodeSchemas schemas = new NodeSchemas(this, partitions, admin, logOperations, access, stop);
 
         NodeRequests requests =
@@ -242,17 +241,6 @@ record NodeServices(
                         admin,
                         lifecycle::failoverSettled,
                         environment.memory()));
-    }
-
-    private NodeAccess access(LogService logs, StopSequence stop) {
-        return new NodeAccess(
-                config.access(),
-                born.sockets().ports(),
-                knowledge.source(),
-                new ControllerSignOuts(controller, knowledge.source()),
-                logs.traffic(),
-                environment,
-                stop);
     }
 
     private TrafficService trafficService(LogService logs) {

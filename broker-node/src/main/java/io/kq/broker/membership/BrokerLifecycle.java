@@ -171,6 +171,16 @@ public final class BrokerLifecycle {
         return active.isDone() && !active.isCompletedExceptionally();
     }
 
+    /** Whether the metadata has every change from before this process registered. Any thread. */
+    public boolean hasCaughtUp() {
+        Registration own = config.registration();
+        return hasBeenActive()
+                || metadata.image()
+                        .broker(own.brokerId())
+                        .filter(known -> known.incarnationId().equals(own.incarnationId()))
+                        .isPresent();
+    }
+
     /**
      * Asks to hand over in good order. The future completes when the controller lets it go; whoever
      * waits does so within a bound.

@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLSession;
 
@@ -27,6 +28,7 @@ public final class RestGate {
     private final ClientAuthenticator authenticator;
     private final RequestPolicy policy;
     private final Rules rules;
+    private final BooleanSupplier caughtUp;
     private final Map<Object, LoginPauses> pauses =
             Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -42,10 +44,16 @@ public final class RestGate {
             boolean readOnly,
             Predicate<SSLSession> trusted) {}
 
-    public RestGate(ClientAuthenticator authenticator, RequestPolicy policy, Rules rules) {
+    /** {@code caughtUp}: whether the node has caught up with the metadata since its start. */
+    public RestGate(
+            ClientAuthenticator authenticator,
+            RequestPolicy policy,
+            Rules rules,
+            BooleanSupplier caughtUp) {
         this.authenticator = authenticator;
         this.policy = policy;
         this.rules = rules;
+        this.caughtUp = caughtUp;
     }
 
     /** The context of a call to an endpoint. A failed authentication is audited. */
@@ -64,6 +72,10 @@ public final class RestGate {
                     403,
                     "This port is read-only (console.readonly=true). For changes use"
                             + " schema.registry.listener.");
+        }
+        if (!caughtUp.getAsBoolean()) {
+            // Old metadata may lack users, ACLs and the registry's topic.
+            throw new HttpError(503, "The node is starting. Use another node.");
         }
         try {
             Identity identity = identify(call);
