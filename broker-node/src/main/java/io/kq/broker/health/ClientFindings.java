@@ -36,9 +36,16 @@ final class ClientFindings {
     private Duration stalledUntil = Duration.ZERO;
     private int stalledCount;
 
-    /** The cluster has been down since before this node started. */
+    /**
+     * Whether groups had members when the last outage began, or since. They may have expired in it,
+     * or moved to a coordinator that started too late to know of it.
+     */
+    private boolean hadMembers;
+
+    /** The cluster has been down since before this node started, while groups had members. */
     synchronized void restartedAfterOutage(Duration since) {
         outageSince = Optional.of(since);
+        hadMembers = true;
     }
 
     /** This node has become the coordinator of a shard. */
@@ -68,7 +75,11 @@ final class ClientFindings {
             }
         } else if (!isBefore(outageEnded.plus(RESUMPTION))) {
             earlierOutages = Duration.ZERO;
+            if (!outage) {
+                hadMembers = false;
+            }
         }
+        hadMembers |= groups.occupied() > 0;
         if (groups.stalled() > 0 && isBefore(aftermathUntil)) {
             stalledUntil = now.plus(RESUMPTION);
             stalledCount = groups.stalled();
@@ -88,8 +99,7 @@ final class ClientFindings {
      */
     synchronized List<Finding> of(int nodeId, boolean mayWarn, BooleanSupplier outage) {
         List<Finding> findings = new ArrayList<>();
-        boolean warns = mayWarn && groups.occupied() > 0;
-        if (warns && isBefore(stalledUntil)) {
+        if (mayWarn && groups.occupied() > 0 && isBefore(stalledUntil)) {
             findings.add(
                     waiting(
                             FindingKind.GROUP_STALLED,
@@ -102,14 +112,14 @@ final class ClientFindings {
                             groups.stalled(),
                             "on coordinator " + nodeId + "."));
         }
-        if (warns && isBefore(resumingUntil) && !outage.getAsBoolean()) {
+        if (mayWarn && hadMembers && isBefore(resumingUntil) && !outage.getAsBoolean()) {
             findings.add(
                     Finding.of(
                             FindingKind.CLIENTS_RESUMING,
                             1,
-                            "The consumers of coordinator "
+                            "Consumers may not have resumed after an outage that node "
                                     + nodeId
-                                    + " may not have resumed after an outage.",
+                                    + " saw.",
                             "Clients back off, reconnect and rebalance before they continue.",
                             "wait " + RESUMPTION.toSeconds() + " s"));
         }

@@ -77,6 +77,27 @@ class ClientFindingsTest {
     }
 
     @Test
+    void theWarningOutlastsMembersThatExpireOrMoveToAnotherCoordinator() {
+        after(5, false, WORKING);
+        after(30, true, GroupActivity.NONE);
+
+        assertThat(after(20, false, GroupActivity.NONE))
+                .containsExactly(FindingKind.CLIENTS_RESUMING);
+        assertThat(after(1, false, GroupActivity.NONE)).isEmpty();
+        after(30, true, GroupActivity.NONE);
+        assertThat(after(1, false, GroupActivity.NONE)).as("a later outage").isEmpty();
+    }
+
+    @Test
+    void theNodeThatKnowsOfARestartWarnsAlthoughAnotherCoordinates() {
+        findings.restartedAfterOutage(Duration.ofSeconds(-10));
+        after(13, true, GroupActivity.NONE);
+
+        assertThat(after(6, false, GroupActivity.NONE))
+                .containsExactly(FindingKind.CLIENTS_RESUMING);
+    }
+
+    @Test
     void aClusterWithoutConsumersIsHealthyAtOnce() {
         after(60, true, GroupActivity.NONE);
 
