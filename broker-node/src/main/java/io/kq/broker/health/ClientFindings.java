@@ -63,7 +63,7 @@ final class ClientFindings {
         sampled = now;
         groups = coordinated;
         if (outageSince.isPresent()) {
-            Duration length = earlierOutages.plus(now.minus(outageSince.get()));
+            Duration length = outageLength(now);
             // A restart ends in two steps: first the quorum returns, and then the partitions do.
             if (length.compareTo(WorkAge.OVERDUE) >= 0 || isBefore(resumingUntil)) {
                 resumingUntil = now.plus(RESUMPTION);
@@ -87,6 +87,13 @@ final class ClientFindings {
         outageSince = outage ? Optional.of(outageSince.orElse(now)) : Optional.empty();
     }
 
+    /** Zero if the last sample found no outage. */
+    private Duration outageLength(Duration now) {
+        return outageSince
+                .map(since -> earlierOutages.plus(now.minus(since)))
+                .orElse(Duration.ZERO);
+    }
+
     private boolean isBefore(Duration end) {
         return sampled.compareTo(end) < 0;
     }
@@ -97,7 +104,8 @@ final class ClientFindings {
      * @param mayWarn false in an upgraded cluster, whose scripts do not expect these warnings
      * @param outage whether one lasts now. It has findings of its own.
      */
-    synchronized List<Finding> of(int nodeId, boolean mayWarn, BooleanSupplier outage) {
+    synchronized List<Finding> of(
+            Duration now, int nodeId, boolean mayWarn, BooleanSupplier outage) {
         List<Finding> findings = new ArrayList<>();
         if (mayWarn && groups.occupied() > 0 && isBefore(stalledUntil)) {
             findings.add(
@@ -112,7 +120,9 @@ final class ClientFindings {
                             groups.stalled(),
                             "on coordinator " + nodeId + "."));
         }
-        if (mayWarn && hadMembers && isBefore(resumingUntil) && !outage.getAsBoolean()) {
+        boolean resuming =
+                isBefore(resumingUntil) || outageLength(now).compareTo(WorkAge.OVERDUE) >= 0;
+        if (mayWarn && hadMembers && resuming && !outage.getAsBoolean()) {
             findings.add(
                     Finding.of(
                             FindingKind.CLIENTS_RESUMING,

@@ -63,7 +63,7 @@ public final class ClientWatch {
 
     public NodeReport addTo(NodeReport report) {
         boolean mayWarn = metadata.image().cluster().hasDefaultsOf(FeatureLevel.METADATA_0_4);
-        return report.withFindings(findings.of(nodeId, mayWarn, this::isUnavailable));
+        return report.withFindings(findings.of(now(), nodeId, mayWarn, this::isUnavailable));
     }
 
     /** Samples until {@code timers} is closed. */

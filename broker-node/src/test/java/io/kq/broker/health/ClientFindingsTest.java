@@ -20,7 +20,7 @@ class ClientFindingsTest {
             now = now.plusSeconds(1);
             findings.sample(now, outage, groups);
         }
-        return findings.of(2, newCluster, () -> outage).stream().map(Finding::kind).toList();
+        return findings.of(now, 2, newCluster, () -> outage).stream().map(Finding::kind).toList();
     }
 
     @Test
@@ -95,6 +95,14 @@ class ClientFindingsTest {
 
         assertThat(after(6, false, GroupActivity.NONE))
                 .containsExactly(FindingKind.CLIENTS_RESUMING);
+    }
+
+    @Test
+    void anOutageThatBecomesLongAndEndsBetweenSamplesCounts() {
+        after(15, true, WORKING);
+        now = now.plusSeconds(1);
+
+        assertThat(after(0, false, WORKING)).containsExactly(FindingKind.CLIENTS_RESUMING);
     }
 
     @Test
