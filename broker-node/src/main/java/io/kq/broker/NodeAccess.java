@@ -202,7 +202,7 @@ final class NodeAccess {
     }
 
     ClientAccess grpcClients() {
-        return new ClientAccess(new Authentication(ofClients, ofAdmin), logins, policy, caughtUp);
+        return new ClientAccess(new Authentication(ofClients, ofAdmin), logins, policy);
     }
 
     /** For the schema registry on the admin port. */

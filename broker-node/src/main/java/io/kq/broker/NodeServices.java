@@ -36,6 +36,7 @@ import io.kq.broker.request.share.ShareRequests;
 import io.kq.broker.rpc.ControllerCalls;
 import io.kq.broker.rpc.GrpcServices;
 import io.kq.broker.rpc.NodeChannels;
+import io.kq.broker.rpc.access.StartupGate;
 import io.kq.broker.rpc.admin.ClusterPicture;
 import io.kq.broker.rpc.admin.ClusterService;
 import io.kq.broker.rpc.admin.ConfigService;
@@ -165,6 +166,7 @@ record NodeServices(
         born.server()
                 .serve(
                         features.grpc().plus(surveys),
+                        new StartupGate(lifecycle::hasCaughtUp, environment.clock()),
                         access.grpcQuotas().behind(access.grpcClients().gate()));
         KafkaAuthenticator login = access.kafkaAuthenticator();
         new NodeKafka(born.server(), settings, metadata, environment)

@@ -10,6 +10,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.kq.broker.kafka.testing.KafkaCluster;
 import io.kq.protocol.acl.AclBinding;
@@ -45,6 +46,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -67,9 +69,13 @@ class StartingNodeIT {
     private KafkaCluster cluster;
     private ManagedChannel channel;
 
+    /** Where other nodes forward requests to. */
+    private ManagedChannel nodePort;
+
     @AfterEach
     void stop() {
         channel.shutdownNow();
+        nodePort.shutdownNow();
         cluster.close();
     }
 
@@ -86,6 +92,7 @@ class StartingNodeIT {
                 duringRestart(
                         List.of(
                                 () -> describe(channel, "open"),
+                                () -> describe(nodePort, "open"),
                                 () -> grpc(() -> list(topics) + " listed"),
                                 () -> grpc(() -> metadataTopics("open") + " in the metadata"),
                                 () -> grpc(() -> delete(topics, "closed")),
@@ -93,6 +100,7 @@ class StartingNodeIT {
 
         assertThat(answers)
                 .containsExactly(
+                        "open",
                         "open",
                         "1 listed",
                         "1 in the metadata",
@@ -135,6 +143,10 @@ class StartingNodeIT {
                             return all;
                         });
         channel = cluster.node(0).connect();
+        nodePort =
+                NettyChannelBuilder.forAddress("127.0.0.1", cluster.port(0) + 2)
+                        .usePlaintext()
+                        .build();
     }
 
     /** A slow election leaves the nodes without their metadata for a while. */
@@ -168,7 +180,8 @@ class StartingNodeIT {
 
     private static <T> CompletableFuture<T> async(Supplier<T> task) {
         return CompletableFuture.supplyAsync(
-                task, run -> Threads.named("test-restart").newThread(run).start());
+                        task, run -> Threads.named("test-restart").newThread(run).start())
+                .orTimeout(3, TimeUnit.MINUTES);
     }
 
     private static String finalAnswer(Supplier<String> call) {
@@ -188,6 +201,7 @@ class StartingNodeIT {
             return call.get();
         } catch (StatusRuntimeException failure) {
             channel.resetConnectBackoff();
+            nodePort.resetConnectBackoff();
             Status.Code code = failure.getStatus().getCode();
             return RETRIABLE.contains(code) ? RETRY : code.name();
         }
@@ -202,7 +216,9 @@ class StartingNodeIT {
 
     private static String answer(HttpResponse<String> response) {
         int status = response.statusCode();
-        return Set.of(429, 503).contains(status) ? RETRY : status + " " + response.body();
+        boolean leaderless = response.body().matches(".*\"error_code\":5000[23].*");
+        boolean retriable = leaderless || status == 429 || status == 503;
+        return retriable ? RETRY : status + " " + response.body();
     }
 
     private HttpRequest.Builder request(String path) {

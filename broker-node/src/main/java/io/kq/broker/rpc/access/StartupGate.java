@@ -7,20 +7,19 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.Clock;
 import io.kq.v1.ClusterServiceGrpc;
 import io.kq.v1.GetMetadataRequest;
+import java.time.Duration;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Rejects clients with NOT_READY until a starting node has caught up with the metadata. Before that
- * it has only its last snapshot, or nothing: it would report topics as missing, reject valid
- * passwords, and apply old ACLs. Any thread.
- *
- * @param access authenticates and authorizes the calls that pass
+ * Rejects direct and forwarded calls with NOT_READY until a starting node has caught up with the
+ * metadata. Before that it has only its last snapshot, or nothing: it would report topics as
+ * missing, reject valid passwords, and apply old ACLs. Any thread.
  */
-record StartupGate(BooleanSupplier caughtUp, ServerInterceptor access)
-        implements ServerInterceptor {
+public final class StartupGate implements ServerInterceptor {
 
     /** An operator needs these to find out why a node does not catch up. */
     private static final Set<String> DIAGNOSTICS =
@@ -30,17 +29,31 @@ record StartupGate(BooleanSupplier caughtUp, ServerInterceptor access)
                     ClusterServiceGrpc.getListBrokersMethod().getFullMethodName(),
                     ClusterServiceGrpc.getGetMetadataMethod().getFullMethodName());
 
+    /** A usual start has caught up by then, so the caller gets a better answer if it retries. */
+    private static final Duration DIAGNOSTICS_DELAY = Duration.ofSeconds(5);
+
+    private final BooleanSupplier caughtUp;
+    private final Clock clock;
+    private final long startNanos;
+
+    public StartupGate(BooleanSupplier caughtUp, Clock clock) {
+        this.caughtUp = caughtUp;
+        this.clock = clock;
+        startNanos = clock.nanoTime();
+    }
+
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         if (caughtUp.getAsBoolean()) {
-            return access.interceptCall(call, headers, next);
+            return next.startCall(call, headers);
         }
-        if (!DIAGNOSTICS.contains(call.getMethodDescriptor().getFullMethodName())) {
+        if (clock.nanoTime() - startNanos < DIAGNOSTICS_DELAY.toNanos()
+                || !DIAGNOSTICS.contains(call.getMethodDescriptor().getFullMethodName())) {
             throw notReady();
         }
         try {
-            return new DiagnosticCall<>(access.interceptCall(call, headers, next));
+            return new DiagnosticCall<>(next.startCall(call, headers));
         } catch (RejectedException rejection) {
             throw provisional(rejection);
         }

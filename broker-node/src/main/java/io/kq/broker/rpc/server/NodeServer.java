@@ -22,6 +22,7 @@ import io.kq.broker.rpc.MultiplexedMethod;
 import io.kq.broker.rpc.access.AcceptingListener;
 import io.kq.broker.rpc.access.LoginPatience;
 import io.kq.broker.rpc.access.NodeGate;
+import io.kq.broker.rpc.access.StartupGate;
 import io.kq.runtime.Clock;
 import io.kq.runtime.heap.HeapLimit;
 import io.kq.runtime.heap.MemoryPlan;
@@ -134,15 +135,20 @@ public final class NodeServer implements AutoCloseable {
     /**
      * Serves everything from now on; the public services on both ports.
      *
+     * @param startup comes first, on both ports
      * @param gate what clients have to pass before a service hears of them
      */
-    public void serve(GrpcServices services, ServerInterceptor gate) {
+    public void serve(GrpcServices services, StartupGate startup, ServerInterceptor gate) {
         List<ServerServiceDefinition> open = bound(services.forClients());
-        List<ServerServiceDefinition> all = new ArrayList<>(open);
+        List<ServerServiceDefinition> all = new ArrayList<>(behind(startup, open));
         all.addAll(bound(services.forNodes()));
         addForNodes(all, true);
-        clientServices.add(
-                open.stream().map(one -> ServerInterceptors.intercept(one, gate)).toList(), true);
+        clientServices.add(behind(startup, behind(gate, open)), true);
+    }
+
+    private static List<ServerServiceDefinition> behind(
+            ServerInterceptor gate, List<ServerServiceDefinition> services) {
+        return services.stream().map(one -> ServerInterceptors.intercept(one, gate)).toList();
     }
 
     /** Serves one more to other nodes, from now on. */
@@ -167,10 +173,7 @@ public final class NodeServer implements AutoCloseable {
      * them before they are parsed.
      */
     private void addForNodes(List<ServerServiceDefinition> services, boolean complete) {
-        NodeGate gate = new NodeGate();
-        nodeServices.add(
-                services.stream().map(one -> ServerInterceptors.intercept(one, gate)).toList(),
-                complete);
+        nodeServices.add(behind(new NodeGate(), services), complete);
     }
 
     /** What the health service says of {@code name}, one of {@link HealthNames}. */

@@ -13,6 +13,7 @@ import io.kq.broker.net.ClientConnections;
 import io.kq.broker.rpc.EventLoops;
 import io.kq.broker.rpc.GrpcServices;
 import io.kq.broker.rpc.access.NodeGate;
+import io.kq.broker.rpc.access.StartupGate;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.runtime.Clock;
@@ -167,6 +168,7 @@ class MessageGuardIT {
         server.serve(
                 new GrpcServices(
                         List.of(new TopicServiceGrpc.TopicServiceImplBase() {}), List.of()),
+                new StartupGate(() -> true, Clock.system()),
                 new NodeGate());
         int port = clientPort ? server.clientPort() : server.nodePort();
         var outcome = new Outcome<GetTopicResponse>();

@@ -19,6 +19,7 @@ import io.kq.broker.rpc.CallContext;
 import io.kq.broker.rpc.EventLoops;
 import io.kq.broker.rpc.GrpcServices;
 import io.kq.broker.rpc.access.NodeGate;
+import io.kq.broker.rpc.access.StartupGate;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.CallHeaders;
@@ -118,7 +119,10 @@ class NodeServerIT {
     }
 
     private void serve() {
-        server.serve(new GrpcServices(List.of(new SimulatedService()), List.of()), new NodeGate());
+        server.serve(
+                new GrpcServices(List.of(new SimulatedService()), List.of()),
+                new StartupGate(() -> true, Clock.system()),
+                new NodeGate());
     }
 
     private StatusRuntimeException failure(String name) {
@@ -155,7 +159,10 @@ class NodeServerIT {
                         released.join();
                     }
                 };
-        server.serve(new GrpcServices(List.of(endless), List.of()), new NodeGate());
+        server.serve(
+                new GrpcServices(List.of(endless), List.of()),
+                new StartupGate(() -> true, Clock.system()),
+                new NodeGate());
         ManagedChannel toNode = loops.channel(new HostPort("127.0.0.1", server.nodePort())).build();
         try {
             var unused =
