@@ -44,6 +44,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -55,6 +56,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** While a whole cluster restarts, a client's first final answer is the same as before. */
+@SuppressWarnings("NullAway.Init") // Each test starts a cluster with its own settings.
 class StartingNodeIT {
 
     private static final String RETRY = "retry";
@@ -193,7 +195,7 @@ class StartingNodeIT {
                     last.set(call.get());
                     return !RETRY.equals(last.get());
                 });
-        return last.get();
+        return Objects.requireNonNull(last.get());
     }
 
     private String grpc(Supplier<String> call) {
