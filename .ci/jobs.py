@@ -39,8 +39,8 @@ ENVIRONMENT = {**os.environ, "NO_BUILD": "1"}
 # These run first, and leave a class archive for the other jobs of their modules. Each is short and loads many classes.
 ARCHIVING = ("KafkaPropertiesIT", "KafkaGroupFailoverIT", "RatisQuorumIT")
 
-# These run last, one at a time: their rules about progress would take a lack of CPU for a stall.
-ALONE = ("fault-run", "mirror-faults", "planted-bug")
+# These run last, one at a time: their checks would take a lack of CPU for a stall.
+ALONE = ("fault-run", "mirror-faults", "planted-bug", "FullStoresIT")
 
 # Name: tag, command.
 SCRIPTS = {
