@@ -176,7 +176,6 @@ final class QuorumVoter implements MetadataQuorum {
     public <R> CompletableFuture<R> submit(
             Optional<UUID> requestId, MetadataOperation<R> operation) {
         return whyNotHere()
-                .or(() -> reachability.whyNotYet(operation))
                 .<CompletableFuture<R>>map(CompletableFuture::failedFuture)
                 .orElseGet(() -> controller.submit(requestId, operation));
     }

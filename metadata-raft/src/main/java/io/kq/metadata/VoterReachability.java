@@ -2,17 +2,11 @@ package io.kq.metadata;
 
 import io.kq.metadata.controller.PeerProbe;
 import io.kq.metadata.controller.ReachabilityPorts;
-import io.kq.metadata.controller.ReachabilityPorts.Findings;
 import io.kq.metadata.controller.Unreachable;
-import io.kq.metadata.decision.MetadataOperation;
-import io.kq.metadata.decision.MetadataOperation.AlterIsr;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.raft.RatisQuorum;
 import io.kq.metadata.record.VoterSet.Voter;
-import io.kq.protocol.ErrorCode;
-import io.kq.protocol.RejectedException;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -28,7 +22,7 @@ final class VoterReachability {
     private final CompletableFuture<RatisQuorum> raft;
 
     /** Of this node's last term as the active controller. */
-    private volatile Findings findings = Findings.NONE;
+    private volatile Map<Integer, Unreachable> unreachable = Map.of();
 
     /** When {@link #watch} last found this voter fit to lead shards, or gave them away. */
     private long fitNanos;
@@ -50,7 +44,7 @@ final class VoterReachability {
                 environment.fencesUnreachable(),
                 () -> raft.join().electionBackoff(),
                 this::resign,
-                next -> findings = next);
+                next -> unreachable = next);
     }
 
     private void resign(Set<Integer> successors) {
@@ -60,21 +54,7 @@ final class VoterReachability {
 
     /** Any thread. */
     Map<Integer, Unreachable> unreachable() {
-        return findings.unreachable();
-    }
-
-    /** The error for an ISR proposal of a leader that is {@link Findings#inDoubt}. Any thread. */
-    Optional<RejectedException> whyNotYet(MetadataOperation<?> operation) {
-        if (operation instanceof AlterIsr proposal
-                && findings.inDoubt().contains(proposal.brokerId())) {
-            return Optional.of(
-                    new RejectedException(
-                            ErrorCode.NOT_READY,
-                            "The controller is checking whether other nodes can reach broker "
-                                    + proposal.brokerId()
-                                    + "."));
-        }
-        return Optional.empty();
+        return unreachable;
     }
 
     /** Gives the shards away after a session timeout of being fenced or shut out. One thread. */

@@ -83,6 +83,16 @@ final class ControllerIsolation {
 
     /** Whether no peer has called lately. That ends within a bounded time. */
     boolean isInDoubt(List<Integer> peers, long nowNanos) {
+        return isUncalled(peers, Reachability.DOUBT_SESSIONS, nowNanos);
+    }
+
+    /** Whether it has a reason to resign. An election backoff or a failed transfer delays that. */
+    boolean mayResignSoon(List<Integer> peers, long nowNanos) {
+        return !responding(peers).isEmpty()
+                && isUncalled(peers, Reachability.DEFERRAL_SESSIONS_MAX, nowNanos);
+    }
+
+    private boolean isUncalled(List<Integer> peers, int sessionsMax, long nowNanos) {
         long sinceNanos = beganNanos;
         for (int id : peers) {
             if (isHeard(id, nowNanos)) {
@@ -91,8 +101,7 @@ final class ControllerIsolation {
             long contact = contacts.getOrDefault(id, beganNanos);
             sinceNanos = contact - sinceNanos > 0 ? contact : sinceNanos;
         }
-        return !peers.isEmpty()
-                && nowNanos - sinceNanos < Reachability.DOUBT_SESSIONS * sessionNanos;
+        return !peers.isEmpty() && nowNanos - sinceNanos < sessionsMax * sessionNanos;
     }
 
     /**

@@ -4,6 +4,7 @@ import io.kq.metadata.decision.BrokerCapacity;
 import io.kq.metadata.decision.BrokerDecisions;
 import io.kq.metadata.decision.ClusterDecisions;
 import io.kq.metadata.decision.MetadataOperation;
+import io.kq.metadata.decision.MetadataOperation.AlterIsr;
 import io.kq.metadata.decision.MetadataOperation.ElectLeaders;
 import io.kq.metadata.decision.PartitionLimits;
 import io.kq.metadata.decision.Registration;
@@ -177,6 +178,9 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
         Reign present = reign;
         if (present == null) {
             outcome.onRefusal().accept(Refusals.notController());
+        } else if (operation instanceof AlterIsr proposal
+                && present.sessions().defersIsrProposalsOf(proposal.brokerId())) {
+            outcome.onRefusal().accept(Refusals.reachabilityUnknown(proposal.brokerId()));
         } else if (operation instanceof ElectLeaders election && election.unclean()) {
             present.leaders()
                     .survey(

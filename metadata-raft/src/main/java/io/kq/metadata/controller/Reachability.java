@@ -20,6 +20,9 @@ final class Reachability {
     /** In sessions: a check that has no result by then has no witness, and the node is trusted. */
     static final int DOUBT_SESSIONS = 2;
 
+    /** In sessions: how long ISR proposals wait for a delayed check. Writes can wait for them. */
+    static final int DEFERRAL_SESSIONS_MAX = 10;
+
     private final long sessionNanos;
     private final long createdNanos;
 
@@ -27,6 +30,9 @@ final class Reachability {
     private boolean heard;
     private long heartbeatNanos;
     private boolean everReached;
+
+    /** When it last responded to anybody, or else when this check began. */
+    private long respondedNanos;
 
     /** When it last responded to anybody, or its heartbeats resumed. */
     private long reachedNanos;
@@ -52,14 +58,17 @@ final class Reachability {
     private long excusedNanos;
 
     private boolean excused;
+    private long excuseChangedNanos;
 
     Reachability(long sessionNanos, long nowNanos) {
         this.sessionNanos = sessionNanos;
         this.createdNanos = nowNanos;
         this.heartbeatNanos = nowNanos;
         this.reachedNanos = nowNanos;
+        this.respondedNanos = nowNanos;
         this.progressNanos = nowNanos;
         this.excusedNanos = nowNanos;
+        this.excuseChangedNanos = nowNanos;
     }
 
     /** Present from the decision to fence the node until it has been well for a whole session. */
@@ -88,6 +97,7 @@ final class Reachability {
     /** It responded to the controller or to a witness. */
     void onReached(long nowNanos) {
         everReached = true;
+        respondedNanos = nowNanos;
         reachedNanos = nowNanos;
         confirmed = false;
     }
@@ -130,6 +140,21 @@ final class Reachability {
                 : nowNanos - createdNanos < limitNanos;
     }
 
+    /**
+     * Whether its node port does not respond, and a verdict is still expected. A gap in its
+     * heartbeats or a short fault of the whole cluster only delays that verdict.
+     */
+    boolean mayBeFencedSoon(long nowNanos) {
+        long unresponsiveNanos = nowNanos - respondedNanos;
+        if (everReached && unresponsiveNanos <= sessionNanos / 2) {
+            return false;
+        }
+        long checkedNanos = Math.min(nowNanos - reachedNanos, nowNanos - excuseChangedNanos);
+        boolean pending = !isHeard(nowNanos) || checkedNanos < DOUBT_SESSIONS * sessionNanos;
+        return (pending && unresponsiveNanos < DEFERRAL_SESSIONS_MAX * sessionNanos)
+                || needsFencing(nowNanos);
+    }
+
     /** A verdict outlasts the symptoms, but only to keep a fenced node from flapping. */
     boolean needsFencing(long nowNanos) {
         return verdict.isPresent() && isSuspect(nowNanos) && cause(nowNanos).isPresent();
@@ -141,6 +166,9 @@ final class Reachability {
      * @param mayFence false while the fault is more likely the controller's or the whole cluster's
      */
     void judge(boolean mayFence, long nowNanos) {
+        if (excused == mayFence) {
+            excuseChangedNanos = nowNanos;
+        }
         excused = !mayFence;
         if (!isHeard(nowNanos)) {
             return;

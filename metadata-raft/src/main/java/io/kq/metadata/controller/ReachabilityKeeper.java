@@ -1,13 +1,11 @@
 package io.kq.metadata.controller;
 
 import io.kq.metadata.controller.BrokerSessions.BrokerProbe.Answer;
-import io.kq.metadata.controller.ReachabilityPorts.Findings;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.record.VoterSet.Voter;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +40,7 @@ final class ReachabilityKeeper {
     private final Map<Integer, Node> nodes = new TreeMap<>();
 
     private long probedNanos;
-    private Findings findings = Findings.NONE;
+    private Map<Integer, Unreachable> unreachable = Map.of();
 
     /** One process of another node. */
     private static final class Node {
@@ -84,8 +82,7 @@ final class ReachabilityKeeper {
         unfenced.stream()
                 .filter(broker -> broker.id() != own.nodeId())
                 .forEach(broker -> track(broker, nowNanos));
-        findings = own.enabled().getAsBoolean() ? find(nowNanos) : Findings.NONE;
-        own.publish().accept(findings);
+        own.publish().accept(unreachable);
     }
 
     private Node track(BrokerImage broker, long nowNanos) {
@@ -132,7 +129,21 @@ final class ReachabilityKeeper {
 
     /** By node id. They stay fenced until they are no longer listed. */
     Map<Integer, Unreachable> unreachable() {
-        return findings.unreachable();
+        return unreachable;
+    }
+
+    /** A leader that no follower can call would remove every successor before it is fenced. */
+    boolean defersIsrProposalsOf(int nodeId) {
+        if (!own.enabled().getAsBoolean()) {
+            return false;
+        }
+        long nowNanos = ports.clock().nanoTime();
+        if (nodeId == own.nodeId()) {
+            return isolation.isInDoubt(peers(), nowNanos)
+                    || (!otherVoters().isEmpty() && isolation.mayResignSoon(peers(), nowNanos));
+        }
+        Node node = nodes.get(nodeId);
+        return node != null && node.state.mayBeFencedSoon(nowNanos);
     }
 
     boolean needsFencing(int nodeId) {
@@ -167,7 +178,7 @@ final class ReachabilityKeeper {
     void tick(long nowNanos) {
         if (!own.enabled().getAsBoolean()) {
             nodes.clear();
-            publish(Findings.NONE);
+            publish(Map.of());
             return;
         }
         nodes.values().removeIf(node -> isGone(node, nowNanos));
@@ -177,19 +188,19 @@ final class ReachabilityKeeper {
         }
         boolean mayFence = suspectsAreFew(nowNanos) && sessionFactor() == 1;
         nodes.values().forEach(node -> node.state.judge(mayFence, nowNanos));
-        publish(find(nowNanos));
+        publish(verdicts());
     }
 
-    private void publish(Findings next) {
-        if (!next.equals(findings)) {
-            next.unreachable().forEach(this::logIfNew);
-            findings = next;
+    private void publish(Map<Integer, Unreachable> next) {
+        if (!next.equals(unreachable)) {
+            next.forEach(this::logIfNew);
+            unreachable = next;
             own.publish().accept(next);
         }
     }
 
     private void logIfNew(int nodeId, Unreachable cause) {
-        if (!findings.unreachable().containsKey(nodeId)) {
+        if (!unreachable.containsKey(nodeId)) {
             LOG.warn(
                     "Node sends heartbeats but cannot be reached; keeping it fenced node={}"
                             + " cause={}",
@@ -206,20 +217,12 @@ final class ReachabilityKeeper {
                 .isEmpty();
     }
 
-    private Findings find(long nowNanos) {
-        Map<Integer, Unreachable> unreachable = new TreeMap<>();
-        Set<Integer> inDoubt = new HashSet<>();
-        boolean few = suspectsAreFew(nowNanos);
+    private Map<Integer, Unreachable> verdicts() {
+        Map<Integer, Unreachable> verdicts = new TreeMap<>();
         for (Node node : nodes.values()) {
-            node.state.verdict().ifPresent(cause -> unreachable.put(node.id, cause));
-            if (few && node.state.isInDoubt(nowNanos)) {
-                inDoubt.add(node.id);
-            }
+            node.state.verdict().ifPresent(cause -> verdicts.put(node.id, cause));
         }
-        if (isolation.isInDoubt(peers(), nowNanos)) {
-            inDoubt.add(own.nodeId());
-        }
-        return new Findings(unreachable, inDoubt);
+        return Map.copyOf(verdicts);
     }
 
     /** If most brokers look unreachable, the fault is elsewhere, and nobody could take over. */

@@ -13,7 +13,7 @@ import java.util.function.IntSupplier;
  * @param enabled while false, only a silent node is fenced
  * @param electionBackoff above 1 while the metadata quorum is slow
  * @param resign transfers this node's Raft leaderships to one of the given voters
- * @param publish told each change of the findings
+ * @param publish told each change of the unreachable nodes, by id
  */
 public record ReachabilityPorts(
         int nodeId,
@@ -21,21 +21,4 @@ public record ReachabilityPorts(
         BooleanSupplier enabled,
         IntSupplier electionBackoff,
         Consumer<Set<Integer>> resign,
-        Consumer<Findings> publish) {
-
-    /**
-     * What the controller has found.
-     *
-     * @param inDoubt nodes whose check is in progress. Their ISR proposals must wait: a leader that
-     *     no follower can call would otherwise remove every possible successor.
-     */
-    public record Findings(Map<Integer, Unreachable> unreachable, Set<Integer> inDoubt) {
-
-        public static final Findings NONE = new Findings(Map.of(), Set.of());
-
-        public Findings {
-            unreachable = Map.copyOf(unreachable);
-            inDoubt = Set.copyOf(inDoubt);
-        }
-    }
-}
+        Consumer<Map<Integer, Unreachable>> publish) {}

@@ -19,6 +19,12 @@ final class Refusals {
                 "the controller is waiting for a majority of the metadata voters to respond");
     }
 
+    static RejectedException reachabilityUnknown(int brokerId) {
+        return new RejectedException(
+                ErrorCode.NOT_READY,
+                "the controller is checking whether other nodes can reach broker " + brokerId);
+    }
+
     static RejectedException tooLarge() {
         return new RejectedException(
                 ErrorCode.INVALID_ARGUMENT,

@@ -266,6 +266,10 @@ final class SessionKeeper {
         return handedOver;
     }
 
+    boolean defersIsrProposalsOf(int brokerId) {
+        return reachability.map(keeper -> keeper.defersIsrProposalsOf(brokerId)).orElse(false);
+    }
+
     /** The broker ended its session after it was let go. */
     void left(int brokerId, long brokerEpoch) {
         if (unfenced(brokerId, brokerEpoch).isPresent()) {

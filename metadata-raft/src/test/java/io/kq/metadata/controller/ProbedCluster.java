@@ -1,7 +1,7 @@
 package io.kq.metadata.controller;
 
 import io.kq.metadata.controller.BrokerSessions.BrokerProbe;
-import io.kq.metadata.controller.ReachabilityPorts.Findings;
+import io.kq.metadata.decision.MetadataOperation.AlterIsr;
 import io.kq.metadata.decision.MetadataOperation.WriteVoters;
 import io.kq.metadata.decision.ReplicaReport;
 import io.kq.metadata.image.BrokerImage;
@@ -11,6 +11,8 @@ import io.kq.metadata.record.AppliedEntry;
 import io.kq.metadata.record.MetadataBatch;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.VoterSet.Voter;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.runtime.ManualClock;
 import io.kq.runtime.ManualEventLoop;
@@ -21,6 +23,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -61,7 +65,7 @@ final class ProbedCluster {
     /** Fencings, unfencings and leadership transfers, in order. */
     final List<String> events = new ArrayList<>();
 
-    Findings findings = Findings.NONE;
+    Map<Integer, Unreachable> unreachable = Map.of();
 
     private MetadataImage image = MetadataImage.EMPTY;
     private @Nullable ControllerLoop controller;
@@ -150,6 +154,23 @@ final class ProbedCluster {
         return List.copyOf(events.subList(from, events.size()));
     }
 
+    IntStream nodeIds() {
+        return IntStream.range(0, applied.length);
+    }
+
+    /** Whether an ISR proposal that the node sends now is rejected for the time being. */
+    boolean defersIsrProposalOf(int id) {
+        AlterIsr proposal =
+                new AlterIsr(id, image.broker(id).orElseThrow().brokerEpoch(), List.of());
+        var reply = Objects.requireNonNull(controller).submit(Optional.empty(), proposal);
+        loop.runDue();
+        return reply.handle(
+                        (results, failure) ->
+                                failure instanceof RejectedException rejected
+                                        && rejected.code() == ErrorCode.NOT_READY)
+                .getNow(false);
+    }
+
     private void heartbeat(int id) {
         if (!withoutMetadata.contains(id)) {
             applied[id] = image.index();
@@ -216,7 +237,7 @@ final class ProbedCluster {
                     () -> fencesUnreachable,
                     () -> electionBackoff,
                     this::resign,
-                    next -> findings = next);
+                    next -> unreachable = next);
         }
 
         private void resign(Set<Integer> successors) {

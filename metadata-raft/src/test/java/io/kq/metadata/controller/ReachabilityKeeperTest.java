@@ -2,7 +2,6 @@ package io.kq.metadata.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kq.metadata.controller.ReachabilityPorts.Findings;
 import io.kq.runtime.RandomSource;
 import java.time.Duration;
 import java.util.HashSet;
@@ -28,10 +27,15 @@ class ReachabilityKeeperTest {
         cluster.withoutMetadata.clear();
     }
 
+    private void assertNoFindings() {
+        assertThat(cluster.unreachable).isEmpty();
+        assertThat(cluster.nodeIds()).noneMatch(cluster::defersIsrProposalOf);
+    }
+
     @Test
     void aHealthyClusterHasNoFindings() {
         assertThat(cluster.run(60)).isEmpty();
-        assertThat(cluster.findings).isEqualTo(Findings.NONE);
+        assertNoFindings();
     }
 
     @ParameterizedTest
@@ -53,23 +57,117 @@ class ReachabilityKeeperTest {
         assertThat(cluster.run(2)).isEmpty();
         assertThat(cluster.run(seconds - 2)).containsExactly("fenced " + node);
         assertThat(cluster.run(120)).isEmpty();
-        assertThat(cluster.findings.unreachable()).isEqualTo(Map.of(node, cause));
+        assertThat(cluster.unreachable).isEqualTo(Map.of(node, cause));
 
         heal();
         assertThat(cluster.run(7)).containsExactly("unfenced " + node);
         assertThat(cluster.run(60)).isEmpty();
-        assertThat(cluster.findings).isEqualTo(Findings.NONE);
+        assertNoFindings();
     }
 
     @Test
     void itsIsrProposalsWaitFromBeforeItsFollowersTimeOut() {
         blockInbound(2);
         cluster.run(2);
-        for (int step = 0; step < 50 && cluster.events.isEmpty(); step++) {
-            assertThat(cluster.findings.inDoubt()).containsExactly(2);
+        assertThat(cluster.defersIsrProposalOf(1)).isFalse();
+        runWithDeferredProposals(5);
+        assertThat(cluster.events).containsExactly("fenced 2");
+    }
+
+    @Test
+    void theyWaitEvenIfTheyArriveBeforeTheTermBegins() {
+        blockInbound(2);
+        cluster.elect(1);
+        runWithDeferredProposals(5);
+        assertThat(cluster.events).containsExactly("fenced 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "suspects, false",
+        "suspects, true",
+        "backoff, false",
+        "backoff, true",
+        "pause, false",
+        "pause, true"
+    })
+    void theyWaitWhileShortOverloadsDelayItsFencing(String overload, boolean newController) {
+        blockInbound(2);
+        if (newController) {
+            cluster.elect(0);
+        }
+        for (int round = 0; round < 4; round++) {
+            switch (overload) {
+                case "suspects" -> cluster.blocked = (from, to) -> to != 0;
+                case "backoff" -> cluster.electionBackoff = 2;
+                default -> cluster.frozen.add(2);
+            }
+            if (round == 0 && !newController) {
+                // Its last response is still recent.
+                cluster.run(2);
+            } else {
+                runWithDeferredProposals(2);
+            }
+            blockInbound(2);
+            cluster.electionBackoff = 1;
+            cluster.frozen.clear();
+            runWithDeferredProposals(2);
+            if (round == 0) {
+                assertThat(cluster.events).as("the fencing is delayed").isEmpty();
+            }
+        }
+        runWithDeferredProposals(6);
+        assertThat(cluster.events).containsExactly("fenced 2");
+    }
+
+    @Test
+    void theyDoNotWaitForTheEndOfALongOverload() {
+        cluster.electionBackoff = 2;
+        blockInbound(2);
+        assertThat(cluster.run(7)).isEmpty();
+        assertThat(cluster.defersIsrProposalOf(2)).isFalse();
+    }
+
+    @Test
+    void theyWaitWhileABackoffKeepsItFromResigningAsController() {
+        cluster.elect(2);
+        cluster.run(2);
+        blockInbound(2);
+        cluster.run(2);
+        cluster.electionBackoff = 4;
+        runWithDeferredProposals(8);
+        assertThat(cluster.events).isEmpty();
+        cluster.electionBackoff = 1;
+        assertThat(cluster.run(10)).containsExactly("transfer to 0", "fenced 2");
+    }
+
+    @Test
+    void theyWaitDuringALongGapInItsHeartbeats() {
+        cluster.electionBackoff = 4;
+        cluster.frozen.add(2);
+        cluster.run(2);
+        runWithDeferredProposals(8);
+        assertThat(cluster.events).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void theyWaitAtMostTenSessions(int node) {
+        cluster.transfersFail = true;
+        blockInbound(node);
+        for (int second = 0; second < 31; second++) {
+            cluster.electionBackoff = 1 + second % 2;
+            assertThat(cluster.run(1)).noneMatch(event -> event.startsWith("fenced"));
+        }
+        assertThat(cluster.defersIsrProposalOf(node)).isFalse();
+    }
+
+    /** Stops early when a node is fenced. */
+    private void runWithDeferredProposals(int seconds) {
+        for (int step = 0; step < 10 * seconds && cluster.events.isEmpty(); step++) {
+            assertThat(cluster.defersIsrProposalOf(2)).as("step %d", step).isTrue();
             cluster.run(0.1);
         }
-        assertThat(cluster.events).containsExactly("fenced 2");
     }
 
     @Test
@@ -126,7 +224,7 @@ class ReachabilityKeeperTest {
     void aControllerThatCanCallNobodyFencesNobody() {
         cluster.blocked = (from, to) -> from == 0;
         assertThat(cluster.run(120)).isEmpty();
-        assertThat(cluster.findings).isEqualTo(Findings.NONE);
+        assertNoFindings();
     }
 
     @Test
@@ -172,10 +270,10 @@ class ReachabilityKeeperTest {
         cluster = new ProbedCluster(3, 7);
         cluster.commitTime = Duration.ofMillis(900);
         cluster.blocked = (from, to) -> to >= 5;
-        for (int step = 0; step < 100 && cluster.findings.unreachable().isEmpty(); step++) {
+        for (int step = 0; step < 100 && cluster.unreachable.isEmpty(); step++) {
             cluster.run(0.1);
         }
-        assertThat(cluster.findings.unreachable()).containsOnlyKeys(5, 6);
+        assertThat(cluster.unreachable).containsOnlyKeys(5, 6);
         if (afterAnOverload) {
             cluster.electionBackoff = 8;
             cluster.run(10);
@@ -226,7 +324,7 @@ class ReachabilityKeeperTest {
         cluster.old.add(1);
         blockInbound(2);
         assertThat(cluster.run(7)).isEmpty();
-        assertThat(cluster.findings).isEqualTo(Findings.NONE);
+        assertNoFindings();
         assertThat(cluster.run(60)).isEmpty();
     }
 
@@ -307,7 +405,7 @@ class ReachabilityKeeperTest {
 
         cluster.fencesUnreachable = false;
         assertThat(cluster.run(60)).containsExactly("unfenced 2");
-        assertThat(cluster.findings).isEqualTo(Findings.NONE);
+        assertNoFindings();
 
         cluster.frozen.add(1);
         assertThat(cluster.run(4)).containsExactly("fenced 1");
