@@ -24,8 +24,10 @@ record Firewall(Shell shell) {
 
     private static final int FIRST_GROUP_ID = 61_000;
     private static final AtomicInteger MARKS = new AtomicInteger();
+
+    /** Marks the packet too: one that conntrack finds invalid has no connection to mark. */
     private static final String MARK_CONNECTION =
-            " ct mark set $fault; ct mark $fault meta mark set $fault; ";
+            " meta mark set $fault ct mark set $fault; ct mark $fault meta mark set $fault; ";
 
     /** Starts a node under its own group id. */
     static String commandPrefix(NodeProcess node) {
