@@ -40,7 +40,7 @@ ENVIRONMENT = {**os.environ, "NO_BUILD": "1"}
 ARCHIVING = ("KafkaPropertiesIT", "KafkaGroupFailoverIT", "RatisQuorumIT")
 
 # These run last, one at a time: their checks would take a lack of CPU for a stall.
-ALONE = ("fault-run", "mirror-faults", "planted-bug", "FullStoresIT")
+ALONE = ("fault-run", "mirror-faults", "planted-bug", "FullStoresIT", "TruthDuringFaultsIT")
 
 # Name: tag, command.
 SCRIPTS = {

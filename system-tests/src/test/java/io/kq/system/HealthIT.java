@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.runtime.FreePorts;
 import io.kq.system.harness.Cluster;
+import io.kq.system.harness.EmbeddedCli;
 import io.kq.system.harness.NodeProcess;
 import io.kq.system.harness.Ran;
 import io.kq.system.harness.Shell;
@@ -102,7 +103,7 @@ class HealthIT {
                 node.start();
                 node.awaitReady();
             }
-            assertShardIsLost(shell);
+            assertShardIsLost(shell, EmbeddedCli.against(cluster));
             assertThat(get("/api/v1/health").body()).contains("shard_no_majority");
             eventually(
                     "the metric behind KqShardUnavailable is set",
@@ -115,7 +116,7 @@ class HealthIT {
         }
     }
 
-    private static void assertShardIsLost(Shell shell) {
+    private static void assertShardIsLost(Shell shell, EmbeddedCli cli) {
         String problem = "Coordination shard 0 has no majority: 1 of 3 voters up.";
         eventually(
                 "only the shard is reported",
@@ -126,7 +127,7 @@ class HealthIT {
                                         "CRITICAL (Coordination shard 0 has no majority)\n  "
                                                 + problem
                                                 + "\n"));
-        assertThat(shell.run("kq doctor").out()).contains("CRITICAL: " + problem);
+        assertThat(cli.run(List.of("doctor"), "").out()).contains("CRITICAL: " + problem);
         assertThat(shell.run("kq node status 0 -o json").out())
                 .contains("\"metadataIfStopped\":false,\"neededByShards\":[0]");
         assertThat(shell.run("kq groups --list --request-timeout 3s").err())

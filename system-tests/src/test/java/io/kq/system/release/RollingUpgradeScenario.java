@@ -155,7 +155,9 @@ class RollingUpgradeScenario {
         kill(cluster.node(2));
         useReleasedClient(OLD_CLIENT, "mixed-versions");
         useQueue("with-mixed-versions");
-        assertThat(shell.run("kq doctor").out()).contains("Nodes run different versions");
+        // Embedded, because a cold JVM beside this load can use up the doctor's time limit.
+        Ran doctor = EmbeddedCli.against(cluster).run(List.of("doctor"), "");
+        assertThat(doctor.out()).contains("Nodes run different versions");
         assertThat(possibleUpgrade().after())
                 .as("the metadata version that is possible beside a node of the release")
                 .isEqualTo(releasedLevel);
