@@ -53,6 +53,12 @@ final class ClientFindings {
         aftermathUntil = now.plus(AFTERMATH);
     }
 
+    /** For the clients that waited on that broker, an outage has ended. */
+    synchronized void hungBrokerReturned(Duration now) {
+        resumingUntil = now.plus(RESUMPTION);
+        aftermathUntil = now.plus(AFTERMATH);
+    }
+
     /**
      * Takes a sample.
      *
@@ -75,7 +81,7 @@ final class ClientFindings {
             }
         } else if (!isBefore(outageEnded.plus(RESUMPTION))) {
             earlierOutages = Duration.ZERO;
-            if (!outage) {
+            if (!outage && !isBefore(resumingUntil)) {
                 hadMembers = false;
             }
         }

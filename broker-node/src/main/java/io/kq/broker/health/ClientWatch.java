@@ -42,6 +42,7 @@ public final class ClientWatch {
     private final long startMillis;
     private final long startNanos;
     private final ClientFindings findings = new ClientFindings();
+    private final HungBrokers hungBrokers = new HungBrokers();
     private volatile boolean starting = true;
 
     /** The last term in which this node has led each shard. */
@@ -62,12 +63,15 @@ public final class ClientWatch {
     }
 
     public NodeReport addTo(NodeReport report) {
+        // A broker's own findings end with its return, which may be before the next sample.
+        sampleBrokers();
         boolean mayWarn = metadata.image().cluster().hasDefaultsOf(FeatureLevel.METADATA_0_4);
         return report.withFindings(findings.of(now(), nodeId, mayWarn, this::isUnavailable));
     }
 
     /** Samples until {@code timers} is closed. */
     public void run(Scans scans, EventLoop timers) {
+        sampleBrokers();
         Optional<Coordination> voter = quorum.get().map(MetadataQuorum::coordination);
         if (voter.isEmpty()) {
             findings.sample(now(), false, GroupActivity.NONE);
@@ -101,6 +105,12 @@ public final class ClientWatch {
                             }
                         });
         return activity(voter).thenAccept(groups -> findings.sample(now(), outage, groups));
+    }
+
+    private synchronized void sampleBrokers() {
+        if (hungBrokers.sample(now(), metadata.image().allBrokers())) {
+            findings.hungBrokerReturned(now());
+        }
     }
 
     private Duration now() {

@@ -106,6 +106,19 @@ class ClientFindingsTest {
     }
 
     @Test
+    void theReturnOfAHungBrokerDelaysHealthAlthoughItsFailoverWasFast() {
+        after(4, true, WORKING);
+        assertThat(after(30, false, WORKING)).isEmpty();
+
+        findings.hungBrokerReturned(now);
+
+        assertThat(after(0, false, WORKING)).containsExactly(FindingKind.CLIENTS_RESUMING);
+        assertThat(after(19, false, GroupActivity.NONE))
+                .containsExactly(FindingKind.CLIENTS_RESUMING);
+        assertThat(after(1, false, WORKING)).isEmpty();
+    }
+
+    @Test
     void aClusterWithoutConsumersIsHealthyAtOnce() {
         after(60, true, GroupActivity.NONE);
 
