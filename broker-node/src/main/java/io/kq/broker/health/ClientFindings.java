@@ -1,9 +1,11 @@
 package io.kq.broker.health;
 
 import io.kq.metadata.coordinator.GroupActivity;
+import io.kq.metadata.image.BrokerImage;
 import io.kq.runtime.work.WorkAge;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -22,6 +24,8 @@ final class ClientFindings {
 
     /** Longer than the default session of a member that a fault has left behind. */
     private static final Duration AFTERMATH = Duration.ofMinutes(1);
+
+    private final HungBrokers hungBrokers = new HungBrokers();
 
     private Duration sampled = Duration.ZERO;
     private Optional<Duration> outageSince = Optional.empty();
@@ -53,10 +57,12 @@ final class ClientFindings {
         aftermathUntil = now.plus(AFTERMATH);
     }
 
-    /** For the clients that waited on that broker, an outage has ended. */
-    synchronized void hungBrokerReturned(Duration now) {
-        resumingUntil = now.plus(RESUMPTION);
-        aftermathUntil = now.plus(AFTERMATH);
+    /** For the clients that waited on a hung broker, its return ends an outage. */
+    synchronized void sampleBrokers(Duration now, Collection<BrokerImage> brokers) {
+        if (hungBrokers.sample(now, brokers)) {
+            resumingUntil = now.plus(RESUMPTION);
+            aftermathUntil = now.plus(AFTERMATH);
+        }
     }
 
     /**
@@ -81,7 +87,7 @@ final class ClientFindings {
             }
         } else if (!isBefore(outageEnded.plus(RESUMPTION))) {
             earlierOutages = Duration.ZERO;
-            if (!outage && !isBefore(resumingUntil)) {
+            if (!outage && !isBefore(resumingUntil) && !hungBrokers.isAnySuspected()) {
                 hadMembers = false;
             }
         }

@@ -42,7 +42,6 @@ public final class ClientWatch {
     private final long startMillis;
     private final long startNanos;
     private final ClientFindings findings = new ClientFindings();
-    private final HungBrokers hungBrokers = new HungBrokers();
     private volatile boolean starting = true;
 
     /** The last term in which this node has led each shard. */
@@ -107,10 +106,9 @@ public final class ClientWatch {
         return activity(voter).thenAccept(groups -> findings.sample(now(), outage, groups));
     }
 
+    /** Synchronized, so that no image is sampled after a newer one. */
     private synchronized void sampleBrokers() {
-        if (hungBrokers.sample(now(), metadata.image().allBrokers())) {
-            findings.hungBrokerReturned(now());
-        }
+        findings.sampleBrokers(now(), metadata.image().allBrokers());
     }
 
     private Duration now() {

@@ -39,4 +39,9 @@ final class HungBrokers {
         lastActive = next;
         return returned;
     }
+
+    /** Also true of a broker that has stopped, until it registers again. */
+    boolean isAnySuspected() {
+        return lastActive.values().stream().anyMatch(LastActive::fencedSince);
+    }
 }

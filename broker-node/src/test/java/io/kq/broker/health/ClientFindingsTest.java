@@ -107,10 +107,12 @@ class ClientFindingsTest {
 
     @Test
     void theReturnOfAHungBrokerDelaysHealthAlthoughItsFailoverWasFast() {
+        findings.sampleBrokers(now, HungBrokersTest.oneBroker(1, false));
         after(4, true, WORKING);
-        assertThat(after(30, false, WORKING)).isEmpty();
+        findings.sampleBrokers(now, HungBrokersTest.oneBroker(1, true));
+        assertThat(after(30, false, GroupActivity.NONE)).as("the members expire").isEmpty();
 
-        findings.hungBrokerReturned(now);
+        findings.sampleBrokers(now, HungBrokersTest.oneBroker(1, false));
 
         assertThat(after(0, false, WORKING)).containsExactly(FindingKind.CLIENTS_RESUMING);
         assertThat(after(19, false, GroupActivity.NONE))

@@ -14,7 +14,7 @@ class HungBrokersTest {
 
     private final HungBrokers brokers = new HungBrokers();
 
-    private boolean sample(int second, long epoch, boolean fenced) {
+    static List<BrokerImage> oneBroker(long epoch, boolean fenced) {
         UUID incarnation = new UUID(0, epoch);
         BrokerImage broker =
                 new BrokerImage(
@@ -30,7 +30,11 @@ class HungBrokersTest {
                         "",
                         0,
                         false);
-        return brokers.sample(Duration.ofSeconds(second), List.of(broker));
+        return List.of(broker);
+    }
+
+    private boolean sample(int second, long epoch, boolean fenced) {
+        return brokers.sample(Duration.ofSeconds(second), oneBroker(epoch, fenced));
     }
 
     @Test
