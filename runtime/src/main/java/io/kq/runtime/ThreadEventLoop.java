@@ -10,12 +10,14 @@ import java.util.concurrent.TimeUnit;
 final class ThreadEventLoop implements EventLoop {
 
     private final String name;
+    private final String where;
     private final FaultHandler faults;
     private final ScheduledThreadPoolExecutor executor;
     private volatile Thread thread;
 
     ThreadEventLoop(String name, FaultHandler faults) {
         this.name = name;
+        this.where = "event loop " + name;
         this.faults = faults;
         this.thread = Thread.currentThread();
         this.executor =
@@ -70,7 +72,7 @@ final class ThreadEventLoop implements EventLoop {
                 if (executor.awaitTermination(1, TimeUnit.MINUTES)) {
                     break;
                 }
-                faults.onFault("event loop " + name, new IllegalStateException("does not end"));
+                faults.onFault(where, new IllegalStateException("does not end"));
                 break;
             } catch (InterruptedException e) {
                 interrupted = true;
@@ -87,8 +89,12 @@ final class ThreadEventLoop implements EventLoop {
             try {
                 task.run();
             } catch (Throwable bug) {
-                Bugs.reportIfBug("Failed to run a task loop=" + name, bug);
-                faults.onFault("event loop " + name, bug);
+                try {
+                    Bugs.reportIfBug("Failed to run a task loop=" + name, bug);
+                } finally {
+                    // The report may run out of memory too, and the executor would hide that.
+                    faults.onFault(where, bug);
+                }
             }
         };
     }

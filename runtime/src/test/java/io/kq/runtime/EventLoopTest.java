@@ -40,6 +40,18 @@ class EventLoopTest {
     }
 
     @Test
+    void callsTheFaultHandlerAlthoughTheReportRunsOutOfMemory() {
+        CompletableFuture<String> fault = new CompletableFuture<>();
+        try (EventLoop loop = EventLoop.start("test", (where, cause) -> fault.complete(where))) {
+            loop.submit(
+                    () -> {
+                        throw new UnreportableException();
+                    });
+            assertThat(fault).succeedsWithin(Duration.ofSeconds(30)).isEqualTo("event loop test");
+        }
+    }
+
+    @Test
     void manualLoopRunsTimersOnlyWhenTheirTimeHasCome() {
         ManualClock clock = new ManualClock();
         ManualEventLoop loop = new ManualEventLoop(clock);
@@ -52,5 +64,14 @@ class EventLoopTest {
         clock.advance(Duration.ofSeconds(3));
         loop.runDue();
         assertThat(seen).containsExactly("early", "late");
+    }
+
+    private static final class UnreportableException extends IllegalStateException {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public String getMessage() {
+            throw new OutOfMemoryError("Java heap space");
+        }
     }
 }
