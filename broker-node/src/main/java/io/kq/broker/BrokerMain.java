@@ -20,6 +20,7 @@ import io.kq.broker.paging.MemoryAdvice;
 import io.kq.broker.zookeeper.SingleBrokerClaim;
 import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
+import io.kq.runtime.OutOfMemoryExit;
 import io.kq.runtime.Threads;
 import io.kq.runtime.io.DiskFull;
 import io.kq.runtime.io.FileProblem;
@@ -97,6 +98,7 @@ public final class BrokerMain {
 
     /** Blocks as long as the node runs; answers the exit code. */
     private static int run(String[] text, PrintStream out, PrintStream err) {
+        OutOfMemoryExit outOfMemoryExit = new OutOfMemoryExit();
         try {
             Arguments arguments = Arguments.parse(text);
             switch (arguments.mode()) {
@@ -118,6 +120,13 @@ public final class BrokerMain {
             err.println(refused.forPeople());
             return refused.exitCode();
         } catch (RuntimeException | Error bug) {
+            if (outOfMemoryExit.follows(bug)) {
+                outOfMemoryExit.await();
+                log.error("Cannot start", bug);
+                err.println("error: the node cannot start: " + bug + ". [OUT_OF_MEMORY]");
+                err.println("  next: give the node more heap, such as KQ_HEAP_OPTS=-Xmx2g");
+                return OutOfMemoryExit.CODE;
+            }
             log.error("Cannot start", bug);
             err.println("error: the node cannot start: " + bug + ". [INTERNAL]");
             err.println("  next: this is a bug in kq; see the node's log");

@@ -3,6 +3,7 @@ package io.kq.broker;
 import io.kq.broker.config.StartRefusedException;
 import io.kq.metadata.codec.UnknownRecordException;
 import io.kq.runtime.FaultHandler;
+import io.kq.runtime.OutOfMemoryExit;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,10 +20,16 @@ final class HaltingFaults implements FaultHandler {
     /** EX_SOFTWARE of sysexits.h. */
     static final int EXIT_FAULT = 70;
 
+    private final OutOfMemoryExit outOfMemoryExit = new OutOfMemoryExit();
+
     @Override
     public void onFault(String where, Throwable cause) {
         int exitCode = EXIT_FAULT;
         try {
+            if (outOfMemoryExit.follows(cause)) {
+                exitCode = OutOfMemoryExit.CODE;
+                outOfMemoryExit.await();
+            }
             Optional<StartRefusedException> tooOld = tooOld(cause);
             if (tooOld.isPresent()) {
                 exitCode = tooOld.get().exitCode();
@@ -35,6 +42,11 @@ final class HaltingFaults implements FaultHandler {
                 System.err.println(
                         tooOld.map(StartRefusedException::forPeople)
                                 .orElseGet(() -> summary(where, cause)));
+            }
+        } catch (OutOfMemoryError whileReporting) {
+            if (exitCode != OutOfMemoryExit.CODE && outOfMemoryExit.follows(whileReporting)) {
+                exitCode = OutOfMemoryExit.CODE;
+                outOfMemoryExit.await();
             }
         } finally {
             Runtime.getRuntime().halt(exitCode);
