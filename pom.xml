@@ -17,17 +17,12 @@
     <module>runtime</module>
     <module>protocol</module>
     <module>log-store</module>
-    <module>remote-s3</module>
     <module>metadata-raft</module>
-    <module>kafka-messages</module>
     <module>schema-formats</module>
-    <module>broker-data</module>
+    <module>clients/client</module>
+    <module>clients/client-schemas</module>
+    <module>clients/client-shaded</module>
     <module>broker-node</module>
-    <module>client</module>
-    <module>client-schemas</module>
-    <module>client-shaded</module>
-    <module>mirror</module>
-    <module>embedded</module>
     <module>examples</module>
     <module>cli</module>
     <module>deploy</module>
@@ -106,7 +101,19 @@
       <dependency><groupId>io.kq</groupId><artifactId>kq-kafka-messages</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-broker-data</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-broker-data</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.kq</groupId><artifactId>kq-broker-core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.kq</groupId><artifactId>kq-broker-core</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.kq</groupId><artifactId>kq-broker-grpc</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.kq</groupId><artifactId>kq-broker-grpc</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.kq</groupId><artifactId>kq-broker-kafka</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.kq</groupId><artifactId>kq-broker-kafka</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.kq</groupId><artifactId>kq-broker-host</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.kq</groupId><artifactId>kq-broker-host</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.kq</groupId><artifactId>kq-registry</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.kq</groupId><artifactId>kq-console</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.kq</groupId><artifactId>kq-backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-broker-node</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.kq</groupId><artifactId>kq-broker-test-kit</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-schema-formats</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-client-schemas</artifactId><version>${project.version}</version></dependency>
@@ -351,9 +358,9 @@
       </build>
     </profile>
     <profile>
-      <!-- Kafka's own integration tests instead of kq's: `mvn -Pkafka-conformance -pl kafka-conformance -am verify`. -->
+      <!-- Kafka's own integration tests instead of kq's: `mvn -Pkafka-conformance -pl system-tests/kafka-conformance -am verify`. -->
       <id>kafka-conformance</id>
-      <modules><module>kafka-conformance</module></modules>
+      <modules><module>system-tests/kafka-conformance</module></modules>
       <properties><skipTests>true</skipTests></properties>
     </profile>
     <profile>
@@ -390,7 +397,7 @@
               <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>${checkstyle.version}</version></dependency>
             </dependencies>
             <configuration>
-              <configLocation>${maven.multiModuleProjectDirectory}/config/checkstyle.xml</configLocation>
+              <configLocation>${maven.multiModuleProjectDirectory}/.ci/checkstyle.xml</configLocation>
               <sourceDirectories><sourceDirectory>${project.basedir}/src/main/java</sourceDirectory></sourceDirectories>
               <violationSeverity>warning</violationSeverity>
               <consoleOutput>true</consoleOutput>

@@ -23,6 +23,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
+from xml.etree import ElementTree
 
 ROOT = Path(__file__).resolve().parent.parent
 LOGS = ROOT / "target" / "ci"
@@ -85,9 +86,16 @@ def read_durations() -> dict[str, int]:
     return {name: int(seconds) for seconds, name in rows}
 
 
+def test_sources(module: Path = ROOT) -> list[Path]:
+    """Follows the POMs, so that a module is found however deeply it is nested."""
+    children = ElementTree.parse(module / "pom.xml").iterfind("{*}modules/{*}module")
+    nested = [source for child in children for source in test_sources(module / str(child.text))]
+    return [*module.glob("src/test/java/**/*.java"), *nested]
+
+
 def find_jobs() -> list[Job]:
     commands = {name: (tag, tuple(command.split())) for name, (tag, command) in SCRIPTS.items()}
-    for source in ROOT.glob("*/src/test/java/**/*.java"):
+    for source in test_sources():
         tags = sorted(set(re.findall(r'@Tag\("([^"]*)"\)', source.read_text(encoding="utf-8"))))
         for tag in tags:
             if tag not in TAGS:

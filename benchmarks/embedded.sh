@@ -3,7 +3,7 @@
 # one topic until Kafka's Java client has produced a record and read it back. Every sample is a new JVM with default options and
 # the same class path; the products take turns, and the first round, which fills the page cache, does not count.
 #
-#   benchmarks/embedded.sh [ROUNDS]        default: 7. Needs `mvn -DskipTests -pl embedded -am package`.
+#   benchmarks/embedded.sh [ROUNDS]        default: 7. Needs `mvn -DskipTests -pl :kq-embedded -am package`.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 project=$root/benchmarks/embedded
@@ -15,8 +15,8 @@ refuse() {
 }
 
 [[ $rounds =~ ^[1-9][0-9]*$ ]] || refuse "'$rounds' is not a number of rounds" "benchmarks/embedded.sh 7"
-jars=("$root"/embedded/target/kq-embedded-*[0-9].jar)
-[[ -f ${jars[0]} ]] || refuse "kq-embedded is not built" "mvn -DskipTests -pl embedded -am package"
+jars=("$root"/broker-node/embedded/target/kq-embedded-*[0-9].jar)
+[[ -f ${jars[0]} ]] || refuse "kq-embedded is not built" "mvn -DskipTests -pl :kq-embedded -am package"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 

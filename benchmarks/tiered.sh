@@ -9,7 +9,7 @@
 #   --produce    only the produce figures. It stores nothing.
 #   --tls        only the produce figures, against MinIO over TLS, which enforces CRC-32C. They go to tiered-tls.txt.
 #
-# Needs Linux, a JDK, Maven and what remote-s3/with-seaweedfs.sh or with-minio.sh needs. The nodes' logs are in benchmarks/jmh/target/compare-logs.
+# Needs Linux, a JDK, Maven and what broker-node/features/remote-s3/with-seaweedfs.sh or with-minio.sh needs. The nodes' logs are in benchmarks/jmh/target/compare-logs.
 # Environment: KQ_JAVA_HOME selects the JDK of all processes, and TMPDIR the disk, which needs about 15 GB.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
@@ -44,7 +44,7 @@ kq_find_java jcmd || refuse "no JDK found" "install one or set KQ_JAVA_HOME"
 commit=$(git -C "$root" rev-parse --short=8 HEAD)
 git -C "$root" diff --quiet HEAD -- '*/src/main/*' || commit+=" with changes"
 
-exec "$root/remote-s3/with-$server.sh" \
+exec "$root/broker-node/features/remote-s3/with-$server.sh" \
   "$kq_java_home/bin/java" -Xms1g -Xmx1g -XX:+UseG1GC -XX:+AlwaysPreTouch -XX:-UsePerfData --enable-native-access=ALL-UNNAMED \
   -Djava.io.tmpdir="${TMPDIR:-/tmp}" -cp "$driver/classes:${kafka_clients[0]}:$driver/lib/*" io.kq.benchmark.tiered.TieredBenchmark \
   "$root" "${launchers[-1]%/bin/kq}" "$commit" "${options[@]}"

@@ -29,8 +29,12 @@ final class CheckoutBuild {
     private static final Pattern VERSION =
             Pattern.compile("<artifactId>kq-parent</artifactId>\\s*<version>([^<]+)</version>");
     private static final String MODULES =
-            "runtime protocol log-store remote-s3 metadata-raft kafka-messages schema-formats"
-                    + " broker-data broker-node client client-schemas mirror cli deploy";
+            "runtime protocol log-store metadata-raft schema-formats clients/client"
+                    + " clients/client-schemas broker-node broker-node/data broker-node/core"
+                    + " broker-node/grpc broker-node/kafka-messages broker-node/kafka"
+                    + " broker-node/host broker-node/server broker-node/features/registry"
+                    + " broker-node/features/console broker-node/features/backup"
+                    + " broker-node/features/mirror broker-node/features/remote-s3 cli deploy";
 
     private final Path root;
     private final Path target;

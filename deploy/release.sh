@@ -34,7 +34,7 @@ git checkout --quiet --detach "$commit"
 
 # Maven's `deploy` writes to that directory only.
 mvn -B -ntp -Prelease -Dmaven.test.skip -Dmaven.install.skip "-DaltDeploymentRepository=kq::file://$artifacts/maven" \
-  -pl deploy,client-shaded,client-schemas,embedded -am deploy
+  -pl deploy,:kq-client-shaded,:kq-client-schemas,:kq-embedded -am deploy
 deploy/image.sh
 name=$(basename deploy/target/kq-*/)
 mv "deploy/target/$name"{.tar.gz,.zip,-image.tar} "$artifacts"

@@ -43,7 +43,7 @@ java=("${KQ_JAVA_HOME:+$KQ_JAVA_HOME/bin/}java" "${jvm[@]}" -cp "$path")
 
 # Firewall rules, resets and mounts stay inside namespaces that end with the run.
 if [[ "$* " =~ --schedule=tier|[=,](s3[,\ ]|store-|total-loss) ]]; then
-  java=("$root/remote-s3/with-seaweedfs.sh" "${java[@]}")
+  java=("$root/broker-node/features/remote-s3/with-seaweedfs.sh" "${java[@]}")
 elif ((EUID == 0)) && hash ip ss nft setpriv mkfs.ext4 python3 2> /dev/null && unshare --net --mount true 2> /dev/null; then
   java=(unshare --net --mount sh -c 'ip link set lo up && exec "$@"' sh "${java[@]}" "-Dkq.outer.network=$(readlink /proc/self/ns/net)")
 else

@@ -12,7 +12,7 @@ only_fetch=
 if [[ ${1-} == --fetch ]]; then only_fetch=1 && shift; fi
 named=$#
 ((named > 0)) || set -- 2.7.2 3.9.1 4.3.1
-jars=$PWD/mirror/target/kafka
+jars=$PWD/broker-node/features/mirror/target/kafka
 mkdir -p "$jars"
 
 for version; do

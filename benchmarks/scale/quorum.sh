@@ -35,7 +35,7 @@ distribution=$(printf '%s\n' "$root"/deploy/target/kq-*/ | tail -n 1)
 broker_jars=("$distribution"lib/kq-broker-*.jar)
 [[ -d $root/benchmarks/jmh/target/lib && -f ${broker_jars[0]} ]] ||
   fail "the benchmarks are not built" "mvn -q -Dfast -DskipTests -pl benchmarks/jmh,deploy -am package"
-class_path="$root/benchmarks/jmh/target/classes:$root/benchmarks/jmh/target/lib/*:${broker_jars[0]}:${broker_jars[1]}"
+class_path="$root/benchmarks/jmh/target/classes:$root/benchmarks/jmh/target/lib/*:$(IFS=: && echo "${broker_jars[*]}")"
 
 # The smallest heap whose default max.partitions admits a million partitions.
 voter_heap=-Xmx4g

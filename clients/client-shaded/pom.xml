@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.kq</groupId><artifactId>kq-parent</artifactId><version>0.4.0</version></parent>
+  <parent><groupId>io.kq</groupId><artifactId>kq-parent</artifactId><version>0.4.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>kq-client-shaded</artifactId>
   <name>kq client-shaded</name>
   <description>kq-client in one jar, with gRPC, Netty, protobuf and Guava relocated to io.kq.shaded.</description>
@@ -19,7 +19,7 @@
   </dependencies>
   <build>
     <resources>
-      <resource><directory>..</directory><includes><include>LICENSE</include><include>NOTICE</include></includes><targetPath>META-INF</targetPath></resource>
+      <resource><directory>../..</directory><includes><include>LICENSE</include><include>NOTICE</include></includes><targetPath>META-INF</targetPath></resource>
       <resource><directory>licenses</directory><targetPath>META-INF/licenses</targetPath></resource>
     </resources>
     <plugins>
@@ -127,8 +127,8 @@
                   <target>
                     <property name="jars" value="${project.build.directory}/${project.build.finalName}"/>
                     <zip destfile="${jars}-sources.jar" modificationtime="${project.build.outputTimestamp}">
-                      <fileset dir="../runtime/src/main/java"/>
-                      <fileset dir="../protocol/src/main/java"/>
+                      <fileset dir="../../runtime/src/main/java"/>
+                      <fileset dir="../../protocol/src/main/java"/>
                       <fileset dir="../client/src/main/java"/>
                     </zip>
                     <copy file="../client/target/kq-client-${project.version}-javadoc.jar" tofile="${jars}-javadoc.jar"/>

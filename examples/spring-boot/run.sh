@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs this project's tests against the kq-embedded of this checkout, under Spring Boot 3.5 and 4.
 #
-#   examples/spring-boot/run.sh [boot-3 | boot-4]...        default: both. Needs `mvn -DskipTests -pl embedded -am package`.
+#   examples/spring-boot/run.sh [boot-3 | boot-4]...        default: both. Needs `mvn -DskipTests -pl :kq-embedded -am package`.
 #
 # Nothing is installed in your local Maven repository: the project has its own, in $XDG_CACHE_HOME/kq.
 # Exit code 0: all passed, 1: a check failed, 2: not checked.
@@ -44,12 +44,12 @@ problem_under() { # problem_under PROFILE LOG: prints nothing if all is well
 for profile in "$@"; do
   [[ $profile == boot-[34] ]] || refuse "'$profile' is not a profile" "examples/spring-boot/run.sh [boot-3 | boot-4]"
 done
-jars=("$root"/embedded/target/kq-embedded-*[0-9].jar)
-[[ -f ${jars[0]} ]] || refuse "kq-embedded is not built" "mvn -DskipTests -pl embedded -am package"
+jars=("$root"/broker-node/embedded/target/kq-embedded-*[0-9].jar)
+[[ -f ${jars[0]} ]] || refuse "kq-embedded is not built" "mvn -DskipTests -pl :kq-embedded -am package"
 version=$(basename "${jars[0]}" .jar)
 version=${version#kq-embedded-}
 install_artifact kq-parent pom "$root/pom.xml"
-install_artifact kq-embedded pom "$root/embedded/pom.xml"
+install_artifact kq-embedded pom "$root/broker-node/embedded/pom.xml"
 install_artifact kq-embedded jar "${jars[0]}"
 
 failed=0

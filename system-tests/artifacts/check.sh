@@ -26,7 +26,7 @@ build() { # build GIT_URL
   echo "building $(git -C "$out/clone" log -1 --format='%h %s')"
   (cd "$out/clone" && umask 022 &&
     mvn -B -ntp -Prelease -Dmaven.test.skip -Dmaven.install.skip "-DaltDeploymentRepository=kq::file://$out/repository" \
-      -pl deploy,client-shaded,client-schemas,embedded -am deploy) >"$out/logs/build.log" 2>&1 ||
+      -pl deploy,:kq-client-shaded,:kq-client-schemas,:kq-embedded -am deploy) >"$out/logs/build.log" 2>&1 ||
     refuse "the clone does not build" "read $out/logs/build.log"
   cp "$out"/clone/deploy/target/kq-*.tar.gz{,.sha256} "$out"
   cp -R "$out/clone/system-tests/artifacts" "$out/projects"

@@ -6,7 +6,7 @@
 #
 #   --tiers-only   tier the applications' topics instead of backing up the cluster. The checks must then fail.
 #
-# Needs what remote-s3/with-seaweedfs.sh needs. Env: NO_BUILD=1 uses what is built, KEEP=1 keeps the files of good runs.
+# Needs what broker-node/features/remote-s3/with-seaweedfs.sh needs. Env: NO_BUILD=1 uses what is built, KEEP=1 keeps the files of good runs.
 # Exits with 0, 1 if a check fails, or 2 if it cannot run.
 set -uo pipefail
 # shellcheck source=../faults/workload.sh
@@ -35,7 +35,7 @@ status=0
 for seed; do
   work=$(mktemp -d "${TMPDIR:-/tmp}/kq-drill.XXXXXX") || exit 2
   began=$SECONDS
-  if "$root/remote-s3/with-seaweedfs.sh" "${jdk}java" -Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m \
+  if "$root/broker-node/features/remote-s3/with-seaweedfs.sh" "${jdk}java" -Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m \
     -cp "target/classes:target/test-classes:$(< target/test.classpath)" "-Dkq.run.directory=$work" \
     "-Dkq.drill.classpath=$out:$(< "$out/jars")" io.kq.system.operations.RestoreDrillMain "$seed" "$tiers_only"; then
     echo "seed $seed: passed in $((SECONDS - began)) s"

@@ -9,7 +9,7 @@ set -uo pipefail
 # shellcheck source=workload.sh
 source "$(dirname "${BASH_SOURCE[0]}")/workload.sh"
 
-original=$root/broker-data/src/main/java/io/kq/broker/partition/PartitionLeader.java
+original=$root/broker-node/data/src/main/java/io/kq/broker/partition/PartitionLeader.java
 mutation='s/core\.isReadable(state)/& \&\& leaderEpoch == 0/'
 
 build

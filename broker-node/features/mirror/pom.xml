@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.kq</groupId><artifactId>kq-parent</artifactId><version>0.4.0</version></parent>
+  <parent><groupId>io.kq</groupId><artifactId>kq-parent</artifactId><version>0.4.0</version><relativePath>../../../pom.xml</relativePath></parent>
   <artifactId>kq-mirror</artifactId>
   <name>kq mirror</name>
   <description>Mirrors another cluster through the Kafka protocol. The node loads it only if mirrors are configured.</description>
@@ -17,10 +17,7 @@
       <id>tests</id>
       <activation><property><name>maven.test.skip</name><value>!true</value></property></activation>
       <dependencies>
-        <dependency><groupId>io.kq</groupId><artifactId>kq-runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>
-        <dependency><groupId>io.kq</groupId><artifactId>kq-log-store</artifactId><type>test-jar</type><scope>test</scope></dependency>
-        <dependency><groupId>io.kq</groupId><artifactId>kq-broker-data</artifactId><type>test-jar</type><scope>test</scope></dependency>
-        <dependency><groupId>io.kq</groupId><artifactId>kq-broker-node</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>io.kq</groupId><artifactId>kq-broker-test-kit</artifactId><type>test-jar</type><scope>test</scope></dependency>
       </dependencies>
     </profile>
   </profiles>

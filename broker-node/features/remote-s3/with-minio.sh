@@ -2,7 +2,7 @@
 # Runs a command beside a new MinIO server with TLS on loopback, and stops the server afterwards.
 # Unlike SeaweedFS, MinIO enforces the CRC-32C of an upload.
 #
-#   remote-s3/with-minio.sh COMMAND...
+#   broker-node/features/remote-s3/with-minio.sh COMMAND...
 #
 # The command gets the variables of with-seaweedfs.sh, and the server's certificate in KQ_TEST_S3_CA.
 #

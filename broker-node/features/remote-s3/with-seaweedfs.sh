@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs a command beside a new SeaweedFS server on loopback, and stops the server afterwards.
 #
-#   remote-s3/with-seaweedfs.sh COMMAND...
+#   broker-node/features/remote-s3/with-seaweedfs.sh COMMAND...
 #
 # The command finds an empty bucket through KQ_TEST_S3_ENDPOINT, KQ_TEST_S3_BUCKET,
 # KQ_TEST_S3_ACCESS_KEY and KQ_TEST_S3_SECRET_KEY. KQ_TEST_S3_PID is the server's process.

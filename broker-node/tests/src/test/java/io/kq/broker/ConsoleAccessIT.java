@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 /** The console of a node that requires client certificates, accepts passwords and applies ACLs. */
 class ConsoleAccessIT {
 
-    private static final Path PEM = Path.of("../protocol/src/test/resources/pem");
+    private static final Path PEM = Path.of("../../protocol/src/test/resources/pem");
     private static final int PORT = FreePorts.next();
 
     private static InJvmNode node;

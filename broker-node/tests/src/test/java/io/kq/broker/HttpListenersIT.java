@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The admin port and the registry's listener of a node that starts, stops or uses TLS. */
 class HttpListenersIT {
 
-    private static final Path PEM = Path.of("../protocol/src/test/resources/pem");
+    private static final Path PEM = Path.of("../../protocol/src/test/resources/pem");
 
     private final RestClient admin = new RestClient(FreePorts.next());
     private final RestClient dedicated = new RestClient(FreePorts.next());

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The S3 server of {@code remote-s3/with-seaweedfs.sh} or {@code with-minio.sh}. All requests pass
+ * The S3 server of {@code broker-node/features/remote-s3/with-seaweedfs.sh} or {@code with-minio.sh}. All requests pass
  * through a relay.
  */
 final class Store {

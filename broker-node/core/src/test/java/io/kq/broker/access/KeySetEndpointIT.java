@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** {@code auth.jwks.url} through rotations and outages of the identity provider. */
 class KeySetEndpointIT {
 
-    private static final Path PEM = Path.of("../protocol/src/test/resources/pem");
+    private static final Path PEM = Path.of("../../protocol/src/test/resources/pem");
 
     private final ManualClock clock = new ManualClock();
     private final TokenIssuer first = TokenIssuer.make("first");

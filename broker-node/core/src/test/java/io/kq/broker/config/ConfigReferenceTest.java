@@ -13,7 +13,7 @@ class ConfigReferenceTest {
 
     @Test
     void referenceIsWhatTheCodeSays() throws IOException {
-        Path page = Path.of("..", "docs", "reference", "config.md");
+        Path page = Path.of("../..", "docs", "reference", "config.md");
         if (Boolean.getBoolean("kq.write.reference")) {
             Files.createDirectories(page.getParent());
             Files.writeString(page, ConfigReference.markdown(), UTF_8);

@@ -15,7 +15,7 @@ import javax.net.ssl.X509KeyManager;
 /** PKCS #12 and JKS files of the checked-in test certificates. The file's name selects the type. */
 final class TestStores {
 
-    static final Path PEM = Path.of("../protocol/src/test/resources/pem").toAbsolutePath();
+    static final Path PEM = Path.of("../../protocol/src/test/resources/pem").toAbsolutePath();
     static final String PASSWORD = "store-secret";
 
     private TestStores() {}

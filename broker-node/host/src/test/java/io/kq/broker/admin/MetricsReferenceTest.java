@@ -55,7 +55,7 @@ class MetricsReferenceTest {
 
     @Test
     void referenceIsWhatTheNodeServes() throws IOException {
-        Path page = Path.of("..", "docs", "reference", "metrics.md");
+        Path page = Path.of("../..", "docs", "reference", "metrics.md");
         if (Boolean.getBoolean("kq.write.reference")) {
             Files.writeString(page, reference(), UTF_8);
         }

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 /** What {@code deploy/monitoring} watches exists, and what it says is explained. */
 class MonitoringFilesTest {
 
-    private static final Path FILES = Path.of("..", "deploy", "monitoring");
-    private static final Path DOCS = Path.of("..", "docs");
+    private static final Path FILES = Path.of("../..", "deploy", "monitoring");
+    private static final Path DOCS = Path.of("../..", "docs");
 
     private static final Pattern METRIC =
             Pattern.compile("\\b(?:kq|jvm|process|system)_[a-z0-9_]+\\b");
@@ -83,7 +83,7 @@ class MonitoringFilesTest {
 
     @Test
     void theOperatorsRulesAreTheSame() throws IOException {
-        Path copy = Path.of("..", "deploy", "k8s", "monitoring", "prometheusrule.yaml");
+        Path copy = Path.of("../..", "deploy", "k8s", "monitoring", "prometheusrule.yaml");
         if (Boolean.getBoolean("kq.write.reference")) {
             Files.writeString(copy, forOperator(), UTF_8);
         }
@@ -96,7 +96,7 @@ class MonitoringFilesTest {
     @Test
     void theChartsCopiesAreTheSame() throws IOException {
         for (String name : List.of("kq-alerts.yml", "kq-dashboard.json")) {
-            Path copy = Path.of("..", "deploy", "helm", "kq", "files", name);
+            Path copy = Path.of("../..", "deploy", "helm", "kq", "files", name);
             if (Boolean.getBoolean("kq.write.reference")) {
                 Files.writeString(copy, read(FILES.resolve(name)), UTF_8);
             }
@@ -121,7 +121,7 @@ class MonitoringFilesTest {
     /** KqNodeDown matches a target that is down with what the same instance served before. */
     @Test
     void theServiceMonitorNamesInstancesAfterTheirPods() throws IOException {
-        assertThat(read(Path.of("..", "deploy", "k8s", "monitoring", "servicemonitor.yaml")))
+        assertThat(read(Path.of("../..", "deploy", "k8s", "monitoring", "servicemonitor.yaml")))
                 .containsPattern("\\[__meta_kubernetes_pod_name]\\s+targetLabel: instance");
     }
 

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 public final class ShippedQueries {
 
-    private static final Path FILES = Path.of("..", "deploy", "monitoring");
+    private static final Path FILES = Path.of("../..", "deploy", "monitoring");
     private static final Set<String> ADDED_BY_PROMETHEUS = Set.of("job", "instance", "pod");
     private static final Pattern SELECTOR =
             Pattern.compile("\\b((?:kq|jvm|process|system)_\\w+)(\\{[^}]*})?");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs new seeds with every focus, continues after a failure, and lists all failures. No build runs
- * it: {@code broker-data/simulate.sh} does.
+ * it: {@code broker-node/data/simulate.sh} does.
  */
 class FreshSeeds {
 
@@ -82,7 +82,7 @@ class FreshSeeds {
             String violation = Schedules.violation(seed, Rules.STANDARD, focus, seen);
             if (violation != null) {
                 String names = focus.stream().map(Fault::name).collect(Collectors.joining(","));
-                String replay = "broker-data/simulate.sh replay " + seed + " " + names;
+                String replay = "broker-node/data/simulate.sh replay " + seed + " " + names;
                 System.out.println("Seed " + seed + " failed: " + violation);
                 failures.add(replay + "  # " + violation.split(":", -1)[0]);
             }

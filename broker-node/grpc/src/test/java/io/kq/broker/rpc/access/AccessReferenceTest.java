@@ -13,7 +13,7 @@ class AccessReferenceTest {
 
     @Test
     void referenceIsWhatTheCodeSays() throws IOException {
-        Path page = Path.of("..", "docs", "reference", "access.md");
+        Path page = Path.of("../..", "docs", "reference", "access.md");
         if (Boolean.getBoolean("kq.write.reference")) {
             Files.writeString(page, AccessReference.markdown(), UTF_8);
         }
