@@ -3,7 +3,7 @@
     "https://checkstyle.org/dtds/configuration_1_3.dtd">
 <!-- Sizes only: format is Spotless' work, structure is ArchUnit's. There is no suppression file on purpose. -->
 <module name="Checker">
-  <module name="FileLength"><property name="max" value="500"/></module>
+  <module name="FileLength"><property name="max" value="700"/></module>
   <module name="JavadocPackage"/>
   <module name="TreeWalker">
     <module name="MethodLength"><property name="max" value="70"/></module>

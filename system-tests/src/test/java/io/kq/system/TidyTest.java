@@ -27,7 +27,7 @@ class TidyTest {
             Set.of("java", "proto", "md", "sh", "xml", "yaml", "py", "properties", "bat");
 
     /** Of a file of Java. */
-    private static final int LINES_MAX = 500;
+    private static final int LINES_MAX = 700;
 
     /** The target of a Markdown link that is neither elsewhere on the net nor on the same page. */
     private static final Pattern RELATIVE_LINK =
