@@ -86,7 +86,8 @@ class BatchFilesIT {
 
     @Test
     void bothCheckoutLaunchersWatchTheSameModules() throws IOException {
-        String shell = find(Path.of("../kq"), "modules=\\((.*)\\)").get(0);
+        String shell =
+                find(Path.of("../kq"), "modules=\\(([^)]*)\\)").get(0).replaceAll("\\s+", " ");
 
         assertThat(Files.readString(Path.of("CheckoutBuild.java")).replaceAll("\"\\s+\\+ \"", ""))
                 .contains('"' + shell + '"');

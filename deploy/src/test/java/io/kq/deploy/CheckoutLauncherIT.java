@@ -21,10 +21,10 @@ class CheckoutLauncherIT {
         List<String> shipped =
                 Distribution.classPath("server").stream()
                         .filter(jar -> jar.startsWith("kq-"))
-                        .map(jar -> jar.substring("kq-".length()).replace(suffix, ""))
+                        .map(jar -> jar.replace(suffix, ""))
                         .toList();
 
-        assertThat(shipped).isNotEmpty().isSubsetOf(modules());
+        assertThat(shipped).isNotEmpty().isSubsetOf(watchedArtifacts());
     }
 
     /** Maven resolves test dependencies even if it compiles no tests. */
@@ -52,9 +52,16 @@ class CheckoutLauncherIT {
     }
 
     private static List<String> modules() throws IOException {
-        return Files.readAllLines(Path.of("../kq")).stream()
-                .filter(line -> line.startsWith("modules=("))
-                .flatMap(line -> Stream.of(line.split("[()]", -1)[1].split(" ", -1)))
-                .toList();
+        String list = Files.readString(Path.of("../kq")).split("modules=\\(", -1)[1];
+        return List.of(list.substring(0, list.indexOf(')')).split("\\s+", -1));
+    }
+
+    private static List<String> watchedArtifacts() throws IOException {
+        List<String> artifacts = new ArrayList<>();
+        for (String module : modules()) {
+            String pom = Files.readString(Path.of("..", module, "pom.xml"));
+            artifacts.add(pom.split("</parent>", -1)[1].split("</?artifactId>", -1)[1]);
+        }
+        return artifacts;
     }
 }

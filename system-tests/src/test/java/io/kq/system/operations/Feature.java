@@ -41,7 +41,10 @@ enum Feature {
     SLOW_FENCING,
     /** The balancer starts soon after a broker has joined. */
     EAGER_BALANCER,
-    /** The object store is SeaweedFS. Needs {@code broker-node/features/remote-s3/with-seaweedfs.sh}. */
+    /**
+     * The object store is SeaweedFS. Needs {@code
+     * broker-node/features/remote-s3/with-seaweedfs.sh}.
+     */
     S3,
     /** After the checks all disks are destroyed, and the cluster is restored from the bucket. */
     TOTAL_LOSS,

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The S3 server of {@code broker-node/features/remote-s3/with-seaweedfs.sh} or {@code with-minio.sh}. All requests pass
- * through a relay.
+ * The S3 server of {@code broker-node/features/remote-s3/with-seaweedfs.sh} or {@code
+ * with-minio.sh}. All requests pass through a relay.
  */
 final class Store {
 
