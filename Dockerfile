@@ -1,5 +1,5 @@
 # The image of kq, built from this checkout: docker build -t kq .
-# docs/containers.md describes how to run it. deploy/image.sh builds a smaller one without Docker.
+# docs/deploy/containers.md describes how to run it. deploy/image.sh builds a smaller one without Docker.
 
 # The distribution has the native libraries of amd64 and arm64, so one build serves both.
 FROM --platform=$BUILDPLATFORM maven:3.9-eclipse-temurin-17 AS build

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Compares kq with Apache Kafka on this machine, three nodes each. docs/benchmarks.md describes the workloads and the method.
+# Compares kq with Apache Kafka on this machine, three nodes each. docs/measurements/benchmarks.md describes the workloads and the method.
 #
 #   benchmarks/compare.sh [--build-only | --no-build] [OPTION]...
 #
@@ -25,7 +25,7 @@
 #   --profile DIR    write a flight recording of each kq node and workload to DIR
 #
 # Needs Linux, a JDK and Maven. Each finished workload replaces its samples in benchmarks/results/compare-java-VERSION.txt and
-# updates README.md, docs/benchmarks.md and the chart. The nodes' logs are in benchmarks/jmh/target/compare-logs.
+# updates README.md, docs/measurements/benchmarks.md and the chart. The nodes' logs are in benchmarks/jmh/target/compare-logs.
 # Workloads with a delay between nodes also need root, ip, iptables and python3, and are skipped without them.
 # Environment: KQ_JAVA_HOME selects the JDK of all processes, and TMPDIR the disk, which needs about 20 GB.
 set -euo pipefail

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures how kq's costs grow with brokers, partitions, groups and connections, and updates docs/scale.md.
+# Measures how kq's costs grow with brokers, partitions, groups and connections, and updates docs/measurements/scale.md.
 #
 #   benchmarks/scale.sh [--quick] [--parts PART,...] [--no-build] [--report]
 #
@@ -13,7 +13,7 @@
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 scripts=$root/benchmarks/scale
-document=$root/docs/scale.md
+document=$root/docs/measurements/scale.md
 readonly ALL_PARTS=(brokers quorum groups connections)
 
 refuse() { # refuse CAUSE NEXT_STEP
@@ -61,7 +61,7 @@ render() { # render table|plot PART
 
 report() { # report PART: replaces what follows its marker in the document
   local marker="<!-- benchmarks/results/scale-$1.txt -->"
-  grep -qxF "$marker" "$document" || refuse "docs/scale.md has no place for $1" "add the lines $marker and <!-- end -->"
+  grep -qxF "$marker" "$document" || refuse "docs/measurements/scale.md has no place for $1" "add the lines $marker and <!-- end -->"
   render table "$1" > "$work/section"
   printf '\n![Cost against size: %s](scale/%s.svg)\n' "$1" "$1" >> "$work/section"
   render plot "$1" | gnuplot > "$work/plot.svg"
@@ -69,7 +69,7 @@ report() { # report PART: replaces what follows its marker in the document
     $0 == "<!-- end -->" { replacing = 0 }
     !replacing
     $0 == marker { replacing = 1; while ((getline line < section) > 0) print line }' "$document" > "$work/document"
-  cp "$work/plot.svg" "$root/docs/scale/$1.svg"
+  cp "$work/plot.svg" "$root/docs/measurements/scale/$1.svg"
   cp "$work/document" "$document"
   cat "$work/section"
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures tiered storage on three nodes against SeaweedFS on loopback, in about 8 minutes. docs/benchmarks.md describes the
+# Measures tiered storage on three nodes against SeaweedFS on loopback, in about 8 minutes. docs/measurements/benchmarks.md describes the
 # figures. Results are printed and stored in benchmarks/results/tiered.txt.
 #
 #   benchmarks/tiered.sh [--no-build] [--quick] [--produce] [--tls]

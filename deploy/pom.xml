@@ -6,7 +6,7 @@
   <artifactId>kq-deploy</artifactId>
   <packaging>pom</packaging>
   <name>kq deploy</name>
-  <description>The distribution: one directory to unpack and run. See docs/distribution.md.</description>
+  <description>The distribution: one directory to unpack and run. See docs/reference/distribution.md.</description>
 
   <properties>
     <!-- The version that kq-mirror is compiled against, instead of the one that the parent sets for tests. -->

@@ -3,7 +3,7 @@
 #
 #   deploy/release.sh [DIRECTORY]     default: target/release. It must be empty or missing.
 #
-# Needs what deploy/image.sh needs, git, Maven, and helm or micromamba. docs/distribution.md lists the artifacts.
+# Needs what deploy/image.sh needs, git, Maven, and helm or micromamba. docs/reference/distribution.md lists the artifacts.
 set -euo pipefail
 checkout=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 helm=$checkout/deploy/helm/helm.sh

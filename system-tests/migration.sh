@@ -5,7 +5,7 @@
 #
 #   security   For each file in src/test/resources/kafka, tries the same logins and requests on Kafka and on a node with
 #              the translated file and the imported users and ACLs. Fails on any difference.
-#   guide      Replays the commands of docs/migration.md, and moves Streams, a Connect sink and a queue.
+#   guide      Replays the commands of docs/deploy/migration.md, and moves Streams, a Connect sink and a queue.
 #
 # Env: NO_BUILD=1 uses the last build.
 set -euo pipefail

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A node as a service: follows docs/install.md word for word under a systemd of its own, then kills, stops and misconfigures the service.
+# A node as a service: follows docs/deploy/install.md word for word under a systemd of its own, then kills, stops and misconfigures the service.
 # That systemd runs in namespaces, on a copy of this machine's files that is gone afterwards; nothing here is installed.
 #
 #   system-tests/service.sh
@@ -77,9 +77,9 @@ check() { # check WHAT COMMAND: a shell's command that must succeed, tried up to
 }
 
 boot
-steps=$(sed -n '/^## As a service/,/^## /p' "$root/docs/install.md" | sed -n '/^```$/,/^```$/p' | sed '/^```$/d')
+steps=$(sed -n '/^## As a service/,/^## /p' "$root/docs/deploy/install.md" | sed -n '/^```$/,/^```$/p' | sed '/^```$/d')
 settings="sed -i 's|^data.dirs=.*|data.dirs=/var/lib/kq|' /etc/kq/kq.properties"
-check "installed as docs/install.md says" "cd / && set -e; ${steps/systemctl enable/$settings; systemctl enable}"
+check "installed as docs/deploy/install.md says" "cd / && set -e; ${steps/systemctl enable/$settings; systemctl enable}"
 kq=/opt/kq/bin/kq
 check "is healthy" "$kq cluster health"
 check "is its user's, and keeps its data to itself" '[[ $(stat -c %U%a /var/lib/kq/meta.properties) == kq640 ]]'

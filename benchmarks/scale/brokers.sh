@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Grows one cluster of real processes from 3 to 10 to 30 brokers and measures them idle. Then kills three in turn under a
-# workload of each protocol, and checks both histories. See docs/scale.md.
+# workload of each protocol, and checks both histories. See docs/measurements/scale.md.
 #
 #   benchmarks/scale/brokers.sh [--quick]      after a build by benchmarks/scale.sh
 set -euo pipefail

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures one node with 1,000 to 10,000 client connections, for each protocol. See docs/scale.md.
+# Measures one node with 1,000 to 10,000 client connections, for each protocol. See docs/measurements/scale.md.
 #
 #   benchmarks/scale/connections.sh [--quick]      after a build by benchmarks/scale.sh
 set -euo pipefail

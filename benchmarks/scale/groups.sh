@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures three nodes with 1,000 to 10,000 consumer groups that commit, over both protocols. See docs/scale.md.
+# Measures three nodes with 1,000 to 10,000 consumer groups that commit, over both protocols. See docs/measurements/scale.md.
 #
 #   benchmarks/scale/groups.sh [--quick]      after a build by benchmarks/scale.sh
 set -euo pipefail

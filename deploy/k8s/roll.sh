@@ -40,6 +40,6 @@ done
 kq=kq
 if ! kq kubernetes roll --help >/dev/null 2>&1; then
   kq=$(dirname "${BASH_SOURCE[0]}")/../../kq
-  [[ -x $kq ]] || fail 1 "no kq of version 0.3.0 or newer is on the PATH" "install it: docs/install.md"
+  [[ -x $kq ]] || fail 1 "no kq of version 0.3.0 or newer is on the PATH" "install it: docs/deploy/install.md"
 fi
 exec "$kq" kubernetes roll --statefulset "$statefulset" ${timeout:+--timeout "${timeout}s"} -- ${options[@]+"${options[@]}"}

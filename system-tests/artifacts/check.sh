@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds the distribution and the Maven artifacts from a fresh clone, deletes the clone, and uses them as an outsider would:
-# the programs of docs/java-client.md run against a node from the archive, with each client artifact, and the projects beside
+# the programs of docs/develop/java-client.md run against a node from the archive, with each client artifact, and the projects beside
 # this script pass their tests under the BOMs of Spring Boot, Quarkus and Google Cloud.
 #
 #   system-tests/artifacts/check.sh DIRECTORY [GIT_URL]     default: this checkout's last commit
@@ -30,7 +30,7 @@ build() { # build GIT_URL
     refuse "the clone does not build" "read $out/logs/build.log"
   cp "$out"/clone/deploy/target/kq-*.tar.gz{,.sha256} "$out"
   cp -R "$out/clone/system-tests/artifacts" "$out/projects"
-  cp "$out"/clone/docs/{java-client,embedded}.md "$out/projects"
+  cp "$out"/clone/docs/develop/{java-client,embedded}.md "$out/projects"
   rm -rf "$out/clone"
 }
 
@@ -138,7 +138,7 @@ extract_programs "$out/projects/embedded.md" "$out/projects/quarkus/src/test/jav
 check "the archive matches its checksum and unpacks" archive unpack
 check "the libraries have sources and Javadoc" sources has_sources_and_javadoc
 for artifact in kq-client kq-client-shaded; do
-  check "the programs of docs/java-client.md run with $artifact" "$artifact" run_examples "$artifact"
+  check "the programs of docs/develop/java-client.md run with $artifact" "$artifact" run_examples "$artifact"
 done
 for project in spring-boot quarkus google-cloud; do
   check "kq-client-shaded and kq-embedded work in the project $project" "$project" run_project "$project"

@@ -221,7 +221,7 @@ async function death(page) {
   });
 }
 
-/** The pictures of docs/console.md. */
+/** The pictures of docs/operate/console.md. */
 async function story(browser) {
   const end = await tell();
   for (const [name, scheme, height] of [["overview", "light", 680], ["group", "dark", 800]]) {

@@ -4,7 +4,7 @@
 # what it has to. One line per claim; screenshots in target/console/shots.
 #
 #   system-tests/console/check.sh             three to five minutes
-#   system-tests/console/check.sh --pictures  makes those of docs/console.md anew instead: four minutes
+#   system-tests/console/check.sh --pictures  makes those of docs/operate/console.md anew instead: four minutes
 #
 # Needs npm, and chromium; installs what is missing, as root.
 set -uo pipefail
@@ -36,7 +36,7 @@ if [[ ${1-} == --pictures ]]; then story=yes; fi
 STORY=$story KQ=$KQ DATA=$home/data ADMIN=http://127.0.0.1:$((base + 3)) SHOTS=$home/shots node "$home/browser.mjs"
 status=$?
 if [[ -n $story ]]; then
-  if [[ $status -eq 0 ]]; then cp "$home"/shots/docs-*.png "$root/docs/console/"; fi
+  if [[ $status -eq 0 ]]; then cp "$home"/shots/docs-*.png "$root/docs/images/console/"; fi
   exit "$status"
 fi
 KQ=$KQ ADMIN=http://127.0.0.1:$((base + 3)) SHOTS=$home/shots node "$home/schemas.mjs" || status=1

@@ -1,4 +1,4 @@
-// A node as docs/security.md closes it, with its console off loopback: TLS, tokens, ACLs.
+// A node as docs/deploy/security.md closes it, with its console off loopback: TLS, tokens, ACLs.
 import { spawn } from "node:child_process";
 import { createPrivateKey, sign } from "node:crypto";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";

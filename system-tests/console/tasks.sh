@@ -3,7 +3,7 @@
 # per claim, and leaves screenshots in target/console-tasks/shots.
 #
 #   system-tests/console/tasks.sh
-#   system-tests/console/tasks.sh --pictures  also replaces its screenshots in docs/console
+#   system-tests/console/tasks.sh --pictures  also replaces its screenshots in docs/images/console
 #
 # Needs npm and chromium, and installs them as root if they are missing.
 set -uo pipefail
@@ -15,5 +15,5 @@ home=$root/system-tests/target/console-tasks
 
 KQ=$KQ DATA=$home/node PORT=$(free_base 4) SHOTS=$home/shots node "$home/tasks.mjs" || exit 1
 if [[ ${1-} == --pictures ]]; then
-  for page in messages acls; do cp "$home/shots/$page.png" "$root/docs/console/docs-$page.png"; done
+  for page in messages acls; do cp "$home/shots/$page.png" "$root/docs/images/console/docs-$page.png"; done
 fi

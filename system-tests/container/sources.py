@@ -46,8 +46,9 @@ def dockerfile_health() -> list[str]:
 
 
 def documented(prefix: str, containing: str = "") -> list[str]:
-    """The words after the prefix, of the first such command in docs/install.md or docs/containers.md."""
-    text = "".join((CHECKOUT / "docs" / page).read_text() for page in ("install.md", "containers.md")).replace("\\\n", " ")
+    """The words after the prefix, of the first such command in docs/deploy/install.md or docs/deploy/containers.md."""
+    pages = ("docs/deploy/install.md", "docs/deploy/containers.md")
+    text = "".join((CHECKOUT / page).read_text() for page in pages).replace("\\\n", " ")
     line = next(line for line in text.splitlines() if line.startswith(prefix + " ") and containing in line)
     return shlex.split(line.removeprefix(prefix), comments=True)
 

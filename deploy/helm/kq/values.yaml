@@ -1,4 +1,4 @@
-# The defaults give three small nodes WITHOUT TLS OR AUTHENTICATION. docs/kubernetes.md explains the values, and
+# The defaults give three small nodes WITHOUT TLS OR AUTHENTICATION. docs/deploy/kubernetes.md explains the values, and
 # deploy/helm/examples has files for production.
 
 global:
@@ -64,12 +64,12 @@ controller:
 # Node settings (docs/reference/config.md), such as `log.retention: 3d`.
 config: {}
 
-# Mirroring (docs/mirroring.md).
+# Mirroring (docs/operate/mirroring.md).
 mirror:
   # A Secret with NAME.properties for each source, and any key stores, mounted at /etc/kq/mirrors. "": no mirrors.
   existingSecret: ""
 
-# Tiered storage (docs/tiered-storage.md), for topics with remote.storage.enable=true.
+# Tiered storage (docs/operate/tiered-storage.md), for topics with remote.storage.enable=true.
 remoteStorage:
   # s3://bucket/prefix, or file:///directory on a volume that all pods share (extraVolumes). "": none.
   url: ""
@@ -82,7 +82,7 @@ remoteStorage:
   accessKeyKey: access-key
   secretKeyKey: secret-key
 
-# Restores a lost cluster from remoteStorage onto empty volumes (docs/kubernetes.md). It happens once, so these may stay set.
+# Restores a lost cluster from remoteStorage onto empty volumes (docs/deploy/kubernetes.md). It happens once, so these may stay set.
 restore:
   # The id of the lost cluster: the directory under owners/ in the bucket. "": no restore.
   clusterId: ""
@@ -121,7 +121,7 @@ authorization:
   enabled: false
   superUsers: ["User:admin"]
 
-# Single sign-on to the console (docs/single-sign-on.md). Further console.oidc.* settings go into `config`.
+# Single sign-on to the console (docs/deploy/single-sign-on.md). Further console.oidc.* settings go into `config`.
 oidc:
   # "": none.
   issuer: ""

@@ -1,4 +1,4 @@
-# A cluster of kq. Apply one of the overlays, not this: they say how large a node is. See docs/kustomize.md.
+# A cluster of kq. Apply one of the overlays, not this: they say how large a node is. See docs/deploy/kustomize.md.
 #
 # Every kubectl from 1.20 on can render these files; newer ones warn that `bases` and `patchesStrategicMerge` have got
 # other names.

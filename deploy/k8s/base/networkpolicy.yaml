@@ -1,5 +1,5 @@
 # The only fence there is, until these manifests use TLS. It holds where the cluster's network plugin enforces
-# policies; where it does not, it is silently ignored. docs/kubernetes.md says how to see that, and how to let others in.
+# policies; where it does not, it is silently ignored. docs/deploy/kubernetes.md says how to see that, and how to let others in.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -7,7 +7,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
 
-/** Moves a topic and its group to kq with MirrorMaker, and back as docs/migration.md says. */
+/** Moves a topic and its group to kq with MirrorMaker, and back as docs/deploy/migration.md says. */
 public final class MirrorExample {
 
     private static final String TOPICS = "_*example-(orders|stock|debezium|device|back-).*|mm2-.*";

@@ -1,4 +1,4 @@
-# Prometheus alerting rules, each with the first step to take. docs/monitoring.md explains them.
+# Prometheus alerting rules, each with the first step to take. docs/operate/monitoring.md explains them.
 # One Prometheus job is assumed to be one cluster, and `instance` must stay the same when a node restarts.
 # kq-alerts-test.yml tests the rules; check.sh runs it.
 groups:

@@ -8,7 +8,7 @@
 {{- $voterRole := include "kq.voterRole" . -}}
 {{- $pods := include "kq.replicas" (dict "root" . "role" $voterRole) | int -}}
 {{- if lt $pods (int .Values.quorum.size) -}}
-  {{- fail (printf "%s is %d, but quorum.size is %d, and each voter needs a pod. For a new cluster, lower quorum.size. On a running one, first remove the voters with 'kq cluster remove-voter ID' and empty the brokers with 'kq node decommission ID' (docs/kubernetes.md)." (ternary "controller.replicaCount" "replicaCount" (eq $voterRole "controller")) $pods (int .Values.quorum.size)) -}}
+  {{- fail (printf "%s is %d, but quorum.size is %d, and each voter needs a pod. For a new cluster, lower quorum.size. On a running one, first remove the voters with 'kq cluster remove-voter ID' and empty the brokers with 'kq node decommission ID' (docs/deploy/kubernetes.md)." (ternary "controller.replicaCount" "replicaCount" (eq $voterRole "controller")) $pods (int .Values.quorum.size)) -}}
 {{- end -}}
 
 {{- $secured := dict -}}

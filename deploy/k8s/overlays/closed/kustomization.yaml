@@ -1,4 +1,4 @@
-# What overlays/prod has, and clients say who they are and do only what ACLs allow them. docs/kustomize.md says how to
+# What overlays/prod has, and clients say who they are and do only what ACLs allow them. docs/deploy/kustomize.md says how to
 # let somebody in.
 #
 #   kubectl apply -n kq -k deploy/k8s/overlays/closed

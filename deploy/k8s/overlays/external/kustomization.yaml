@@ -1,5 +1,5 @@
 # overlays/closed, with a listener for clients outside of Kubernetes. A Kafka client connects to every broker, so each
-# pod has a load balancer and a DNS name of its own. Set your domain in statefulset.yaml; docs/kustomize.md has the steps.
+# pod has a load balancer and a DNS name of its own. Set your domain in statefulset.yaml; docs/deploy/kustomize.md has the steps.
 #
 #   kubectl apply -n kq -k deploy/k8s/overlays/external
 apiVersion: kustomize.config.k8s.io/v1beta1

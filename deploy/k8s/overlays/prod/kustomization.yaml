@@ -1,5 +1,5 @@
 # Three nodes on three machines, which speak TLS: each has a certificate in a Secret, which has to be there first.
-# docs/kustomize.md says how.
+# docs/deploy/kustomize.md says how.
 #
 #   kubectl apply -n kq -k deploy/k8s/overlays/prod
 apiVersion: kustomize.config.k8s.io/v1beta1

@@ -1,5 +1,5 @@
 @echo off
-rem Starts kq on Windows. bin/kq describes the variables; docs/windows.md lists the differences.
+rem Starts kq on Windows. bin/kq describes the variables; docs/deploy/windows.md lists the differences.
 rem
 rem cmd.exe parses text again after it expands a variable. So paths are always quoted and never arguments of CALL,
 rem there is no delayed expansion and no block in parentheses, and the user's arguments are expanded once.

@@ -51,13 +51,13 @@ class ManualIT {
         List<String> guides =
                 files(docs).stream()
                         .map(page -> docs.relativize(page).toString())
-                        .filter(name -> name.matches("(reference/)?(?!README)[^/]*\\.md"))
+                        .filter(name -> name.matches("(?!README|adr/|internals/).*\\.md"))
                         .map(name -> "](" + name + ")")
                         .toList();
 
         assertThat(Files.readString(Distribution.home().resolve("docs/README.md")))
                 .startsWith("# The kq manual")
-                .contains("](install.md)", "](reference/limits.md)")
+                .contains("](deploy/install.md)", "](reference/limits.md)")
                 .contains(guides);
     }
 
@@ -96,7 +96,7 @@ class ManualIT {
         }
 
         assertThat(sourceByReference)
-                .containsKeys("docs/security.md", "docs/backup.md", "docs/monitoring.md")
+                .containsKeys("docs/deploy/security.md", "docs/operate/backup.md", "docs/operate/monitoring.md")
                 .allSatisfy(
                         (reference, source) ->
                                 assertThat(home.resolve(reference)).as("in %s", source).exists());

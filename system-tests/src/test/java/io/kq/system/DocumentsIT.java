@@ -1,6 +1,7 @@
 package io.kq.system;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kq.system.harness.Shell;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * What users are told to type does what they are told: each {@code ```console} block, in order.
- * {@code -Dkq.document=docs/install.md} plays only that one and the README. A document that starts
+ * {@code -Dkq.document=docs/deploy/install.md} plays only that one and the README. A document that starts
  * no node is about any cluster: all such have one of three nodes together.
  */
 class DocumentsIT {
@@ -37,7 +38,7 @@ class DocumentsIT {
     /** What some documents need besides Java; a build on a new machine installs it first. */
     private static final Map<String, List<String>> TOOLS =
             Map.of(
-                    "docs/clients.md",
+                    "docs/develop/clients.md",
                     List.of(
                             "command -v protoc",
                             "command -v grpc_python_plugin",
@@ -47,7 +48,7 @@ class DocumentsIT {
                             "test -d protocol/target/buf-*/node_modules"));
 
     /** {@code system-tests/migration.sh} plays it, beside a real Kafka. */
-    private static final String NEEDS_KAFKA = "docs/migration.md";
+    private static final String NEEDS_KAFKA = "docs/deploy/migration.md";
 
     private static final Pattern STARTS_NODES = Pattern.compile("(?m)^\\$ .*kq (dev|server start)");
 
@@ -100,7 +101,7 @@ class DocumentsIT {
     }
 
     static Stream<String> documents() throws IOException {
-        try (Stream<Path> files = Files.list(ROOT.resolve("docs"))) {
+        try (Stream<Path> files = Files.walk(ROOT.resolve("docs"))) {
             List<String> names =
                     files.filter(file -> file.toString().endsWith(".md"))
                             .filter(DocumentsIT::hasCommands)
@@ -108,8 +109,17 @@ class DocumentsIT {
                             .filter(name -> !name.equals(NEEDS_KAFKA))
                             .sorted()
                             .toList();
-            List<String> only = List.of(System.getProperty("kq.document", "").split(",", -1));
-            return names.stream().filter(name -> only.equals(List.of("")) || only.contains(name));
+            String selection = System.getProperty("kq.document", "");
+            if (selection.isEmpty()) {
+                assertThat(names).containsAll(TOOLS.keySet());
+                return names.stream();
+            }
+            List<String> selected =
+                    Stream.of(selection.split(",", -1))
+                            .filter(name -> !name.equals("README.md"))
+                            .toList();
+            assertThat(selected).as("kq.document").isSubsetOf(names);
+            return selected.stream();
         }
     }
 

@@ -69,7 +69,7 @@ final class FileCheck {
                             + directory
                             + " has Kafka's data, which kq cannot open; nothing was changed",
                     "use an empty directory or a new volume, and copy the topics as"
-                            + " docs/migration.md describes");
+                            + " docs/deploy/migration.md describes");
         }
     }
 

@@ -23,7 +23,7 @@ record StartWarnings(NodeConfig config, PrintStream err) {
                         "security.insecure=true: anyone who can reach the listeners can read, write"
                                 + " and delete all data",
                         "INSECURE_LISTENER",
-                        "set tls.cert, tls.key and tls.ca (docs/security.md shows how)");
+                        "set tls.cert, tls.key and tls.ca (docs/deploy/security.md shows how)");
             }
             return;
         }
@@ -34,7 +34,7 @@ record StartWarnings(NodeConfig config, PrintStream err) {
                             + String.join(", ", exposed)
                             + " without TLS",
                     "INSECURE_LISTENER",
-                    "let only trusted machines reach these ports (see docs/security.md)");
+                    "let only trusted machines reach these ports (see docs/deploy/security.md)");
         }
     }
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The rows of the availability table in docs/guarantees.md in which two of a partition's three
+ * The rows of the availability table in docs/start/guarantees.md in which two of a partition's three
  * replicas and a minority of the voters are down together.
  */
 @Tag("slow")

@@ -131,7 +131,7 @@ record Change(
                         haveNoPods
                                 ? problem
                                         + " First add the new pods without changing the voters"
-                                        + " (docs/kubernetes.md)."
+                                        + " (docs/deploy/kubernetes.md)."
                                 : problem,
                         commands));
     }

@@ -132,7 +132,7 @@ final class Roll {
                                     + set.strategy()
                                     + ", so Kubernetes restarts its pods by itself.",
                             null)
-                    .next("set it to OnDelete; see docs/upgrade.md");
+                    .next("set it to OnDelete; see docs/operate/upgrade.md");
         }
         return set;
     }

@@ -157,7 +157,7 @@ public final class Explanation {
         String name = rejected.metadata().getOrDefault("name", "");
         if (name.equals(TopicConfig.REMOTE_STORAGE_ENABLE.key())) {
             // Its default can be the very value that was refused.
-            return "see docs/tiered-storage.md for the configs of a tiered topic";
+            return "see docs/operate/tiered-storage.md for the configs of a tiered topic";
         }
         return TopicConfig.of(name)
                 .map(config -> name + "=" + config.defaultValue() + " is its default")

@@ -49,7 +49,7 @@ class ScaleTableIT {
         Path results = ROOT.resolve("benchmarks/results/scale-" + part + ".txt");
         Ran ran = table(part, SCRIPTS.resolve("rows.txt"), results);
         assertThat(ran.exitCode()).as(ran.err()).isZero();
-        assertThat(Files.readAllLines(ROOT.resolve("docs/scale.md")))
+        assertThat(Files.readAllLines(ROOT.resolve("docs/measurements/scale.md")))
                 .containsSequence(ran.out().lines().toList());
     }
 

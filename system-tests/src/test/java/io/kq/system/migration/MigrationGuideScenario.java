@@ -32,12 +32,12 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Starts Kafka with the file that docs/migration.md shows, and plays the page's commands. The
+ * Starts Kafka with the file that docs/deploy/migration.md shows, and plays the page's commands. The
  * internal and the external clients then change only the host, and must notice no difference.
  */
 class MigrationGuideScenario {
 
-    private static final String PAGE = "docs/migration.md";
+    private static final String PAGE = "docs/deploy/migration.md";
 
     /** Not on the page, where they would only distract. */
     private static final String ONE_BROKER =

@@ -77,7 +77,7 @@ class ComparisonReportTest {
     @Test
     void readmeAndChartShowEveryRowThatKqLoses(@TempDir Path root) throws IOException {
         Files.createDirectories(root.resolve("benchmarks/results"));
-        Path docs = Files.createDirectories(root.resolve("docs"));
+        Path docs = Files.createDirectories(root.resolve("docs/measurements"));
         Files.writeString(docs.resolve("benchmarks.md"), MARKS);
         Path readme = Files.writeString(root.resolve("README.md"), MARKS);
         store(RATE, List.of(samples(RATE, REFERENCE, 1), samples(RATE, KQ, 2)));

@@ -144,7 +144,7 @@ public final class ConfigSources {
                                                 problem,
                                                 "correct Kafka's file, or resolve this in the"
                                                     + " translation and delete its unresolved line"
-                                                    + " (docs/migration.md)"))
+                                                    + " (docs/deploy/migration.md)"))
                         .toList();
         if (!problems.isEmpty()) {
             throw StartRefusedException.all(problems);
@@ -202,7 +202,7 @@ public final class ConfigSources {
                     refuse(
                             UNRESOLVED,
                             place + " is unresolved: " + property.value(),
-                            "resolve it as docs/migration.md describes, then delete that line");
+                            "resolve it as docs/deploy/migration.md describes, then delete that line");
                 } else if (key == null) {
                     unknown(name, place, translation.of(name));
                 } else {
@@ -239,7 +239,7 @@ public final class ConfigSources {
                 refuse(
                         "UNKNOWN_CONFIG",
                         what + ": " + String.join("; ", equivalent.get().problems()),
-                        "resolve it as docs/migration.md describes, then remove it");
+                        "resolve it as docs/deploy/migration.md describes, then remove it");
             } else if (equivalent.get().settings().isEmpty()) {
                 refuse(
                         "UNKNOWN_CONFIG",

@@ -89,6 +89,6 @@ public final class ContainerSettings {
                 ConfigSources.UNRESOLVED,
                 problem,
                 "correct or remove it; give kq's own settings as KQ_CONF_ variables"
-                        + " (docs/containers.md)");
+                        + " (docs/deploy/containers.md)");
     }
 }

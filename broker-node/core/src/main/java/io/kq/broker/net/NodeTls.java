@@ -111,7 +111,7 @@ public final class NodeTls {
             throw StartRefusedException.config(
                     "CERTIFICATE_UNUSABLE",
                     "TLS cannot be used: " + FileProblem.of(e),
-                    "correct tls.cert, tls.key and tls.ca (docs/security.md lists the"
+                    "correct tls.cert, tls.key and tls.ca (docs/deploy/security.md lists the"
                             + " requirements)");
         }
     }

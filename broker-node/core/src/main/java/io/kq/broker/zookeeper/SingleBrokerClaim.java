@@ -161,6 +161,6 @@ public final class SingleBrokerClaim {
                 "UNRESOLVED_CONFIG",
                 broker.connect() + ": " + why,
                 "for a single broker, remove this setting. For several, give each an id, a new"
-                        + " volume and KQ_CONF_METADATA_PEERS (docs/containers.md)");
+                        + " volume and KQ_CONF_METADATA_PEERS (docs/deploy/containers.md)");
     }
 }

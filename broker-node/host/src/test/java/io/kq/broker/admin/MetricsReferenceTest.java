@@ -20,7 +20,7 @@ class MetricsReferenceTest {
 
             Generated from the code; a test keeps this page current. Each node serves these metrics in Prometheus text format at
             `http://<admin.listener>/metrics`, with Micrometer's JVM and process metrics (`jvm_*`, `process_*`, `system_*`). For
-            alerts and runbooks, see [monitoring](../monitoring.md).
+            alerts and runbooks, see [monitoring](../operate/monitoring.md).
 
             | name | type | description |
             |---|---|---|
@@ -31,7 +31,7 @@ class MetricsReferenceTest {
 
             ## Kafka's names
 
-            With `metrics.kafka.names.enable=true`, for [existing dashboards](../monitoring.md#dashboards-and-alerts-for-kafka).
+            With `metrics.kafka.names.enable=true`, for [existing dashboards](../operate/monitoring.md#dashboards-and-alerts-for-kafka).
 
             | name | type | description |
             |---|---|---|

@@ -141,7 +141,7 @@ class MonitoringFilesTest {
         assertThat(rules.split("\n +runbook: ", -1)).hasSize(alerts.size() + 1);
         assertThat(rules.split("\n +command: \"?kq ", -1)).hasSize(alerts.size() + 1);
         String tests = read(FILES.resolve("kq-alerts-test.yml"));
-        String page = read(DOCS.resolve("monitoring.md"));
+        String page = read(DOCS.resolve("operate/monitoring.md"));
         assertThat(alerts)
                 .allSatisfy(
                         alert -> {

@@ -45,7 +45,7 @@ final class CertificateCheck {
                     Finding.critical(
                             name + " cannot be used: " + file.problem() + ".",
                             "TLS connections fail without it.",
-                            "correct the file (see docs/security.md), and make it readable by this"
+                            "correct the file (see docs/deploy/security.md), and make it readable by this"
                                     + " user"));
         }
         return ending(

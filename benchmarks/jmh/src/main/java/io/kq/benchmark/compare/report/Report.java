@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Generates the README's table, the tables of docs/benchmarks.md and the chart from the stored
+ * Generates the README's table, the tables of docs/measurements/benchmarks.md and the chart from the stored
  * samples. The README and the chart show the oldest Java version that has samples.
  *
  * @param root of the checkout
@@ -37,7 +37,7 @@ public record Report(Path root, List<Row> rows) {
 
     /** Updates the files. */
     public void write() throws IOException {
-        Files.deleteIfExists(root.resolve("docs").resolve(CHART));
+        Files.deleteIfExists(root.resolve("docs/measurements").resolve(CHART));
         for (Map.Entry<Path, String> file : files().entrySet()) {
             Files.writeString(file.getKey(), file.getValue());
         }
@@ -55,7 +55,7 @@ public record Report(Path root, List<Row> rows) {
             Results oldest = stored.values().iterator().next();
             headline = Tables.headline(rows, oldest);
             files.put(
-                    root.resolve("docs").resolve(CHART),
+                    root.resolve("docs/measurements").resolve(CHART),
                     Chart.of(oldest.outcomes(rows), stored.firstKey()));
             page.append("![The first table's ratios as a bar chart](" + CHART + ")\n");
         }
@@ -64,7 +64,7 @@ public record Report(Path root, List<Row> rows) {
                         page.append("\n### Java " + version + "\n\n")
                                 .append(Tables.full(rows, results, "Kafka")));
         Path readme = root.resolve("README.md");
-        Path benchmarks = root.resolve("docs/benchmarks.md");
+        Path benchmarks = root.resolve("docs/measurements/benchmarks.md");
         files.put(readme, embed(headline, readme));
         files.put(benchmarks, embed(page.toString(), benchmarks));
         return files;

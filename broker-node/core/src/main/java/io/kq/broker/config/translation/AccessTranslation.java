@@ -103,7 +103,7 @@ final class AccessTranslation {
         String className = KafkaFile.value(line);
         draft.set(line, "authorization.enabled", String.valueOf(!className.isEmpty()));
         if (KAFKAS_AUTHORIZERS.contains(className)) {
-            draft.note(line, "kq cluster import copies Kafka's ACLs (docs/migration.md)");
+            draft.note(line, "kq cluster import copies Kafka's ACLs (docs/deploy/migration.md)");
         } else if (!className.isEmpty()) {
             draft.refuse(line, "kq loads no plug-ins. Write this authorizer's rules as ACLs");
         }

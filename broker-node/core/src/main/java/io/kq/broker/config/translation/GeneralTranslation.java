@@ -110,7 +110,7 @@ final class GeneralTranslation {
                 draft.note(
                         line,
                         "kq cannot open Kafka's data: the directories must be empty"
-                                + " (docs/migration.md)");
+                                + " (docs/deploy/migration.md)");
                 draft.set(line, "data.dirs", value);
             }
             case "group.coordinator.rebalance.protocols" ->

@@ -134,7 +134,7 @@ final class SaslTranslation {
 
     private void scramUsers(KafkaListener listener, List<KafkaListener> all) {
         Property line = lineOf(listener);
-        draft.note(line, "kq cluster import copies Kafka's SCRAM users (docs/migration.md)");
+        draft.note(line, "kq cluster import copies Kafka's SCRAM users (docs/deploy/migration.md)");
         boolean anonymousAdministers =
                 all.stream().anyMatch(one -> one.protocol() == Protocol.PLAINTEXT)
                         && AccessTranslation.allowsAnonymousEverything(file);

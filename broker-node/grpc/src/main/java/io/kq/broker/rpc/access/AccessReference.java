@@ -56,10 +56,10 @@ public final class AccessReference {
 
                         Generated from `AccessTable`; a test keeps this page current. With `authorization.enabled`, a client may
                         call a method if ACLs allow its principal the listed operations on the resources in the request. To grant
-                        permissions, see [ACLs](../acls.md). Without the permission, either the whole call is rejected,
+                        permissions, see [ACLs](../deploy/acls.md). Without the permission, either the whole call is rejected,
                         or only the unauthorized items are, or the result omits what the client may not describe. `ListGroups` omits
                         nothing for a client that has DESCRIBE on the cluster. The calls about dead letters
-                        [need further permissions](../queues.md#dead-letters), as does a [restore under another name](../undelete.md#permissions).
+                        [need further permissions](../develop/queues.md#dead-letters), as does a [restore under another name](../operate/undelete.md#permissions).
 
                         | method | permissions | if not authorized |
                         |---|---|---|
