@@ -13,7 +13,7 @@ spec:
   # No pod is ready before all voters run (bootstrap) or a majority does (restart), so they have to start together.
   podManagementPolicy: Parallel
   # With Parallel, Kubernetes' own rolling update deletes kq-2 even while kq-0 is down, which costs the quorum. Applying a
-  # change therefore restarts nothing; ../roll.sh does (docs/adr/0055-pods-are-updated-by-eviction.md).
+  # change therefore restarts nothing; ../roll.sh does (ADR 55 in docs/adr/deployment.md).
   updateStrategy:
     type: OnDelete
     # Clears the default of a StatefulSet that was created without a strategy; the API server rejects it with OnDelete.
