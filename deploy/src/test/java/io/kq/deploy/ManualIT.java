@@ -96,7 +96,10 @@ class ManualIT {
         }
 
         assertThat(sourceByReference)
-                .containsKeys("docs/deploy/security.md", "docs/operate/backup.md", "docs/operate/monitoring.md")
+                .containsKeys(
+                        "docs/deploy/security.md",
+                        "docs/operate/backup.md",
+                        "docs/operate/monitoring.md")
                 .allSatisfy(
                         (reference, source) ->
                                 assertThat(home.resolve(reference)).as("in %s", source).exists());

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The walk of docs/deploy/security.md: certificates, tokens and ACLs, by commands as they are typed. */
+/**
+ * The walk of docs/deploy/security.md: certificates, tokens and ACLs, by commands as they are
+ * typed.
+ */
 @Tag("slow")
 class ClosedClusterIT {
 

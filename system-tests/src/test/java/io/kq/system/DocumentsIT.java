@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * What users are told to type does what they are told: each {@code ```console} block, in order.
- * {@code -Dkq.document=docs/deploy/install.md} plays only that one and the README. A document that starts
- * no node is about any cluster: all such have one of three nodes together.
+ * {@code -Dkq.document=docs/deploy/install.md} plays only that one and the README. A document that
+ * starts no node is about any cluster: all such have one of three nodes together.
  */
 class DocumentsIT {
 

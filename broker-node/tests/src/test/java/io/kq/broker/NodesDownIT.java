@@ -35,8 +35,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The rows of the availability table in docs/start/guarantees.md in which two of a partition's three
- * replicas and a minority of the voters are down together.
+ * The rows of the availability table in docs/start/guarantees.md in which two of a partition's
+ * three replicas and a minority of the voters are down together.
  */
 @Tag("slow")
 @Timeout(300)

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Starts Kafka with the file that docs/deploy/migration.md shows, and plays the page's commands. The
- * internal and the external clients then change only the host, and must notice no difference.
+ * Starts Kafka with the file that docs/deploy/migration.md shows, and plays the page's commands.
+ * The internal and the external clients then change only the host, and must notice no difference.
  */
 class MigrationGuideScenario {
 

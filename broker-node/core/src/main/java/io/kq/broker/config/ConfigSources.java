@@ -202,7 +202,8 @@ public final class ConfigSources {
                     refuse(
                             UNRESOLVED,
                             place + " is unresolved: " + property.value(),
-                            "resolve it as docs/deploy/migration.md describes, then delete that line");
+                            "resolve it as docs/deploy/migration.md describes, then delete that"
+                                    + " line");
                 } else if (key == null) {
                     unknown(name, place, translation.of(name));
                 } else {

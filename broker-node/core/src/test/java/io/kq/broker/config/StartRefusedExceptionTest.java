@@ -15,7 +15,9 @@ class StartRefusedExceptionTest {
                 .forPeople();
     }
 
-    /** Under the unit of docs/deploy/install.md, no permission of the directory makes it writable. */
+    /**
+     * Under the unit of docs/deploy/install.md, no permission of the directory makes it writable.
+     */
     @Test
     void readOnlyFileSystemMayBeTheUnitsDoing() {
         assertThat(

@@ -45,8 +45,8 @@ final class CertificateCheck {
                     Finding.critical(
                             name + " cannot be used: " + file.problem() + ".",
                             "TLS connections fail without it.",
-                            "correct the file (see docs/deploy/security.md), and make it readable by this"
-                                    + " user"));
+                            "correct the file (see docs/deploy/security.md), and make it readable"
+                                    + " by this user"));
         }
         return ending(
                 "The certificate in " + name,

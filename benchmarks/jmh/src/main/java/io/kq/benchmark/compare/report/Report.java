@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Generates the README's table, the tables of docs/measurements/benchmarks.md and the chart from the stored
- * samples. The README and the chart show the oldest Java version that has samples.
+ * Generates the README's table, the tables of docs/measurements/benchmarks.md and the chart from
+ * the stored samples. The README and the chart show the oldest Java version that has samples.
  *
  * @param root of the checkout
  */
