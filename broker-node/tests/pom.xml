@@ -8,6 +8,7 @@
   <description>Tests that need a whole node or both protocols. No module depends on this one, so none waits for them.</description>
   <dependencies>
     <dependency><groupId>io.kq</groupId><artifactId>kq-broker-node</artifactId></dependency>
+    <dependency><groupId>io.kq</groupId><artifactId>kq-mirror</artifactId></dependency>
   </dependencies>
   <build>
     <plugins>

@@ -7,7 +7,8 @@
   <name>kq mirror</name>
   <description>Mirrors another cluster through the Kafka protocol. The node loads it only if mirrors are configured.</description>
   <dependencies>
-    <dependency><groupId>io.kq</groupId><artifactId>kq-broker-node</artifactId></dependency>
+    <dependency><groupId>io.kq</groupId><artifactId>kq-broker-host</artifactId></dependency>
+    <dependency><groupId>io.kq</groupId><artifactId>kq-registry</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-client</artifactId></dependency>
     <!-- Not relocated, because login plug-ins are compiled against it. -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka-messages.version}</version></dependency>

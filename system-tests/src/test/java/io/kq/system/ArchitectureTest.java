@@ -119,16 +119,30 @@ class ArchitectureTest {
                                 + " scrub tiering");
         DescribedPredicate<JavaClass> listeners =
                 brokerPackages("admin console history kafka rest rpc");
+        DescribedPredicate<JavaClass> features = brokerPackages("feature");
         DescribedPredicate<JavaClass> wiring =
                 brokerPackages("logging paging").or(resideInAnyPackage("io.kq.broker"));
         DescribedPredicate<JavaClass> rules =
-                resideInAnyPackage("io.kq.broker..").and(not(dataPlane.or(listeners).or(wiring)));
+                resideInAnyPackage("io.kq.broker..")
+                        .and(not(dataPlane.or(listeners).or(features).or(wiring)));
 
         DescribedPredicate<JavaClass> above = wiring;
-        for (DescribedPredicate<JavaClass> layer : List.of(listeners, rules, dataPlane)) {
+        for (DescribedPredicate<JavaClass> layer : List.of(features, listeners, rules, dataPlane)) {
             noClasses().that(layer).should().dependOnClassesThat(above).check(KQ);
             above = above.or(layer);
         }
+    }
+
+    /** Everything else is given what it needs, and cannot reach through the composition root. */
+    @Test
+    void onlyTheNodeNamesItsServices() {
+        noClasses()
+                .that()
+                .haveNameNotMatching("io\\.kq\\.broker\\.Node(Services.*)?")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("io\\.kq\\.broker\\.NodeServices.*")
+                .check(KQ);
     }
 
     private static DescribedPredicate<JavaClass> brokerPackages(String names) {

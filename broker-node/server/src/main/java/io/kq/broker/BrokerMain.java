@@ -12,6 +12,8 @@ import io.kq.broker.config.Settings.Origin;
 import io.kq.broker.config.SettingsFile;
 import io.kq.broker.config.StartRefusedException;
 import io.kq.broker.config.translation.ZooKeeperBroker;
+import io.kq.broker.feature.NodeEnvironment;
+import io.kq.broker.feature.StopSequence;
 import io.kq.broker.health.UserFindings;
 import io.kq.broker.logging.Logging;
 import io.kq.broker.logging.LoggingConfig;
@@ -171,7 +173,7 @@ public final class BrokerMain {
             file.zooKeeperBroker().ifPresent(broker -> requireSingleBroker(broker, config, err));
             start(config, settings, host, out, err);
         } else {
-            new RecoveryCommands(config, host, out, err).run(arguments);
+            new OfflineCommands(config, host, out, err).run(arguments);
         }
     }
 
@@ -229,7 +231,7 @@ public final class BrokerMain {
         }
         Node node;
         try {
-            node = Node.start(config, NodeEnvironment.ofProcess(host), stop);
+            node = Node.start(config, NodeEnvironment.ofProcess(host, new HaltingFaults()), stop);
         } catch (RuntimeException e) {
             stop.run();
             RuntimeException failure =

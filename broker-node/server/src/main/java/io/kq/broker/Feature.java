@@ -1,77 +1,68 @@
 package io.kq.broker;
 
-import io.kq.broker.admin.MirrorMetrics;
 import io.kq.broker.config.MirrorKeys;
-import io.kq.broker.config.Settings;
+import io.kq.broker.feature.FeatureHost;
+import io.kq.broker.feature.NodeFeature;
+import io.kq.broker.feature.backup.BackupFeature;
+import io.kq.broker.feature.console.ConsoleFeature;
+import io.kq.broker.feature.registry.FeaturePlugin;
+import io.kq.broker.feature.registry.RegistryFeature;
 import io.kq.broker.health.MirrorFindings;
-import io.kq.broker.partition.PartitionRegistry;
+import io.kq.broker.request.schema.LazyRegistry;
 import io.kq.broker.rpc.GrpcServices;
 import io.kq.broker.rpc.admin.MirrorsOffService;
-import io.kq.metadata.MetadataSource;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.TreeSet;
 
-/** Loads the {@link MirrorPlugin} if the node has {@code mirror.config.dir}. */
-final class NodeMirrors {
+/** The parts that a node can run without. Each is a module of {@code broker-node/features}. */
+enum Feature {
+    REGISTRY,
+    MIRROR,
+    BACKUP,
+    CONSOLE;
 
-    private NodeMirrors() {}
-
-    static NodeFeature start(
-            NodeServices node,
-            PartitionRegistry partitions,
-            NodeTiering tiering,
-            NodeRequests requests,
-            StopSequence stop) {
-        Settings settings = node.config().settings();
-        Optional<String> directory = settings.find(MirrorKeys.CONFIG_DIR);
-        if (directory.isEmpty()) {
-            return off(node, "has no mirror.config.dir");
+    /** Starts the given features in the order above, and returns their sum. */
+    static NodeFeature start(Set<Feature> features, FeatureHost host) {
+        RegistryFeature schemas = new RegistryFeature(host);
+        LazyRegistry registry =
+                features.contains(REGISTRY) ? schemas.registry() : LazyRegistry.absent();
+        NodeFeature sum = NodeFeature.NONE;
+        for (Feature feature : new TreeSet<>(features)) {
+            NodeFeature started =
+                    switch (feature) {
+                        case REGISTRY -> schemas.start();
+                        case MIRROR -> mirror(host, registry);
+                        case BACKUP -> BackupFeature.start(host, registry);
+                        case CONSOLE -> ConsoleFeature.start(host);
+                    };
+            sum = sum.plus(started);
         }
-        Optional<MirrorPlugin> plugin =
-                ServiceLoader.load(MirrorPlugin.class, NodeMirrors.class.getClassLoader())
-                        .findFirst();
-        if (plugin.isEmpty()) {
-            return off(node, "lacks the module kq-mirror");
-        }
-        MirrorHost host =
-                new MirrorHost(
-                        node.config().nodeId(),
-                        Path.of(directory.get()).toAbsolutePath(),
-                        node.config().dataDirectories(),
-                        settings.get(MirrorKeys.SYNC_INTERVAL),
-                        tiering.remote().isPresent(),
-                        node.knowledge().source(),
-                        node.knowledge()::quorum,
-                        partitions,
-                        new MirrorHost.Requests(
-                                requests.log(),
-                                requests.admin(),
-                                requests.groups(),
-                                requests.security(),
-                                requests.schemas()),
-                        node.controller(),
-                        node.channels(),
-                        node.environment().memory(),
-                        node.environment().clock());
-        MirrorPlugin.Running running = plugin.get().start(host);
-        stop.add(StopSequence.Stage.LEAVE, "mirrors", running.stop());
-        return NodeFeature.serving(running.grpc(), List.of())
-                .withMeters(new MirrorMetrics(running.samples()))
-                .withHealth(report -> report.withFindings(running.findings().get()));
+        return sum;
     }
 
-    private static NodeFeature off(NodeServices node, String why) {
-        String reason =
-                "Node " + node.config().nodeId() + " cannot mirror, because it " + why + ".";
-        MetadataSource metadata = node.knowledge().source();
-        return NodeFeature.serving(
-                        new GrpcServices(List.of(new MirrorsOffService(reason)), List.of()),
-                        List.of())
+    /** Loads Kafka's client only on a node that is configured to mirror. */
+    private static NodeFeature mirror(FeatureHost host, LazyRegistry registry) {
+        if (host.settings().started().find(MirrorKeys.CONFIG_DIR).isEmpty()) {
+            return mirrorOff(host, "has no mirror.config.dir");
+        }
+        for (FeaturePlugin plugin :
+                ServiceLoader.load(FeaturePlugin.class, Feature.class.getClassLoader())) {
+            if (plugin.name().equals("mirror")) {
+                return plugin.start(host, registry);
+            }
+        }
+        return mirrorOff(host, "lacks the module kq-mirror");
+    }
+
+    private static NodeFeature mirrorOff(FeatureHost host, String why) {
+        String reason = "Node " + host.nodeId() + " cannot mirror, because it " + why + ".";
+        GrpcServices grpc = new GrpcServices(List.of(new MirrorsOffService(reason)), List.of());
+        return NodeFeature.serving(grpc, List.of())
                 .withHealth(
                         report ->
                                 report.withFindings(
-                                        MirrorFindings.ofDisabledNode(metadata.image(), reason)));
+                                        MirrorFindings.ofDisabledNode(host.image(), reason)));
     }
 }

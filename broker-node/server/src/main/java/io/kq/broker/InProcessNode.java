@@ -1,10 +1,12 @@
 package io.kq.broker;
 
-import io.kq.broker.StopSequence.Stage;
 import io.kq.broker.config.ConfigSources;
 import io.kq.broker.config.EmbeddedSettings;
 import io.kq.broker.config.Host;
 import io.kq.broker.config.StartRefusedException;
+import io.kq.broker.feature.NodeEnvironment;
+import io.kq.broker.feature.StopSequence;
+import io.kq.broker.feature.StopSequence.Stage;
 import io.kq.broker.logging.Logging;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.admin.AdminOperations;

@@ -1,6 +1,5 @@
 package io.kq.broker;
 
-import io.kq.broker.StopSequence.Stage;
 import io.kq.broker.compaction.LogCleaner;
 import io.kq.broker.config.BoundKeys;
 import io.kq.broker.config.HostPort.Peer;
@@ -10,6 +9,10 @@ import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.Settings;
 import io.kq.broker.config.TopicDefaultKeys;
 import io.kq.broker.config.TransactionKeys;
+import io.kq.broker.feature.NodeEnvironment;
+import io.kq.broker.feature.NodeRequests;
+import io.kq.broker.feature.StopSequence;
+import io.kq.broker.feature.StopSequence.Stage;
 import io.kq.broker.logging.Logging;
 import io.kq.broker.membership.BrokerLifecycle;
 import io.kq.broker.partition.Outside;
@@ -40,9 +43,11 @@ import io.kq.runtime.heap.RequestHeap;
 import io.kq.runtime.work.WorkKind;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.slf4j.LoggerFactory;
@@ -64,11 +69,20 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
      * @throws io.kq.broker.config.StartRefusedException a person has to do something
      */
     static Node start(NodeConfig config, NodeEnvironment environment, StopSequence stop) {
+        return start(config, EnumSet.allOf(Feature.class), environment, stop);
+    }
+
+    /** The same with only the given features. */
+    static Node start(
+            NodeConfig config,
+            Set<Feature> features,
+            NodeEnvironment environment,
+            StopSequence stop) {
         int nodeId = config.nodeId();
         Clock clock = environment.clock();
         FaultHandler faults = environment.faults();
 
-        NodeBirth born = NodeBirth.run(config, environment, stop);
+        NodeBirth born = NodeBirth.run(config, features, environment, stop);
         NodeAddresses addresses = NodeAddresses.of(config, born.server(), environment.host());
         stop.add(Stage.REST, "heap", RequestHeap.PROCESS.subtract(born.stores()::retainedBytes));
         NodeHealth health = new NodeHealth(born.server()::setHealth);
@@ -92,19 +106,13 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         stop.add(Stage.STORE, "log store", store);
         RunningFile running = RunningFile.create(config.dataDirectory());
         stop.add(Stage.REST, "running file", running::delete);
-        ControllerCalls controller = calls(config, born, knowledge, channels, clock);
-        NodeServices services =
-                new NodeServices(
-                        config, settings, environment, born, knowledge, channels, controller);
-        NodeTiering tiered = NodeTiering.create(services, stop);
+        NodeContext context = context(config, settings, environment, born, knowledge, channels);
+        NodeTiering tiered = NodeTiering.create(context, stop);
         LeaderStreams leaders = new LeaderStreams(nodeId, channels, born.control()::submit);
         stop.add(Stage.PARTITIONS, "streams to leaders", leaders);
-        PartitionRegistry partitions = partitions(services, store, leaders, tiered, stop);
+        PartitionRegistry partitions = partitions(context, clusterId, store, leaders, tiered, stop);
         settings.follow(now -> take(now, partitions, store));
-        stop.add(
-                Stage.PARTITIONS,
-                "compaction",
-                cleaning(settings, environment, partitions, tiered));
+        stop.add(Stage.PARTITIONS, "compaction", cleaning(context, partitions, tiered));
 
         BrokerLifecycle lifecycle =
                 new BrokerLifecycle(
@@ -121,10 +129,12 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         stop.add(Stage.LEAVE, "membership", leaving::leave);
         stop.add(Stage.STORE, "broker epoch", () -> proof.record(lifecycle.brokerEpoch()));
 
-        NodeServices.Served served = services.serve(storage, partitions, lifecycle, tiered, stop);
+        NodeServices services =
+                new NodeServices(context, born, knowledge, storage, partitions, lifecycle, stop);
+        NodeServices.Served served = services.serve(tiered, features);
         stop.await(knowledge.follow(config, channels, environment, stop));
-        NodeTransactions.endOrphans(services, served.requests().log(), tiered, stop);
-        services.watch(served, storage, partitions, health, stop);
+        NodeTransactions.endOrphans(context, served.requests().log(), tiered, stop);
+        services.watch(served, health);
         awaitActive(lifecycle.start(), config, metadata, stop);
         health.checkStartup();
         Node node =
@@ -183,10 +193,8 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
 
     /** Has records go that are too old, too many, or superseded by later ones. */
     private static LogCleaner cleaning(
-            LiveSettings settings,
-            NodeEnvironment environment,
-            PartitionRegistry partitions,
-            NodeTiering tiered) {
+            NodeContext node, PartitionRegistry partitions, NodeTiering tiered) {
+        LiveSettings settings = node.settings();
         partitions.retainEvery(settings.started().get(NodeKeys.LOG_RETENTION_CHECK_INTERVAL));
         LogCleaner cleaner =
                 new LogCleaner(
@@ -195,8 +203,8 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
                                         .map(tiered.tiering()::bounded)
                                         .toList(),
                         NodeStorage.cleanerSettings(settings.now()),
-                        environment.clock(),
-                        environment.faults());
+                        node.clock(),
+                        node.environment().faults());
         settings.follow(now -> cleaner.change(NodeStorage.cleanerSettings(now)));
         return cleaner;
     }
@@ -227,24 +235,40 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         return known;
     }
 
-    private static ControllerCalls calls(
+    private static NodeContext context(
             NodeConfig config,
+            LiveSettings settings,
+            NodeEnvironment environment,
             NodeBirth born,
             NodeMetadata knowledge,
-            ImageNodeChannels channels,
-            Clock clock) {
-        return new ControllerCalls(
-                config.nodeId(),
+            ImageNodeChannels channels) {
+        ControllerCalls controller =
+                new ControllerCalls(
+                        config.nodeId(),
+                        knowledge.source(),
+                        knowledge::quorum,
+                        channels,
+                        config.serving().forwards(),
+                        born.control(),
+                        environment.clock());
+        return new NodeContext(
+                config,
+                settings,
+                environment,
                 knowledge.source(),
                 knowledge::quorum,
                 channels,
-                config.serving().forwards(),
+                controller,
+                born.server(),
                 born.control(),
-                clock);
+                born.scans(),
+                born.stores(),
+                born.work());
     }
 
     private static PartitionRegistry partitions(
-            NodeServices node,
+            NodeContext node,
+            String clusterId,
             LogStore store,
             LeaderStreams leaders,
             NodeTiering tiered,
@@ -253,23 +277,22 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         PartitionRegistry partitions =
                 new PartitionRegistry(
                         store,
-                        node.knowledge().source(),
+                        node.metadata(),
                         config.nodeId(),
-                        node.environment().clock(),
+                        node.clock(),
                         node.environment().faults(),
                         NodeStorage.topicDefaults(config.settings()),
                         new Outside(
                                 leaders,
                                 new ControllerIsrProposals(
                                         node.controller(),
-                                        node.born().work().track(WorkKind.ISR_PROPOSAL)),
+                                        node.work().track(WorkKind.ISR_PROPOSAL)),
                                 new LeaderCore(
                                         LagBounds.of(
                                                 config.settings()
                                                         .get(NodeKeys.REPLICA_LAG_TIME_MAX),
                                                 config.sessions().sessionTimeout())),
-                                new ReplicationCheckpoint(
-                                        config.dataDirectory(), node.born().identity().clusterId()),
+                                new ReplicationCheckpoint(config.dataDirectory(), clusterId),
                                 tiered.tiering()));
         stop.add(Stage.PARTITIONS, "partitions", partitions);
         tiered.remote().ifPresent(remote -> partitions.readTiersFrom(remote.reads()));

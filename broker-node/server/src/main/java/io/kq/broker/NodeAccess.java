@@ -1,38 +1,36 @@
 package io.kq.broker;
 
-import io.kq.broker.StopSequence.Stage;
 import io.kq.broker.access.AccessConfig;
 import io.kq.broker.access.AuditLog;
 import io.kq.broker.access.Authorizer;
 import io.kq.broker.access.OidcClient;
 import io.kq.broker.access.SignOuts;
 import io.kq.broker.access.TokenVerifier;
-import io.kq.broker.console.rpc.Asker;
+import io.kq.broker.config.NodeKeys;
+import io.kq.broker.config.SchemaKeys;
+import io.kq.broker.config.Settings;
+import io.kq.broker.feature.HttpAccess;
+import io.kq.broker.feature.NodeEnvironment;
+import io.kq.broker.feature.StopSequence;
+import io.kq.broker.feature.StopSequence.Stage;
 import io.kq.broker.health.NodeReport;
 import io.kq.broker.health.UserFindings;
 import io.kq.broker.kafka.security.sasl.KafkaAuthenticator;
 import io.kq.broker.listener.ListenerSecurity;
 import io.kq.broker.listener.SecuredListeners;
-import io.kq.broker.login.AuthenticationException;
-import io.kq.broker.login.AuthorizationHeader;
 import io.kq.broker.login.ClientAuthenticator;
-import io.kq.broker.login.Identity;
 import io.kq.broker.login.OpenLogins;
 import io.kq.broker.login.PasswordVerifier;
 import io.kq.broker.net.ListenerTls;
 import io.kq.broker.net.PortTls;
 import io.kq.broker.quota.ClientQuotas;
 import io.kq.broker.request.AccessRecord;
-import io.kq.broker.request.ListenerRole;
 import io.kq.broker.request.LogTraffic;
-import io.kq.broker.request.RequestContext;
-import io.kq.broker.request.RequestOrigin;
 import io.kq.broker.request.RequestPolicy;
-import io.kq.broker.request.Resource;
-import io.kq.broker.rest.RestGate;
 import io.kq.broker.rpc.access.Authentication;
 import io.kq.broker.rpc.access.ClientAccess;
 import io.kq.broker.rpc.http.AllowedHosts;
+import io.kq.broker.rpc.http.HttpLimits;
 import io.kq.broker.rpc.node.ControllerSignOuts;
 import io.kq.broker.rpc.quota.QuotaGate;
 import io.kq.metadata.MetadataSource;
@@ -44,6 +42,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -66,21 +65,19 @@ final class NodeAccess {
     private final OpenLogins logins;
     private final RequestPolicy policy;
     private final QuotaGate quotaGate;
-    private final BooleanSupplier caughtUp;
 
     /**
      * Reads the token signing keys, if any are configured.
      *
      * @throws io.kq.broker.config.StartRefusedException they cannot be used
      */
-    NodeAccess(NodeServices node, BooleanSupplier caughtUp, LogTraffic traffic, StopSequence stop) {
+    NodeAccess(NodeContext node, PortTls tls, LogTraffic traffic, StopSequence stop) {
         AccessConfig config = node.config().access();
-        MetadataSource metadata = node.knowledge().source();
+        MetadataSource metadata = node.metadata();
         NodeEnvironment environment = node.environment();
         SignOuts signOuts = new ControllerSignOuts(node.controller(), metadata);
         this.listeners = config.listeners();
-        this.tls = node.born().sockets().ports();
-        this.caughtUp = caughtUp;
+        this.tls = tls;
 
         clock = environment.clock();
         AuditLog audit = new AuditLog(clock);
@@ -145,42 +142,12 @@ final class NodeAccess {
                 clock);
     }
 
-    /** For a user of the console, whom a service has just authenticated. */
-    Optional<Predicate<String>> visibleTopics(Asker asker) {
-        Identity identity;
-        try {
-            Optional<Identity> named =
-                    new AuthorizationHeader(ofAdmin)
-                            .identify(asker.authorization().orElse(null), asker::host, null);
-            identity = named.isPresent() ? named.get() : ofAdmin.byConnection(asker.certificate());
-        } catch (AuthenticationException revoked) {
-            throw revoked.rejection();
-        }
-        RequestOrigin origin =
-                new RequestOrigin(
-                        identity.caller(asker.host(), "", "", ""),
-                        RequestOrigin.Protocol.HTTP,
-                        "",
-                        "history",
-                        asker.host(),
-                        false,
-                        "");
-        RequestContext context =
-                policy.context(origin, identity.hasNodeCertificate(), ListenerRole.PLAIN);
-        return context.aclClient()
-                .map(client -> topic -> context.mayDescribe(Resource.topic(topic)));
-    }
-
     NodeReport addFindings(NodeReport report) {
         return report.withFindings(
                 verifiers().stream()
                         .flatMap(verifier -> verifier.problem().stream())
                         .map(cause -> UserFindings.ofTokenKeys(report.nodeId(), cause))
                         .toList());
-    }
-
-    Optional<OidcClient> singleSignOn() {
-        return singleSignOn;
     }
 
     private ClientAuthenticator authenticator(
@@ -205,29 +172,24 @@ final class NodeAccess {
         return new ClientAccess(new Authentication(ofClients, ofAdmin), logins, policy);
     }
 
-    /** For the schema registry on the admin port. */
-    RestGate adminGate(AllowedHosts hosts, boolean readOnly) {
-        return restGate(ofAdmin, tls::nodeTrusts, hosts, readOnly);
-    }
-
-    /** For {@code schema.registry.listener}, which must be set. */
-    RestGate registryGate(AllowedHosts hosts) {
-        Predicate<SSLSession> trust = trust(tls.registry());
-        return restGate(
-                authenticator(listeners.registry().orElseThrow(), trust), trust, hosts, false);
-    }
-
-    private RestGate restGate(
-            ClientAuthenticator authenticator,
-            Predicate<SSLSession> trust,
-            AllowedHosts hosts,
-            boolean readOnly) {
-        boolean certificatesRequired = authenticator.rules().certificates().areRequired();
-        return new RestGate(
-                authenticator,
-                policy,
-                new RestGate.Rules(hosts, certificatesRequired, readOnly, trust),
+    HttpAccess http(Settings settings, HttpLimits limits, BooleanSupplier caughtUp) {
+        Set<String> domains = settings.get(NodeKeys.HTTP_ALLOWED_HOSTS);
+        AllowedHosts adminHosts =
+                new AllowedHosts(settings.get(NodeKeys.ADMIN_LISTENER).isLoopback(), domains);
+        return new HttpAccess(
+                new HttpAccess.Port(ofAdmin, tls::nodeTrusts, adminHosts),
+                settings.find(SchemaKeys.LISTENER)
+                        .map(address -> new AllowedHosts(address.isLoopback(), domains))
+                        .map(this::registryPort),
+                singleSignOn,
+                limits,
                 caughtUp);
+    }
+
+    private HttpAccess.Port registryPort(AllowedHosts hosts) {
+        Predicate<SSLSession> trust = trust(tls.registry());
+        return new HttpAccess.Port(
+                authenticator(listeners.registry().orElseThrow(), trust), trust, hosts);
     }
 
     QuotaGate grpcQuotas() {

@@ -29,12 +29,12 @@ final class NodeAdmin {
 
     /** Builds the operations, and serves the part of them that other nodes call. */
     static AdminOperations start(
-            NodeServices node,
+            NodeContext node,
             QuorumDescriber quorum,
             ImageWaits waits,
             NodeStorage storage,
             PartitionRegistry partitions) {
-        int nodeId = node.config().nodeId();
+        int nodeId = node.nodeId();
         Forwarder forwarder = new Forwarder(nodeId, node.channels());
         MetadataChanges changes =
                 new MetadataChanges(
@@ -45,12 +45,12 @@ final class NodeAdmin {
         AdminOperations.Host host =
                 new AdminOperations.Host(
                         nodeId,
-                        node.knowledge().source(),
+                        node.metadata(),
                         node.settings(),
                         quorum,
                         new StoredReplicas(storage.store(), partitions),
-                        node.born().control(),
-                        node.born().scans());
+                        node.timers(),
+                        node.scans());
         AdminOperations operations =
                 AdminOperations.of(
                         host,
@@ -58,7 +58,7 @@ final class NodeAdmin {
                         waits,
                         new GrpcRemoteBrokers(forwarder, node.channels()),
                         new LeaderOffsets(new GrpcLogStarts(nodeId, node.channels())::findEnds));
-        node.born().server().serveNodesEarly(new PropagationService(operations.propagation()));
+        node.server().serveNodesEarly(new PropagationService(operations.propagation()));
         return operations;
     }
 

@@ -2,11 +2,12 @@ package io.kq.broker;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import io.kq.broker.StopSequence.Stage;
 import io.kq.broker.admin.HostedPartitions;
 import io.kq.broker.config.BalancerKeys;
 import io.kq.broker.config.BoundKeys;
 import io.kq.broker.config.NodeKeys;
+import io.kq.broker.feature.StopSequence;
+import io.kq.broker.feature.StopSequence.Stage;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.replication.CatchUpThrottle;
 import io.kq.broker.request.admin.AdminOperations;
@@ -39,18 +40,17 @@ final class NodeBalancer {
 
     /** Runs the balancer whenever this node is the active controller. */
     static Balancer start(
-            NodeServices node,
+            NodeContext node,
             NodeStorage storage,
             PartitionRegistry partitions,
             StopSequence stop) {
-        int nodeId = node.config().nodeId();
-        MetadataSource metadata = node.knowledge().source();
+        int nodeId = node.nodeId();
+        MetadataSource metadata = node.metadata();
         ExecutorService lookups = Threads.refusing("kq-copy-lag", 1, LAG_REQUESTS_MAX);
         stop.add(Stage.REST, "copy lag lookups", lookups::shutdown);
         CopyLags lags =
                 new CopyLags(HostedPartitions.of(partitions)::lags, partitions::logOf, lookups);
-        node.born()
-                .server()
+        node.server()
                 .serveNodesEarly(
                         new UsageService(
                                 storage,
@@ -81,21 +81,21 @@ final class NodeBalancer {
         return new BalanceService(new BalanceAdmin(admin.changes(), balancer), admin.changes());
     }
 
-    private static BalancerPorts ports(NodeServices node, EventLoop loop) {
-        NodeMetadata knowledge = node.knowledge();
+    private static BalancerPorts ports(NodeContext node, EventLoop loop) {
+
         return new BalancerPorts(
                 loop,
-                node.environment().clock(),
+                node.clock(),
                 () ->
-                        knowledge
-                                .quorum()
+                        node.quorum()
+                                .get()
                                 .map(MetadataQuorum::image)
-                                .orElseGet(knowledge.source()::image),
+                                .orElseGet(node.metadata()::image),
                 () -> BalancerKeys.config(node.settings().now()),
                 new GrpcUsageProbe(node.channels()),
                 step ->
-                        knowledge
-                                .quorum()
+                        node.quorum()
+                                .get()
                                 .map(voter -> voter.submit(Optional.empty(), step))
                                 .orElseGet(
                                         () ->
@@ -109,9 +109,8 @@ final class NodeBalancer {
 
     /** The throttle of replicas that catch up from this node. */
     static CatchUpThrottle catchUpThrottle(
-            NodeServices node, PartitionRegistry partitions, StopSequence stop) {
-        CatchUpThrottle throttle =
-                new CatchUpThrottle(partitions.timers(), node.environment().clock());
+            NodeContext node, PartitionRegistry partitions, StopSequence stop) {
+        CatchUpThrottle throttle = new CatchUpThrottle(partitions.timers(), node.clock());
         node.settings()
                 .follow(
                         now ->
@@ -121,7 +120,7 @@ final class NodeBalancer {
         stop.add(
                 Stage.LEAVE,
                 "catch-up throttle",
-                node.knowledge().source().subscribe(delta -> throttle.onImage(delta.after())));
+                node.metadata().subscribe(delta -> throttle.onImage(delta.after())));
         return throttle;
     }
 

@@ -1,7 +1,7 @@
 package io.kq.broker;
 
-import io.kq.broker.StopSequence.Stage;
 import io.kq.broker.birth.Birth;
+import io.kq.broker.birth.DirectoryHold;
 import io.kq.broker.birth.DirectoryIdentity;
 import io.kq.broker.birth.IdentityFile;
 import io.kq.broker.birth.NodeIdentity;
@@ -13,6 +13,9 @@ import io.kq.broker.config.Listener;
 import io.kq.broker.config.ListenerKeys;
 import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.StartRefusedException;
+import io.kq.broker.feature.NodeEnvironment;
+import io.kq.broker.feature.StopSequence;
+import io.kq.broker.feature.StopSequence.Stage;
 import io.kq.broker.move.Announcements;
 import io.kq.broker.move.MoveCheck;
 import io.kq.broker.move.MovePolicy;
@@ -30,6 +33,7 @@ import io.kq.runtime.work.WorkMonitor;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -74,7 +78,11 @@ record NodeBirth(
      *
      * @throws StartRefusedException a person has to do something
      */
-    static NodeBirth run(NodeConfig config, NodeEnvironment environment, StopSequence stop) {
+    static NodeBirth run(
+            NodeConfig config,
+            Set<Feature> features,
+            NodeEnvironment environment,
+            StopSequence stop) {
         List<Path> directories = config.dataDirectories();
         DirectoryHold hold = DirectoryHold.take(directories);
         stop.add(Stage.REST, "data directories", hold);
@@ -118,7 +126,7 @@ record NodeBirth(
                         environment.clock(),
                         List.of(new BirthService(birth, incarnationId, announced)));
         stop.add(Stage.SERVICES, "ports", server);
-        NodeHttp http = NodeHttp.open(config, sockets.ports(), server, environment, stop);
+        NodeHttp http = NodeHttp.open(config, features, sockets.ports(), server, environment, stop);
 
         SideDirectories.Settled settled =
                 sides.settle(await(birth.start(), stop), environment.random());

@@ -1,10 +1,13 @@
 package io.kq.broker;
 
-import io.kq.broker.StopSequence.Stage;
+import io.kq.broker.birth.DirectoryHold;
 import io.kq.broker.config.NodeKeys;
 import io.kq.broker.continuity.ContinuityGuard;
 import io.kq.broker.continuity.MarksFile;
 import io.kq.broker.continuity.RaftProgress;
+import io.kq.broker.feature.NodeEnvironment;
+import io.kq.broker.feature.StopSequence;
+import io.kq.broker.feature.StopSequence.Stage;
 import io.kq.broker.quorum.QuorumMember;
 import io.kq.broker.rpc.node.ContinuityService;
 import io.kq.broker.rpc.node.GrpcMarkExchange;

@@ -1,19 +1,19 @@
 package io.kq.broker;
 
-import io.kq.broker.StopSequence.Stage;
 import io.kq.broker.config.GroupConfig;
 import io.kq.broker.config.GroupKeys;
 import io.kq.broker.config.LiveSettings;
 import io.kq.broker.config.LiveShareConfig;
 import io.kq.broker.config.Settings;
 import io.kq.broker.config.ShareGroupKeys;
+import io.kq.broker.feature.StopSequence;
+import io.kq.broker.feature.StopSequence.Stage;
 import io.kq.broker.offsets.OffsetsExport;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.request.group.Coordinators;
 import io.kq.broker.request.group.GroupRequests;
 import io.kq.broker.request.group.GroupSettings;
 import io.kq.broker.request.group.LocalShards;
-import io.kq.broker.rpc.NodeChannels;
 import io.kq.broker.rpc.group.GrpcLogStarts;
 import io.kq.broker.rpc.group.GrpcRemoteCoordinator;
 import io.kq.broker.rpc.group.ShareCoordinatorService;
@@ -36,49 +36,32 @@ final class NodeGroups {
     private NodeGroups() {}
 
     /** The node's group operations. Also starts the export of their offsets. */
-    static GroupRequests start(NodeServices node, PartitionRegistry partitions, StopSequence stop) {
+    static GroupRequests start(NodeContext node, PartitionRegistry partitions, StopSequence stop) {
         exportOffsets(node, partitions, stop);
-        GroupRequests requests =
-                requests(
-                        node.config(),
-                        node.settings(),
-                        node.environment(),
-                        node.knowledge(),
-                        node.channels(),
-                        node.born().control());
-        node.born().server().serveNodesEarly(new ShareCoordinatorService(requests.share()));
+        GroupRequests requests = requests(node);
+        node.server().serveNodesEarly(new ShareCoordinatorService(requests.share()));
         return requests;
     }
 
-    /**
-     * The operations over this node's coordinators and, through {@code channels}, the others'.
-     *
-     * @param timers runs the retries while a coordinator changes
-     */
-    private static GroupRequests requests(
-            NodeConfig config,
-            LiveSettings settings,
-            NodeEnvironment environment,
-            NodeMetadata knowledge,
-            NodeChannels channels,
-            EventLoop timers) {
-        MetadataSource metadata = knowledge.source();
+    /** The operations over this node's coordinators and, through its channels, the others'. */
+    private static GroupRequests requests(NodeContext node) {
+        MetadataSource metadata = node.metadata();
         Coordinators coordinators =
                 new Coordinators(
-                        config.nodeId(),
+                        node.nodeId(),
                         metadata::image,
-                        LocalShards.of(metadata, knowledge::quorum),
-                        new GrpcRemoteCoordinator(config.nodeId(), channels),
-                        config.serving().forwards(),
-                        timers,
-                        environment.clock());
+                        LocalShards.of(metadata, node.quorum()),
+                        new GrpcRemoteCoordinator(node.nodeId(), node.channels()),
+                        node.config().serving().forwards(),
+                        node.timers(),
+                        node.clock());
         return GroupRequests.of(
                 coordinators,
-                new GrpcLogStarts(config.nodeId(), channels),
-                timers,
-                settings(settings, metadata),
-                environment.random(),
-                environment.clock());
+                new GrpcLogStarts(node.nodeId(), node.channels()),
+                node.timers(),
+                settings(node.settings(), metadata),
+                node.environment().random(),
+                node.clock());
     }
 
     private static GroupSettings settings(LiveSettings live, MetadataSource metadata) {
@@ -123,22 +106,22 @@ final class NodeGroups {
 
     /** Starts to export this node's shards when the offsets topic exists. */
     private static void exportOffsets(
-            NodeServices node, PartitionRegistry partitions, StopSequence stop) {
-        MetadataSource metadata = node.knowledge().source();
+            NodeContext node, PartitionRegistry partitions, StopSequence stop) {
+        MetadataSource metadata = node.metadata();
         OffsetsExport export =
                 new OffsetsExport(
                         new OffsetsExport.Host(
-                                node.config().nodeId(),
+                                node.nodeId(),
                                 metadata,
-                                LocalShards.of(metadata, node.knowledge()::quorum)::coordinator,
+                                LocalShards.of(metadata, node.quorum())::coordinator,
                                 partitions,
                                 nodeId -> new GrpcOffsetsLog(node.channels(), nodeId),
                                 () ->
                                         EventLoop.start(
                                                 "kq-offsets-topic", node.environment().faults()),
-                                node.environment().clock()));
+                                node.clock()));
         stop.add(Stage.LEAVE, "offsets export", export);
         stop.add(Stage.LEAVE, "offsets export's metadata", metadata.subscribe(export));
-        node.born().server().serveNodesEarly(new OffsetsTopicService(export.led()));
+        node.server().serveNodesEarly(new OffsetsTopicService(export.led()));
     }
 }

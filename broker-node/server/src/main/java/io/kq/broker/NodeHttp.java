@@ -1,6 +1,5 @@
 package io.kq.broker;
 
-import io.kq.broker.StopSequence.Stage;
 import io.kq.broker.admin.AdminServer;
 import io.kq.broker.config.HostPort;
 import io.kq.broker.config.Listener;
@@ -9,6 +8,10 @@ import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.SchemaKeys;
 import io.kq.broker.config.Settings;
 import io.kq.broker.console.Console;
+import io.kq.broker.feature.NodeEnvironment;
+import io.kq.broker.feature.NodeFeature;
+import io.kq.broker.feature.StopSequence;
+import io.kq.broker.feature.StopSequence.Stage;
 import io.kq.broker.net.ListenerTls;
 import io.kq.broker.net.NodeTls;
 import io.kq.broker.net.PortTls;
@@ -22,6 +25,7 @@ import io.kq.broker.rpc.server.NodeServer;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +52,7 @@ record NodeHttp(
      */
     static NodeHttp open(
             NodeConfig config,
+            Set<Feature> features,
             PortTls tls,
             NodeServer server,
             NodeEnvironment environment,
@@ -71,18 +76,31 @@ record NodeHttp(
                         tls.node().map(NodeTls::forHttp),
                         config.access().listeners().admin().logins().certificates().areRequested(),
                         limits,
-                        adminSites(settings, onAdmin, console));
+                        adminSites(settings, features, onAdmin, console));
         admin.ifPresent(port -> stop.add(Stage.REST, "admin port", port));
         settings.find(SchemaKeys.LISTENER)
+                .filter(address -> features.contains(Feature.REGISTRY))
                 .map(address -> listen(address, tls.registry(), limits, dedicated))
                 .ifPresent(port -> stop.add(Stage.REST, "schema registry port", port));
         return new NodeHttp(limits, admin, console, onAdmin, dedicated);
     }
 
+    void serve(NodeFeature.SiteHandler ready) {
+        HttpSite site =
+                switch (ready.site()) {
+                    case CONSOLE -> console;
+                    case REGISTRY_ON_ADMIN -> registryOnAdmin;
+                    case REGISTRY_LISTENER -> registryListener;
+                };
+        site.serve(ready.handler());
+    }
+
     private static Predicate<HttpCall> adminSites(
-            Settings settings, HttpSite registry, HttpSite console) {
-        boolean hasRegistry = settings.get(SchemaKeys.ON_ADMIN_LISTENER);
-        boolean hasConsole = settings.get(NodeKeys.CONSOLE_ENABLED);
+            Settings settings, Set<Feature> features, HttpSite registry, HttpSite console) {
+        boolean hasRegistry =
+                features.contains(Feature.REGISTRY) && settings.get(SchemaKeys.ON_ADMIN_LISTENER);
+        boolean hasConsole =
+                features.contains(Feature.CONSOLE) && settings.get(NodeKeys.CONSOLE_ENABLED);
         return call -> {
             if (hasRegistry && RestPaths.isRegistry(call)) {
                 registry.accept(call);

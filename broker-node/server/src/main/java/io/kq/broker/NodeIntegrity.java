@@ -4,6 +4,8 @@ import io.kq.broker.admin.IntegrityMetrics;
 import io.kq.broker.config.KernelKeys;
 import io.kq.broker.config.ScrubKeys;
 import io.kq.broker.config.Settings;
+import io.kq.broker.feature.NodeFeature;
+import io.kq.broker.feature.StopSequence;
 import io.kq.broker.health.Finding;
 import io.kq.broker.health.IntegrityFindings;
 import io.kq.broker.partition.PartitionRegistry;
@@ -24,8 +26,8 @@ final class NodeIntegrity {
     private NodeIntegrity() {}
 
     static NodeFeature start(
-            NodeServices node, LogStore store, PartitionRegistry partitions, StopSequence stop) {
-        int nodeId = node.config().nodeId();
+            NodeContext node, LogStore store, PartitionRegistry partitions, StopSequence stop) {
+        int nodeId = node.nodeId();
         EventLoop loop = EventLoop.start("kq-scrubber", node.environment().faults());
         stop.add(StopSequence.Stage.LEAVE, "scrubber", loop);
         Scrubber scrubber =
@@ -34,11 +36,11 @@ final class NodeIntegrity {
                                 nodeId,
                                 store::partitions,
                                 partitions::logOf,
-                                node.knowledge().source()::image),
+                                node.metadata()::image),
                         settings(node.settings().now()),
                         node.config().dataDirectory(),
                         loop,
-                        node.environment().clock());
+                        node.clock());
         node.settings().follow(now -> scrubber.configure(settings(now)));
 
         Bugs.Watch bugs = new Bugs.Watch();

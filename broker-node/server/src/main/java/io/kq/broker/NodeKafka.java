@@ -1,11 +1,13 @@
 package io.kq.broker;
 
-import io.kq.broker.StopSequence.Stage;
 import io.kq.broker.config.ListenerKeys;
 import io.kq.broker.config.LiveSettings;
 import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.Settings;
 import io.kq.broker.config.TransactionKeys;
+import io.kq.broker.feature.NodeEnvironment;
+import io.kq.broker.feature.StopSequence;
+import io.kq.broker.feature.StopSequence.Stage;
 import io.kq.broker.kafka.ApiHandler;
 import io.kq.broker.kafka.Authenticator;
 import io.kq.broker.kafka.connection.ConnectionLimits;

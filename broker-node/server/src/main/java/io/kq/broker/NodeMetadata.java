@@ -1,6 +1,5 @@
 package io.kq.broker;
 
-import io.kq.broker.StopSequence.Stage;
 import io.kq.broker.birth.DirectoryIdentity;
 import io.kq.broker.birth.DirectoryIdentity.Voter;
 import io.kq.broker.config.BalancerKeys;
@@ -11,6 +10,9 @@ import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.StartRefusedException;
 import io.kq.broker.config.TopicDefaultKeys;
 import io.kq.broker.config.TopicKeys;
+import io.kq.broker.feature.NodeEnvironment;
+import io.kq.broker.feature.StopSequence;
+import io.kq.broker.feature.StopSequence.Stage;
 import io.kq.broker.login.FirstUsers;
 import io.kq.broker.metadata.FeedConnector;
 import io.kq.broker.metadata.MetadataFollower;

@@ -2,6 +2,7 @@ package io.kq.broker;
 
 import io.kq.broker.admin.WorkMetrics;
 import io.kq.broker.census.PartitionCensus;
+import io.kq.broker.feature.NodeFeature;
 import io.kq.broker.health.ClientWatch;
 import io.kq.broker.health.ReplicationWatch;
 import io.kq.broker.health.WorkFindings;
@@ -21,35 +22,30 @@ final class NodeProgress {
     private NodeProgress() {}
 
     static NodeFeature feature(
-            NodeServices node, PartitionRegistry partitions, BrokerLifecycle lifecycle) {
-        WorkMonitor work = node.born().work();
+            NodeContext node, PartitionRegistry partitions, BrokerLifecycle lifecycle) {
+        WorkMonitor work = node.work();
         work.register(
                 WorkKind.RAFT_COMMIT,
-                () -> node.knowledge().quorum().flatMap(MetadataQuorum::oldestCommit));
+                () -> node.quorum().get().flatMap(MetadataQuorum::oldestCommit));
         work.register(WorkKind.CONTROLLER_SESSION, lifecycle::unstableFor);
         ReplicationWatch replication =
                 new ReplicationWatch(
-                        new PartitionCensus(
-                                node.config().nodeId(), node.knowledge().source()::image),
+                        new PartitionCensus(node.nodeId(), node.metadata()::image),
                         partitions,
-                        node.environment().clock());
-        replication.run(node.born().scans(), node.born().control());
+                        node.clock());
+        replication.run(node.scans(), node.timers());
         work.register(WorkKind.REPLICATION, replication::oldest);
         ClusterProbe probe =
                 new ClusterProbe(
-                        node.config().nodeId(),
-                        node.knowledge().source(),
+                        node.nodeId(),
+                        node.metadata(),
                         node.channels(),
                         node.environment().random()::nextUuid,
-                        node.born().control(),
-                        node.environment().clock());
+                        node.timers(),
+                        node.clock());
         ClientWatch clients =
-                new ClientWatch(
-                        node.config().nodeId(),
-                        node.knowledge()::quorum,
-                        node.knowledge().source(),
-                        node.environment().clock());
-        clients.run(node.born().scans(), node.born().control());
+                new ClientWatch(node.nodeId(), node.quorum(), node.metadata(), node.clock());
+        clients.run(node.scans(), node.timers());
         return NodeFeature.serving(
                         new GrpcServices(List.of(new ProbeService(probe)), List.of()), List.of())
                 .withMeters(new WorkMetrics(work))

@@ -1,6 +1,8 @@
 package io.kq.broker;
 
 import io.kq.broker.admin.ShareMetrics;
+import io.kq.broker.feature.NodeFeature;
+import io.kq.broker.feature.StopSequence;
 import io.kq.broker.health.QueueProblem;
 import io.kq.broker.kafka.share.ShareApis;
 import io.kq.broker.request.group.GroupRequests;
@@ -15,7 +17,6 @@ import io.kq.broker.rpc.share.ShareGroupService;
 import io.kq.broker.rpc.share.ShareLeaderService;
 import io.kq.broker.rpc.share.ShareServices;
 import io.kq.broker.rpc.sharestate.ShareStateService;
-import io.kq.metadata.MetadataQuorum;
 import io.kq.runtime.RandomSource;
 import java.util.List;
 
@@ -25,7 +26,7 @@ final class NodeQueues {
     private NodeQueues() {}
 
     static NodeFeature feature(
-            NodeServices node,
+            NodeContext node,
             GroupRequests groups,
             ShareRequests shares,
             LogOperations logs,
@@ -35,32 +36,24 @@ final class NodeQueues {
                 new DeadLetterRequests(
                         shares::deadLetterTopic,
                         groups.share(),
-                        caller ->
-                                new DelegatedLog(
-                                        node.born().server().inner(),
-                                        caller,
-                                        node.environment().clock()),
-                        node.environment().clock(),
+                        caller -> new DelegatedLog(node.server().inner(), caller, node.clock()),
+                        node.clock(),
                         node.environment().random());
         stop.add(StopSequence.Stage.LEAVE, "redrives", deadLetters);
         ShareGroupService service =
                 new ShareGroupService(
                         new ShareServices(
-                                node.config().nodeId(),
+                                node.nodeId(),
                                 groups,
                                 fetches,
                                 node.channels(),
                                 node.config().serving().forwards(),
                                 logs.timers(),
-                                node.environment().clock(),
+                                node.clock(),
                                 RandomSource.secure()),
                         deadLetters);
         stop.add(StopSequence.Stage.LEAVE, "share group members", service);
-        new BacklogPoll(
-                        () -> node.knowledge().quorum().map(MetadataQuorum::coordination),
-                        shares.progress(),
-                        logs.timers())
-                .start();
+        new BacklogPoll(node::coordination, shares.progress(), logs.timers()).start();
         GrpcServices grpc =
                 new GrpcServices(
                         List.of(service),

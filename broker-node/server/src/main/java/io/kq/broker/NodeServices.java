@@ -1,16 +1,17 @@
 package io.kq.broker;
 
-import io.kq.broker.StopSequence.Stage;
 import io.kq.broker.admin.CatchUp;
-import io.kq.broker.admin.FeatureMeters;
 import io.kq.broker.admin.HostedPartitions;
 import io.kq.broker.admin.MeterSources;
 import io.kq.broker.admin.NodeMetrics;
 import io.kq.broker.capacity.Store;
 import io.kq.broker.census.PartitionCensus;
-import io.kq.broker.config.LiveSettings;
 import io.kq.broker.config.NodeKeys;
-import io.kq.broker.console.Console;
+import io.kq.broker.feature.FeatureHost;
+import io.kq.broker.feature.NodeFeature;
+import io.kq.broker.feature.NodeRequests;
+import io.kq.broker.feature.StopSequence;
+import io.kq.broker.feature.StopSequence.Stage;
 import io.kq.broker.health.CodecProbe;
 import io.kq.broker.health.LocalHealth;
 import io.kq.broker.history.rpc.LocalTraffic;
@@ -33,9 +34,7 @@ import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.log.ProducerIds;
 import io.kq.broker.request.security.SecurityAdmin;
 import io.kq.broker.request.share.ShareRequests;
-import io.kq.broker.rpc.ControllerCalls;
 import io.kq.broker.rpc.GrpcServices;
-import io.kq.broker.rpc.NodeChannels;
 import io.kq.broker.rpc.access.StartupGate;
 import io.kq.broker.rpc.admin.ClusterPicture;
 import io.kq.broker.rpc.admin.ClusterService;
@@ -58,7 +57,6 @@ import io.kq.broker.rpc.node.ReachabilityService;
 import io.kq.broker.rpc.node.StorageService;
 import io.kq.broker.rpc.node.VoterService;
 import io.kq.broker.rpc.replica.ReplicationService;
-import io.kq.broker.rpc.schema.SchemaService;
 import io.kq.broker.rpc.security.AclService;
 import io.kq.broker.rpc.security.QuotaService;
 import io.kq.broker.rpc.security.UserService;
@@ -77,16 +75,17 @@ import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** What a node serves: the other half of the composition root. */
 record NodeServices(
-        NodeConfig config,
-        LiveSettings settings,
-        NodeEnvironment environment,
+        NodeContext node,
         NodeBirth born,
         NodeMetadata knowledge,
-        NodeChannels channels,
-        ControllerCalls controller) {
+        NodeStorage storage,
+        PartitionRegistry partitions,
+        BrokerLifecycle lifecycle,
+        StopSequence stop) {
 
     /** Of the memory for requests, commits that wait for coordinators may have this part. */
     private static final int GROUPS_PART = 4;
@@ -97,41 +96,29 @@ record NodeServices(
             NodeAccess access,
             LocalHealth health,
             NodeRequests requests,
-            NodeSchemas schemas,
-            List<FeatureMeters> meters) {}
+            NodeHistory history,
+            NodeFeature features) {}
 
-    /** Makes all services and opens them to callers. */
-    Served serve(
-            NodeStorage storage,
-            PartitionRegistry partitions,
-            BrokerLifecycle lifecycle,
-            NodeTiering tiering,
-            StopSequence stop) {
-        MetadataSource metadata = knowledge.source();
+    /** Builds the request layer, starts the features on it, and serves both protocols. */
+    Served serve(NodeTiering tiering, Set<Feature> wanted) {
+        MetadataSource metadata = node.metadata();
         QuorumDescriber describer =
-                new QuorumDescriber(metadata, knowledge::quorum, config.quorum().peers());
+                new QuorumDescriber(metadata, node.quorum(), node.config().quorum().peers());
         QuorumView quorum = new QuorumView(describer);
-        MetadataWatch watch = metadataWatch(quorum, lifecycle, stop);
-        ImageWaits waits = new ImageWaits(metadata, born.control());
+        MetadataWatch watch = metadataWatch(quorum);
+        ImageWaits waits = new ImageWaits(metadata, node.timers());
         stop.add(Stage.LEAVE, "image waits", waits);
 
-        AdminOperations admin = NodeAdmin.start(this, describer, waits, storage, partitions);
-        SecurityAdmin security = SecurityAdmin.of(metadata, admin.changes(), config.access());
-
-        NodeStores.start(this, storage);
-        Balancer balancer = NodeBalancer.start(this, storage, partitions, stop);
-
-        GroupRequests groups = NodeGroups.start(this, partitions, stop);
-
-        NodeTransactions transactions = NodeTransactions.of(this, groups);
-        LogOperations logOperations = logOperations(partitions, transactions, lifecycle, stop);
+        AdminOperations admin = NodeAdmin.start(node, describer, waits, storage, partitions);
+        NodeStores.start(node, storage);
+        Balancer balancer = NodeBalancer.start(node, storage, partitions, stop);
+        GroupRequests groups = NodeGroups.start(node, partitions, stop);
+        NodeTransactions transactions = NodeTransactions.of(node, groups);
+        LogOperations logOperations = logOperations(transactions);
         ShareRequests shares =
-                NodeShares.start(this, partitions, logOperations, admin, groups, stop);
+                NodeShares.start(node, partitions, logOperations, admin, groups, stop);
         LogService logs = logService(logOperations);
-
-        NodeAccess access = new NodeAccess(this, lifecycle::hasCaughtUp, logs.traffic(), stop);
-        NodeSchemas schemas = new NodeSchemas(this, partitions, admin, logOperations, access, stop);
-
+        NodeAccess access = new NodeAccess(node, born.sockets().ports(), logs.traffic(), stop);
         NodeRequests requests =
                 new NodeRequests(
                         access.policy(),
@@ -140,57 +127,90 @@ record NodeServices(
                         groups,
                         shares,
                         transactions.requests(),
-                        security,
-                        schemas.registry());
+                        SecurityAdmin.of(metadata, admin.changes(), node.config().access()));
 
+        PartitionCensus census = new PartitionCensus(node.nodeId(), metadata::image);
+        LocalTraffic traffic = new LocalTraffic(node.nodeId(), census, partitions, logs.traffic());
+        NodeHistory history = new NodeHistory(traffic, metadata, node.channels(), node.clock());
         NodeFeature features =
-                logFeature(logs, logOperations, partitions, stop)
+                logFeature(logs, logOperations)
                         .plus(groupFeature(requests))
                         .plus(transactionFeature(requests))
                         .plus(securityFeature(requests).withHealth(access::addFindings))
-                        .plus(NodeProgress.feature(this, partitions, lifecycle))
-                        .plus(NodeMirrors.start(this, partitions, tiering, requests, stop))
-                        .plus(adminFeature(requests, balancer, storage, partitions, lifecycle))
-                        .plus(NodeQueues.feature(this, groups, shares, logOperations, stop))
+                        .plus(NodeProgress.feature(node, partitions, lifecycle))
+                        .plus(adminFeature(requests, balancer))
+                        .plus(NodeQueues.feature(node, groups, shares, logOperations, stop))
                         .plus(tiering.feature(metadata, storage, partitions))
-                        .plus(NodeIntegrity.start(this, storage.store(), partitions, stop))
-                        .plus(NodeBackups.start(this, tiering, requests, stop));
-        LocalHealth health = localHealth(storage, partitions, lifecycle, balancer, features);
+                        .plus(NodeIntegrity.start(node, storage.store(), partitions, stop))
+                        .plus(historyFeature(history))
+                        .plus(Feature.start(wanted, host(requests, tiering, history, access)));
+        LocalHealth health = localHealth(census, balancer, features);
         GrpcServices surveys =
                 new GrpcServices(
                         List.of(
                                 replicaService(requests, tiering.state(partitions)),
-                                clusterService(quorum, watch, waits, admin, storage, health)),
-                        List.of(new NodeHealthService(health, born.scans())));
+                                clusterService(quorum, watch, waits, admin, health)),
+                        List.of(new NodeHealthService(health, node.scans())));
 
-        born.server()
-                .serve(
-                        features.grpc().plus(surveys),
-                        new StartupGate(lifecycle::hasCaughtUp, environment.clock()),
-                        access.grpcQuotas().behind(access.grpcClients().gate()));
-        KafkaAuthenticator login = access.kafkaAuthenticator();
-        new NodeKafka(born.server(), settings, metadata, environment)
-                .serve(List.of(login.handlers(), features.kafka()), login, lifecycle, stop);
-        return new Served(logs, access, health, requests, schemas, features.meters());
+        open(features.plus(NodeFeature.serving(surveys, List.of())), access);
+        return new Served(logs, access, health, requests, history, features);
     }
 
-    private NodeFeature logFeature(
-            LogService logs,
-            LogOperations operations,
-            PartitionRegistry partitions,
-            StopSequence stop) {
+    private FeatureHost host(
+            NodeRequests requests, NodeTiering tiering, NodeHistory history, NodeAccess access) {
+        return new FeatureHost(
+                node.nodeId(),
+                Version.text(),
+                node.config().dataDirectories(),
+                node.settings(),
+                node.environment(),
+                node.metadata(),
+                node.quorum(),
+                partitions,
+                tiering.remote().map(configured -> tiering.tiering()),
+                node.stores().sharedHeap(),
+                requests,
+                node.controller(),
+                node.channels(),
+                node.server()::inner,
+                history.reader(),
+                access.http(node.config().settings(), born.http().limits(), lifecycle::hasCaughtUp),
+                stop);
+    }
+
+    private void open(NodeFeature features, NodeAccess access) {
+        for (NodeFeature.BoundedStore bounded : features.stores()) {
+            node.stores().register(bounded.store(), bounded.usage(), bounded.total());
+        }
+        node.server()
+                .serve(
+                        features.grpc(),
+                        new StartupGate(lifecycle::hasCaughtUp, node.clock()),
+                        access.grpcQuotas().behind(access.grpcClients().gate()));
+        KafkaAuthenticator login = access.kafkaAuthenticator();
+        new NodeKafka(node.server(), node.settings(), node.metadata(), node.environment())
+                .serve(List.of(login.handlers(), features.kafka()), login, lifecycle, stop);
+    }
+
+    /** For metrics and the consoles of all nodes, also where this one has none. */
+    private NodeFeature historyFeature(NodeHistory history) {
+        return NodeFeature.serving(
+                new GrpcServices(List.of(), List.of(history.service(node.scans()))), List.of());
+    }
+
+    private NodeFeature logFeature(LogService logs, LogOperations operations) {
         return NodeFeature.serving(
                 new GrpcServices(
-                        List.of(logs, trafficService(logs)),
-                        List.of(replicationService(partitions, stop))),
-                LogApis.handlers(operations, born.stores()));
+                        List.of(logs, trafficService(logs)), List.of(replicationService())),
+                LogApis.handlers(operations, node.stores()));
     }
 
     private NodeFeature groupFeature(NodeRequests requests) {
         GroupRequests groups = requests.groups();
         return NodeFeature.serving(
                 new GrpcServices(
-                        List.of(GroupService.of(groups, channels, groupBudget())), List.of()),
+                        List.of(GroupService.of(groups, node.channels(), groupBudget())),
+                        List.of()),
                 GroupApis.handlers(groups, requests.transactions().writes()::findCoordinator));
     }
 
@@ -214,13 +234,8 @@ record NodeServices(
                 SecurityApis.of(security, requests.admin().propagation()));
     }
 
-    private NodeFeature adminFeature(
-            NodeRequests requests,
-            Balancer balancer,
-            NodeStorage storage,
-            PartitionRegistry partitions,
-            BrokerLifecycle lifecycle) {
-        MetadataSource metadata = knowledge.source();
+    private NodeFeature adminFeature(NodeRequests requests, Balancer balancer) {
+        MetadataSource metadata = node.metadata();
         AdminOperations admin = requests.admin();
         return NodeFeature.serving(
                 new GrpcServices(
@@ -229,76 +244,66 @@ record NodeServices(
                                 new PartitionService(metadata, admin),
                                 NodeBalancer.service(balancer, admin),
                                 new ConfigService(admin),
-                                new SchemaService(requests.schemas()),
                                 new UpgradeService(admin.cluster())),
                         List.of(
                                 new VoterService(knowledge.member()),
                                 new ControllerService(knowledge::quorum),
-                                new ReachabilityService(channels),
+                                new ReachabilityService(node.channels()),
                                 feedService(),
                                 new StorageService(storage, partitions, lifecycle::brokerEpoch))),
                 AdminApis.handlers(
-                        config.nodeId(),
+                        node.nodeId(),
                         metadata,
                         admin,
                         lifecycle::failoverSettled,
-                        environment.memory()));
+                        node.environment().memory()));
     }
 
     private TrafficService trafficService(LogService logs) {
         return new TrafficService(
-                config.nodeId(), knowledge.source(), logs.traffic(), channels, environment.clock());
+                node.nodeId(), node.metadata(), logs.traffic(), node.channels(), node.clock());
     }
 
     private MetadataFeedService feedService() {
         return new MetadataFeedService(() -> knowledge.quorum().map(MetadataQuorum::feed));
     }
 
-    private MetadataWatch metadataWatch(
-            QuorumView quorum, BrokerLifecycle lifecycle, StopSequence stop) {
-        EventLoop loop = EventLoop.start("kq-watch", environment.faults());
+    private MetadataWatch metadataWatch(QuorumView quorum) {
+        EventLoop loop = EventLoop.start("kq-watch", node.environment().faults());
         stop.add(Stage.REST, "watch loop", loop);
         MetadataWatch watch =
                 new MetadataWatch(
-                        knowledge.source(),
-                        quorum,
-                        lifecycle::isOutOfTouch,
-                        loop,
-                        environment.clock());
+                        node.metadata(), quorum, lifecycle::isOutOfTouch, loop, node.clock());
         stop.add(Stage.LEAVE, "watch", watch);
-        born.stores().register(Store.METADATA_WATCHES, watch::usage);
+        node.stores().register(Store.METADATA_WATCHES, watch::usage);
         return watch;
     }
 
     private ReplicaService replicaService(NodeRequests requests, Optional<TieredStorage> tiered) {
-        int nodeId = config.nodeId();
+        int nodeId = node.nodeId();
         return new ReplicaService(
                 nodeId,
-                knowledge.source(),
+                node.metadata(),
                 requests.admin().cluster(),
                 requests.log().producers(),
-                new Forwarder(nodeId, channels),
+                new Forwarder(nodeId, node.channels()),
                 tiered);
     }
 
     private LocalHealth localHealth(
-            NodeStorage storage,
-            PartitionRegistry partitions,
-            BrokerLifecycle lifecycle,
-            Balancer balancer,
-            NodeFeature features) {
+            PartitionCensus census, Balancer balancer, NodeFeature features) {
         return new LocalHealth(
-                config.nodeId(),
-                knowledge.source(),
+                node.nodeId(),
+                node.metadata(),
                 knowledge::quorum,
                 lifecycle::isOutOfTouch,
                 storage::directories,
                 partitions::conditionOf,
                 CodecProbe.brokenCodecs(),
-                new PartitionCensus(config.nodeId(), knowledge.source()::image),
-                born.stores(),
+                census,
+                node.stores(),
                 balancer::stalledMoves,
-                config.access().listeners().needingUsers(),
+                node.config().access().listeners().needingUsers(),
                 features.health());
     }
 
@@ -307,43 +312,41 @@ record NodeServices(
             MetadataWatch watch,
             ImageWaits waits,
             AdminOperations admin,
-            NodeStorage storage,
             LocalHealth health) {
-        Clock clock = environment.clock();
-        DiskSurvey disks = new DiskSurvey(config.nodeId(), storage, channels);
+        Clock clock = node.clock();
+        DiskSurvey disks = new DiskSurvey(node.nodeId(), storage, node.channels());
         return new ClusterService(
                 new ClusterPicture(
-                        config.nodeId(), knowledge.source(), quorum, health.outOfTouch(), clock),
+                        node.nodeId(), node.metadata(), quorum, health.outOfTouch(), clock),
                 health.census(),
                 watch,
                 disks,
-                new HealthSurvey(health, channels, born.scans(), born.control(), clock),
+                new HealthSurvey(health, node.channels(), node.scans(), node.timers(), clock),
                 admin,
-                new VoterCalls(voterChanges(), controller, quorum, waits, disks, admin.cluster()));
+                new VoterCalls(
+                        voterChanges(), node.controller(), quorum, waits, disks, admin.cluster()));
     }
 
-    private LogOperations logOperations(
-            PartitionRegistry partitions,
-            NodeTransactions transactions,
-            BrokerLifecycle lifecycle,
-            StopSequence stop) {
+    private LogOperations logOperations(NodeTransactions transactions) {
+
         ProducerIds producerIds =
                 new ControllerProducerIds(
-                        controller,
+                        node.controller(),
                         lifecycle::brokerEpoch,
-                        () -> MirrorDecisions.lowestProducerId(knowledge.source().image()));
+                        () -> MirrorDecisions.lowestProducerId(node.metadata().image()));
         partitions
                 .readRouting()
-                .setRackAware(config.settings().get(NodeKeys.REPLICA_SELECTOR).equals("rack"));
+                .setRackAware(
+                        node.config().settings().get(NodeKeys.REPLICA_SELECTOR).equals("rack"));
         LogOperations operations =
                 new LogOperations(
                         partitions,
-                        knowledge.source(),
+                        node.metadata(),
                         producerIds,
                         transactions.router(),
-                        environment.memory(),
-                        environment.clock());
-        transactions.connect(this, operations, producerIds, stop);
+                        node.environment().memory(),
+                        node.clock());
+        transactions.connect(node, knowledge.transactions(), operations, producerIds, stop);
         stop.add(Stage.REST, "log operations", operations);
         return operations;
     }
@@ -352,14 +355,14 @@ record NodeServices(
         LogService logs =
                 new LogService(
                         operations,
-                        channels,
+                        node.channels(),
                         LogServiceConfig.of(
-                                config.nodeId(),
-                                config.serving().forwards(),
-                                config.serving().inflightBytesMax()),
-                        environment.clock());
-        settings.follow(now -> logs.boundInflight(now.get(NodeKeys.MAX_INFLIGHT_BYTES)));
-        born.stores().register(Store.FETCH_STREAMS, logs::fetchStreamUsage);
+                                node.nodeId(),
+                                node.config().serving().forwards(),
+                                node.config().serving().inflightBytesMax()),
+                        node.clock());
+        node.settings().follow(now -> logs.boundInflight(now.get(NodeKeys.MAX_INFLIGHT_BYTES)));
+        node.stores().register(Store.FETCH_STREAMS, logs::fetchStreamUsage);
         return logs;
     }
 
@@ -367,99 +370,78 @@ record NodeServices(
         long connectionMax = GroupService.CONNECTION_BYTES_MAX;
         InflightBudget budget =
                 new InflightBudget(
-                        config.serving().inflightBytesMax() / GROUPS_PART, connectionMax);
-        settings.follow(
-                now ->
-                        budget.bound(
-                                now.get(NodeKeys.MAX_INFLIGHT_BYTES) / GROUPS_PART, connectionMax));
+                        node.config().serving().inflightBytesMax() / GROUPS_PART, connectionMax);
+        node.settings()
+                .follow(
+                        now ->
+                                budget.bound(
+                                        now.get(NodeKeys.MAX_INFLIGHT_BYTES) / GROUPS_PART,
+                                        connectionMax));
         return budget;
     }
 
-    private ReplicationService replicationService(PartitionRegistry partitions, StopSequence stop) {
+    private ReplicationService replicationService() {
         ReplicationService replication =
                 new ReplicationService(
-                        partitions, NodeBalancer.catchUpThrottle(this, partitions, stop));
+                        partitions, NodeBalancer.catchUpThrottle(node, partitions, stop));
         stop.add(Stage.REST, "replication service", replication);
         return replication;
     }
 
     /** Lets others look at the node. */
-    void watch(
-            Served served,
-            NodeStorage storage,
-            PartitionRegistry partitions,
-            NodeHealth health,
-            StopSequence stop) {
-        NodeHistory history = history(served, partitions, stop);
+    void watch(Served served, NodeHealth health) {
+
+        NodeHistory history = served.history();
+        stop.add(
+                Stage.LEAVE,
+                "history",
+                history.keep(node::coordination, node.environment().faults()));
         MeterSources sources =
                 new MeterSources(
-                        config.nodeId(),
+                        node.nodeId(),
                         Version.text(),
-                        environment.clock(),
-                        knowledge.source(),
+                        node.clock(),
+                        node.metadata(),
                         served.health().census(),
                         () -> knowledge.quorum().map(MetadataQuorum::status),
                         () -> knowledge.quorum().map(MetadataQuorum::syncSeconds).orElse(0.0),
-                        () -> knowledge.quorum().map(MetadataQuorum::coordination),
+                        node::coordination,
                         HostedPartitions.of(partitions),
                         history.remembered()::lag,
                         storage::directories,
-                        born.server().calls(),
-                        born.server().connections(),
+                        node.server().calls(),
+                        node.server().connections(),
                         born.sockets().tls().map(tls -> tls::status),
                         served.logs().traffic(),
                         served.access().record(),
                         served.health()::assess,
-                        born.stores(),
+                        node.stores(),
                         served.health().outOfTouch(),
-                        served.meters());
+                        served.features().meters());
         NodeMetrics metrics =
                 new NodeMetrics(
                         sources,
-                        config.settings().get(NodeKeys.METRICS_TOPIC_LABELS_MAX),
-                        config.settings().get(NodeKeys.METRICS_KAFKA_NAMES));
+                        node.config().settings().get(NodeKeys.METRICS_TOPIC_LABELS_MAX),
+                        node.config().settings().get(NodeKeys.METRICS_KAFKA_NAMES));
         metrics.subscriptions().forEach(one -> stop.add(Stage.LEAVE, "metrics", one));
-        Optional<Console> console = NodeConsole.open(this, served.access(), history.reader(), stop);
-        served.schemas().serveRest(stop);
-        CatchUp catchUp = new CatchUp(config.nodeId(), served.health().census());
+
+        CatchUp catchUp = new CatchUp(node.nodeId(), served.health().census());
         health.awaitStartup(
                 () -> served.health().readinessBlocker().or(catchUp::missing),
-                born.scans(),
-                born.control());
+                node.scans(),
+                node.timers());
         born.http().admin().ifPresent(port -> port.show(metrics, health::notReady));
-        console.ifPresent(born.http().console()::serve);
-    }
-
-    /** For metrics and the consoles of all nodes, also where this one has none. */
-    private NodeHistory history(Served served, PartitionRegistry partitions, StopSequence stop) {
-        MetadataSource metadata = knowledge.source();
-        NodeHistory history =
-                new NodeHistory(
-                        new LocalTraffic(
-                                config.nodeId(),
-                                served.health().census(),
-                                partitions,
-                                served.logs().traffic()),
-                        metadata,
-                        channels,
-                        environment.clock());
-        born.server().serveNodes(history.service(born.scans()));
-        stop.add(
-                Stage.LEAVE,
-                "history",
-                history.keep(
-                        () -> knowledge.quorum().map(MetadataQuorum::coordination),
-                        environment.faults()));
-        return history;
+        served.features().sites().forEach(born.http()::serve);
     }
 
     private VoterChanges voterChanges() {
         return new VoterChanges(
-                config.nodeId(),
+                node.nodeId(),
                 knowledge.raftAddress(),
                 knowledge::quorum,
-                new GrpcVoterWords(born.identity().clusterId(), channels, knowledge.neighbours()),
+                new GrpcVoterWords(
+                        born.identity().clusterId(), node.channels(), knowledge.neighbours()),
                 knowledge.loop(),
-                environment.clock());
+                node.clock());
     }
 }

@@ -1,5 +1,6 @@
 package io.kq.broker;
 
+import io.kq.broker.feature.StopSequence;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.admin.AdminOperations;
@@ -25,7 +26,7 @@ final class NodeShares {
     private NodeShares() {}
 
     static ShareRequests start(
-            NodeServices node,
+            NodeContext node,
             PartitionRegistry partitions,
             LogOperations logs,
             AdminOperations admin,
@@ -34,23 +35,21 @@ final class NodeShares {
         ShareRequests requests =
                 new ShareRequests(
                         new ShareHost(
-                                node.config().nodeId(),
-                                node.knowledge().source(),
+                                node.nodeId(),
+                                node.metadata(),
                                 partitions,
                                 logs,
-                                topic -> create(topic, admin, node.environment().clock()),
-                                change -> configure(change, admin, node.environment().clock()),
+                                topic -> create(topic, admin, node.clock()),
+                                change -> configure(change, admin, node.clock()),
                                 groups.share().starts(),
                                 groupId ->
                                         groups.share()
                                                 .membership()
-                                                .memberIds(
-                                                        asNode(node.environment().clock()),
-                                                        groupId),
+                                                .memberIds(asNode(node.clock()), groupId),
                                 nodeId -> new GrpcShareNode(node.channels(), nodeId),
                                 node.settings()::now,
-                                node.born().stores(),
-                                node.environment().clock(),
+                                node.stores(),
+                                node.clock(),
                                 RandomSource.secure()));
 
         groups.share().offsets().useProgress(requests.progress());
@@ -58,11 +57,9 @@ final class NodeShares {
                 .deadLetters()
                 .useSources(
                         groupId ->
-                                groups.share()
-                                        .membership()
-                                        .topics(asNode(node.environment().clock()), groupId));
+                                groups.share().membership().topics(asNode(node.clock()), groupId));
         stop.add(StopSequence.Stage.REST, "share partitions", requests);
-        node.born().work().register(WorkKind.SHARE_STATE, requests::oldestStateCall);
+        node.work().register(WorkKind.SHARE_STATE, requests::oldestStateCall);
         return requests;
     }
 

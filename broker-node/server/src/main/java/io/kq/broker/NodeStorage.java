@@ -1,5 +1,6 @@
 package io.kq.broker;
 
+import io.kq.broker.birth.DirectoryHold;
 import io.kq.broker.birth.SideDirectories;
 import io.kq.broker.compaction.CleanerSettings;
 import io.kq.broker.config.KernelKeys;

@@ -6,7 +6,6 @@ import io.kq.broker.capacity.Stores;
 import io.kq.broker.config.BoundKeys;
 import io.kq.broker.net.ClientConnections;
 import io.kq.metadata.Coordination;
-import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.coordinator.ShardLimits;
 import io.kq.metadata.decision.BrokerCapacity;
 import io.kq.metadata.decision.GroupConfigDecisions;
@@ -23,14 +22,14 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** Registers the stores that exist before the services do. Each service registers its own. */
-record NodeStores(NodeServices node, Stores stores) {
+record NodeStores(NodeContext node, Stores stores) {
 
-    static void start(NodeServices node, NodeStorage storage) {
-        Stores stores = node.born().stores();
+    static void start(NodeContext node, NodeStorage storage) {
+        Stores stores = node.stores();
         NodeStores wiring = new NodeStores(node, stores);
         wiring.registerMetadata();
         wiring.registerShards();
-        ClientConnections connections = node.born().server().connections();
+        ClientConnections connections = node.server().connections();
         stores.register(Store.CONNECTIONS, connections::usage);
         stores.register(Store.CONNECTIONS_PER_IP, connections::usageOfBusiestAddress);
         stores.register(Store.PRODUCERS, storage.store()::producerUsage);
@@ -39,7 +38,7 @@ record NodeStores(NodeServices node, Stores stores) {
         RequestHeap requests = RequestHeap.PROCESS;
         stores.register(
                 Store.REQUESTS, () -> new Usage(requests.usedBytes(), requests.limitBytes()));
-        StoreLog.start(stores, node.born().control(), node.environment().clock());
+        StoreLog.start(stores, node.timers(), node.clock());
     }
 
     private Usage sharedUsage() {
@@ -49,7 +48,7 @@ record NodeStores(NodeServices node, Stores stores) {
     }
 
     private void registerMetadata() {
-        int nodeId = node.config().nodeId();
+        int nodeId = node.nodeId();
         BrokerCapacity capacity = BoundKeys.capacity(node.config().settings());
         stores.register(
                 Store.PARTITIONS,
@@ -67,7 +66,7 @@ record NodeStores(NodeServices node, Stores stores) {
     }
 
     private PartitionSummary summary() {
-        return node.knowledge().source().image().summary();
+        return node.metadata().image().summary();
     }
 
     /** Only a voter can become the controller, whose heap sets the limit. */
@@ -78,11 +77,11 @@ record NodeStores(NodeServices node, Stores stores) {
                 image ->
                         new Usage(
                                 count.applyAsLong(image),
-                                node.knowledge().quorum().isPresent() ? limit : 0));
+                                node.quorum().get().isPresent() ? limit : 0));
     }
 
     private void inMetadata(Store store, Function<MetadataImage, Usage> usage) {
-        stores.register(store, () -> usage.apply(node.knowledge().source().image()));
+        stores.register(store, () -> usage.apply(node.metadata().image()));
     }
 
     private void registerShards() {
@@ -100,8 +99,7 @@ record NodeStores(NodeServices node, Stores stores) {
     }
 
     private Stream<Usage> perShard(BiFunction<ShardLimits, ShardImage, Usage> usage) {
-        Coordination voter =
-                node.knowledge().quorum().map(MetadataQuorum::coordination).orElse(null);
+        Coordination voter = node.coordination().orElse(null);
         return voter == null
                 ? Stream.empty()
                 : voter.shards().stream()

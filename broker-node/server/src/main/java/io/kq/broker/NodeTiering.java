@@ -1,12 +1,15 @@
 package io.kq.broker;
 
-import io.kq.broker.StopSequence.Stage;
 import io.kq.broker.admin.RemoteMetrics;
 import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.RemoteKeys;
 import io.kq.broker.config.Settings;
 import io.kq.broker.config.TieringKeys;
 import io.kq.broker.config.TopicDefaultKeys;
+import io.kq.broker.feature.NodeEnvironment;
+import io.kq.broker.feature.NodeFeature;
+import io.kq.broker.feature.StopSequence;
+import io.kq.broker.feature.StopSequence.Stage;
 import io.kq.broker.health.RemoteFindings;
 import io.kq.broker.health.RemoteReport;
 import io.kq.broker.partition.PartitionRegistry;
@@ -36,33 +39,33 @@ import java.util.function.Supplier;
 record NodeTiering(Optional<NodeRemoteStorage> remote, Tiering tiering) {
 
     /** It does nothing until it is started. */
-    static NodeTiering create(NodeServices node, StopSequence stop) {
+    static NodeTiering create(NodeContext node, StopSequence stop) {
         Settings settings = node.config().settings();
         NodeEnvironment environment = node.environment();
         Optional<NodeRemoteStorage> remote =
                 NodeRemoteStorage.open(node.config(), environment.clock());
         remote.ifPresent(opened -> stop.add(Stage.REST, "object store", opened));
-        MetadataSource metadata = node.knowledge().source();
-        ImageWaits waits = new ImageWaits(metadata, node.born().control());
+        MetadataSource metadata = node.metadata();
+        ImageWaits waits = new ImageWaits(metadata, node.timers());
         stop.add(Stage.PARTITIONS, "image waits of tiering", waits);
         TierPeers peers =
                 new GrpcTierPeers(
                         node.controller(),
                         node.channels(),
                         waits,
-                        node.born().work().track(WorkKind.TIER_COMMIT));
+                        node.work().track(WorkKind.TIER_COMMIT));
         RetentionReport retention =
                 new RetentionReport(
-                        node.config().nodeId(),
+                        node.nodeId(),
                         NodeRetention.of(node.config()).own(),
                         metadata,
                         peers,
-                        node.born().control());
+                        node.timers());
         stop.add(Stage.LEAVE, "retention report", retention.start());
         Tiering tiering =
                 new Tiering(
                         new Tiering.Host(
-                                node.config().nodeId(),
+                                node.nodeId(),
                                 metadata,
                                 environment.clock(),
                                 environment.random(),
@@ -75,7 +78,7 @@ record NodeTiering(Optional<NodeRemoteStorage> remote, Tiering tiering) {
                                 settings.get(TieringKeys.DELETE_DELAY)),
                         settings.get(TieringKeys.UPLOAD_THREADS));
         stop.add(Stage.SERVICES, "tiering", tiering);
-        node.born().work().register(WorkKind.TIER_COMMIT, tiering::oldestCommit);
+        node.work().register(WorkKind.TIER_COMMIT, tiering::oldestCommit);
         remote.ifPresent(opened -> opened.reads().onDamage(tiering::onDamage));
         return new NodeTiering(remote, tiering);
     }

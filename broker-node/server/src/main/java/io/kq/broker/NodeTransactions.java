@@ -1,7 +1,8 @@
 package io.kq.broker;
 
-import io.kq.broker.StopSequence.Stage;
 import io.kq.broker.config.TransactionKeys;
+import io.kq.broker.feature.StopSequence;
+import io.kq.broker.feature.StopSequence.Stage;
 import io.kq.broker.request.group.GroupRequests;
 import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.log.MarkerWriter;
@@ -17,6 +18,7 @@ import io.kq.broker.rpc.log.MarkerService;
 import io.kq.broker.rpc.server.NodeServer;
 import io.kq.broker.rpc.transaction.GrpcRemoteTransactions;
 import io.kq.broker.rpc.transaction.TransactionCoordinatorService;
+import io.kq.metadata.completion.TransactionLink;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.Threads;
@@ -35,13 +37,13 @@ record NodeTransactions(
     /**
      * The operations over this node's coordinators and, through the node's channels, the others'.
      */
-    static NodeTransactions of(NodeServices node, GroupRequests groups) {
-        Clock clock = node.environment().clock();
+    static NodeTransactions of(NodeContext node, GroupRequests groups) {
+        Clock clock = node.clock();
         TransactionRouter router =
                 new TransactionRouter(
                         groups.coordinators(),
-                        new GrpcRemoteTransactions(node.config().nodeId(), node.channels()),
-                        node.knowledge().source()::image,
+                        new GrpcRemoteTransactions(node.nodeId(), node.channels()),
+                        node.metadata()::image,
                         clock);
         int timeoutMillisMax = node.config().settings().get(TransactionKeys.MAX_TIMEOUT);
         ExecutorService matcher =
@@ -56,35 +58,37 @@ record NodeTransactions(
      * Lets this node's coordinators write markers, and other nodes reach its coordinators and
      * partitions.
      */
-    void connect(NodeServices node, LogOperations log, ProducerIds producerIds, StopSequence stop) {
+    void connect(
+            NodeContext node,
+            TransactionLink link,
+            LogOperations log,
+            ProducerIds producerIds,
+            StopSequence stop) {
         stop.add(Stage.LEAVE, "transaction patterns", matcher::shutdown);
         GrpcRemoteMarkers remote = new GrpcRemoteMarkers(node.channels());
         MarkerWriter markers = log.markers(remote);
-        PendingWork pending = node.born().work().track(WorkKind.TRANSACTION_MARKER);
-        node.knowledge()
-                .transactions()
-                .connect(new ClusterPorts(router, markers, producerIds, pending));
+        PendingWork pending = node.work().track(WorkKind.TRANSACTION_MARKER);
+        link.connect(new ClusterPorts(router, markers, producerIds, pending));
         TransactionCoordinatorService coordinators =
-                new TransactionCoordinatorService(router, node.environment().clock());
+                new TransactionCoordinatorService(router, node.clock());
         MarkerService partitions = new MarkerService(log);
-        NodeServer server = node.born().server();
+        NodeServer server = node.server();
         server.serveNodesEarly(coordinators);
         server.serveNodesEarly(partitions);
         server.serveMultiplexed(
-                List.of(coordinators.multiplexed(), partitions.multiplexed()),
-                node.environment().clock());
+                List.of(coordinators.multiplexed(), partitions.multiplexed()), node.clock());
     }
 
     /** Ends the transactions that a restore, or the loss of a tiered log, has left open. */
     static void endOrphans(
-            NodeServices node, LogOperations log, NodeTiering tiered, StopSequence stop) {
+            NodeContext node, LogOperations log, NodeTiering tiered, StopSequence stop) {
         GrpcRemoteMarkers remote = new GrpcRemoteMarkers(node.channels());
         EventLoop loop = EventLoop.start("kq-orphaned-transactions", node.environment().faults());
         stop.add(Stage.LEAVE, "orphaned transactions", loop);
         CommitSearch search =
                 new CommitSearch(
                         (nodeId, partitions, producers) ->
-                                nodeId == node.config().nodeId()
+                                nodeId == node.nodeId()
                                         ? log.lastCommits().find(partitions, producers)
                                         : remote.findCommits(nodeId, partitions, producers));
         Optional<UploadedOutcomes> uploaded =

@@ -4,6 +4,7 @@ import static io.kq.runtime.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Channel;
 import io.kq.broker.config.RemoteKeys;
 import io.kq.broker.restore.RestoreCommand;
 import io.kq.broker.restore.StoppedNode;
@@ -29,11 +30,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -48,6 +51,7 @@ import org.jspecify.annotations.Nullable;
 final class BackedUpNode implements AutoCloseable {
 
     private final Path directory;
+    private final Set<Feature> features;
     private final List<String> settings;
     private final Map<String, Object> client;
     private final AtomicLong skippedMillis = new AtomicLong();
@@ -55,8 +59,13 @@ final class BackedUpNode implements AutoCloseable {
     private int diskCount;
 
     BackedUpNode(Path directory, String... more) throws IOException {
+        this(directory, EnumSet.allOf(Feature.class), more);
+    }
+
+    BackedUpNode(Path directory, Set<Feature> features, String... more) throws IOException {
         int port = FreePorts.row(3);
         this.directory = directory;
+        this.features = features;
         this.client = Map.of("bootstrap.servers", "127.0.0.1:" + port);
         this.settings =
                 new ArrayList<>(
@@ -89,7 +98,7 @@ final class BackedUpNode implements AutoCloseable {
     }
 
     void start() {
-        node = new InJvmNode(config(), new SkippingClock());
+        node = new InJvmNode(config(), features, new SkippingClock());
     }
 
     /** Of the running node. No timeout expires by this. */
@@ -145,7 +154,7 @@ final class BackedUpNode implements AutoCloseable {
     String command(String line) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, UTF_8);
-        new RecoveryCommands(config(), InJvmNode.HOST, out, out)
+        new OfflineCommands(config(), InJvmNode.HOST, out, out)
                 .run(Arguments.parse(("server " + line).split(" ", -1)));
         return output.toString(UTF_8);
     }
@@ -169,8 +178,12 @@ final class BackedUpNode implements AutoCloseable {
         return keys;
     }
 
+    Channel channel() {
+        return Objects.requireNonNull(node).channel();
+    }
+
     ListRestorePointsResponse points() {
-        return RestorePointServiceGrpc.newBlockingStub(Objects.requireNonNull(node).channel())
+        return RestorePointServiceGrpc.newBlockingStub(channel())
                 .listRestorePoints(ListRestorePointsRequest.getDefaultInstance());
     }
 
@@ -187,7 +200,7 @@ final class BackedUpNode implements AutoCloseable {
     }
 
     String health() {
-        return ClusterServiceGrpc.newBlockingStub(Objects.requireNonNull(node).channel())
+        return ClusterServiceGrpc.newBlockingStub(channel())
                 .getHealth(GetHealthRequest.getDefaultInstance())
                 .getFindingsList()
                 .toString();

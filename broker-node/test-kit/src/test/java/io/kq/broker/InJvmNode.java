@@ -5,6 +5,8 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.kq.broker.config.ConfigSources;
 import io.kq.broker.config.Host;
 import io.kq.broker.config.HostPort;
+import io.kq.broker.feature.NodeEnvironment;
+import io.kq.broker.feature.StopSequence;
 import io.kq.runtime.Clock;
 import io.kq.runtime.NodeWatch;
 import io.kq.runtime.RandomSource;
@@ -12,9 +14,11 @@ import io.kq.runtime.heap.MemoryPlan;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** A whole node inside the test, on free ports, with a channel to its client port. */
@@ -28,10 +32,14 @@ public final class InJvmNode implements AutoCloseable {
     private final ManagedChannel channel;
 
     InJvmNode(NodeConfig config, Clock clock) {
+        this(config, EnumSet.allOf(Feature.class), clock);
+    }
+
+    InJvmNode(NodeConfig config, Set<Feature> features, Clock clock) {
         NodeEnvironment environment =
                 new NodeEnvironment(clock, RandomSource.secure(), watch, HOST, MemoryPlan.PROCESS);
         try {
-            node = Node.start(config, environment, stop);
+            node = Node.start(config, features, environment, stop);
         } catch (RuntimeException e) {
             stop.run();
             watch.stopped();

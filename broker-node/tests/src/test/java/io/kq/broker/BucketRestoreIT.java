@@ -8,7 +8,6 @@ import io.kq.broker.backup.Coverage;
 import io.kq.broker.backup.StoredBackups;
 import io.kq.broker.config.HostPort;
 import io.kq.broker.config.HostPort.Peer;
-import io.kq.broker.request.RequestContext;
 import io.kq.broker.restore.Flag;
 import io.kq.broker.restore.RestoreCommand;
 import io.kq.broker.restore.StoppedNode;
@@ -22,13 +21,15 @@ import io.kq.log.remote.StoredObject;
 import io.kq.log.remote.format.TierKeys;
 import io.kq.protocol.backup.ClusterBackup;
 import io.kq.protocol.record.TransactionMarker;
-import io.kq.protocol.schema.NewSchema;
-import io.kq.protocol.schema.SchemaDefinition;
-import io.kq.protocol.schema.SchemaType;
 import io.kq.protocol.tier.TierPointer;
 import io.kq.runtime.Clock;
 import io.kq.runtime.FreePorts;
 import io.kq.runtime.RandomSource;
+import io.kq.v1.RegisterSchemaRequest;
+import io.kq.v1.Schema;
+import io.kq.v1.SchemaFormat;
+import io.kq.v1.SchemaServiceGrpc;
+import io.kq.v1.SchemaSubmission;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
@@ -178,15 +179,18 @@ class BucketRestoreIT {
                                         "a password of ann")))
                 .all()
                 .get();
-        node.node()
-                .requests()
-                .schemas()
-                .get()
-                .register(
-                        RequestContext.internal("test", Clock.system()),
-                        NewSchema.of(
-                                "orders-value", SchemaDefinition.of(SchemaType.AVRO, "\"string\"")))
-                .get();
+        Schema schema =
+                Schema.newBuilder()
+                        .setType(SchemaFormat.SCHEMA_FORMAT_AVRO)
+                        .setText("\"string\"")
+                        .build();
+        SchemaSubmission submission =
+                SchemaSubmission.newBuilder()
+                        .setSubject("orders-value")
+                        .setDefinition(schema)
+                        .build();
+        SchemaServiceGrpc.newBlockingStub(node.channel())
+                .registerSchema(RegisterSchemaRequest.newBuilder().setSchema(submission).build());
         try (Producer<String, String> producer = producer(Map.of())) {
             for (int i = 0; i < RECORDS; i++) {
                 send(producer, COMMITS, i + "x".repeat(500));

@@ -4,7 +4,9 @@ import static io.kq.runtime.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kq.broker.StopSequence.Stage;
+import io.kq.broker.feature.NodeEnvironment;
+import io.kq.broker.feature.StopSequence;
+import io.kq.broker.feature.StopSequence.Stage;
 import io.kq.broker.rest.RestClient;
 import io.kq.broker.rpc.http.RawHttpClient;
 import io.kq.protocol.rpc.tls.TlsCredentials;

@@ -232,7 +232,7 @@ class RehearsalIT {
     }
 
     private void command(String node, String line) {
-        new RecoveryCommands(config(node), new Host("localhost", "localhost", false), out, out)
+        new OfflineCommands(config(node), new Host("localhost", "localhost", false), out, out)
                 .run(Arguments.parse(("server " + line).split(" ", -1)));
     }
 

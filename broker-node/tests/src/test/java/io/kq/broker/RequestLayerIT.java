@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.kq.broker.access.AuditLog;
+import io.kq.broker.feature.NodeRequests;
 import io.kq.broker.fetch.PollLimits;
 import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.ack.Acks;

@@ -1,4 +1,4 @@
-package io.kq.broker;
+package io.kq.broker.birth;
 
 import io.kq.broker.config.StartRefusedException;
 import io.kq.runtime.io.DirectoryLock;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * The data directories while the node finds out who it is: kept from other processes. The log store
  * locks them for itself afterwards, so {@link #close} is called right before that.
  */
-final class DirectoryHold implements AutoCloseable {
+public final class DirectoryHold implements AutoCloseable {
 
     private final List<DirectoryLock> locks = new ArrayList<>();
     private final Map<Path, String> unusable = new HashMap<>();
@@ -27,7 +27,7 @@ final class DirectoryHold implements AutoCloseable {
      *
      * @throws StartRefusedException another process has one, or the first one cannot be used
      */
-    static DirectoryHold take(List<Path> paths) {
+    public static DirectoryHold take(List<Path> paths) {
         DirectoryHold hold = new DirectoryHold();
         try {
             for (Path path : paths) {
@@ -54,15 +54,15 @@ final class DirectoryHold implements AutoCloseable {
     }
 
     /** Directories that cannot be used, and why. */
-    Map<Path, String> unusable() {
+    public Map<Path, String> unusable() {
         return Map.copyOf(unusable);
     }
 
-    static StartRefusedException taken(Path path) {
+    public static StartRefusedException taken(Path path) {
         return taken("another process uses the data directory " + path);
     }
 
-    static StartRefusedException taken(String what) {
+    public static StartRefusedException taken(String what) {
         return StartRefusedException.failed(
                 "DATA_DIRECTORY_IN_USE", what, "stop it, or set data.dirs to another directory");
     }

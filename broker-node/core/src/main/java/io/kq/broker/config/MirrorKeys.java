@@ -1,5 +1,6 @@
 package io.kq.broker.config;
 
+import java.nio.file.Path;
 import java.time.Duration;
 
 /** Mirroring; part of {@link KeyCatalog#ALL}. */
@@ -24,4 +25,9 @@ public final class MirrorKeys {
                             + " Every sixth also copies configs, quotas and schemas.");
 
     private MirrorKeys() {}
+
+    /** {@link #CONFIG_DIR}, which must be set. */
+    public static Path directory(Settings settings) {
+        return Path.of(settings.find(CONFIG_DIR).orElseThrow()).toAbsolutePath();
+    }
 }

@@ -1,7 +1,7 @@
 package io.kq.mirror;
 
-import io.kq.broker.MirrorHost;
 import io.kq.broker.admin.MirrorMetrics;
+import io.kq.broker.feature.FeatureHost;
 import io.kq.mirror.control.MirrorControl;
 import io.kq.mirror.fetch.Copies;
 import io.kq.mirror.fetch.LinkFetcher;
@@ -23,7 +23,7 @@ final class Supervisor implements Worker.Loop {
     private static final Duration TICK = Duration.ofMillis(200);
     private static final int TICKS_PER_SAMPLE = 5;
 
-    private final MirrorHost host;
+    private final FeatureHost host;
     private final Copies copies;
     private final Tasks comparisons;
     private final MirrorControl control;
@@ -32,7 +32,7 @@ final class Supervisor implements Worker.Loop {
     private volatile List<MirrorMetrics.Sample> samples = List.of();
     private long tickCount;
 
-    Supervisor(MirrorHost host, Copies copies, Tasks comparisons, MirrorControl control) {
+    Supervisor(FeatureHost host, Copies copies, Tasks comparisons, MirrorControl control) {
         this.host = host;
         this.copies = copies;
         this.comparisons = comparisons;

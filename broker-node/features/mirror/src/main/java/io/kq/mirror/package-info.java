@@ -1,6 +1,6 @@
 /**
  * Copies another Kafka or kq cluster, with equal offsets. Entry type: {@link
- * io.kq.mirror.MirrorModule}, which the node finds through {@code ServiceLoader}. All work runs on
+ * io.kq.mirror.MirrorFeature}, which the node finds through {@code ServiceLoader}. All work runs on
  * this module's own threads. May call its subpackages and the node.
  */
 @NullMarked

@@ -1,54 +1,67 @@
-package io.kq.broker;
+package io.kq.broker.feature;
 
+import io.kq.broker.config.LiveSettings;
+import io.kq.broker.history.rpc.HistoryReader;
 import io.kq.broker.partition.PartitionRegistry;
-import io.kq.broker.request.admin.AdminOperations;
-import io.kq.broker.request.group.GroupRequests;
-import io.kq.broker.request.log.LogOperations;
-import io.kq.broker.request.schema.LazyRegistry;
-import io.kq.broker.request.security.SecurityAdmin;
 import io.kq.broker.rpc.ControllerCalls;
+import io.kq.broker.rpc.LocalServices;
 import io.kq.broker.rpc.NodeChannels;
+import io.kq.broker.tiering.Tiering;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.runtime.Clock;
 import io.kq.runtime.heap.MemoryPlan;
+import io.kq.runtime.heap.StoreHeap;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What a node lends to its {@link MirrorPlugin}.
+ * Everything that a feature may use of its node.
  *
- * @param configDirectory has a file of Kafka client properties for each source
- * @param hasObjectStore whether topics can be tiered
+ * <p>A feature starts before the node serves requests, and possibly before it has any metadata. It
+ * must not block, and should load its larger parts at their first use.
+ *
+ * @param version the release of kq
+ * @param dataDirectories never empty; a feature keeps its own files in the first
+ * @param quorum empty while this node is not a voter
+ * @param tiering empty on a node without an object store
+ * @param storeHeap the heap that all bounded stores share
+ * @param channels to the other nodes
+ * @param localServices this node's public gRPC services, as a client sees them
+ * @param stop takes a step for each resource as soon as it exists, so that a failed start leaks
+ *     none
  */
-public record MirrorHost(
+public record FeatureHost(
         int nodeId,
-        Path configDirectory,
+        String version,
         List<Path> dataDirectories,
-        Duration syncInterval,
-        boolean hasObjectStore,
+        LiveSettings settings,
+        NodeEnvironment environment,
         MetadataSource metadata,
         Supplier<Optional<MetadataQuorum>> quorum,
         PartitionRegistry partitions,
-        Requests requests,
+        Optional<Tiering> tiering,
+        StoreHeap storeHeap,
+        NodeRequests requests,
         ControllerCalls controller,
         NodeChannels channels,
-        MemoryPlan memory,
-        Clock clock) {
-
-    /** The parts of the request layer that a mirror uses. */
-    public record Requests(
-            LogOperations log,
-            AdminOperations admin,
-            GroupRequests groups,
-            SecurityAdmin security,
-            LazyRegistry schemas) {}
+        LocalServices localServices,
+        HistoryReader history,
+        HttpAccess http,
+        StopSequence stop) {
 
     public MetadataImage image() {
         return metadata.image();
+    }
+
+    public Clock clock() {
+        return environment.clock();
+    }
+
+    public MemoryPlan memory() {
+        return environment.memory();
     }
 }

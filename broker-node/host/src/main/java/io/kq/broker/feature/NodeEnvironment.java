@@ -1,4 +1,4 @@
-package io.kq.broker;
+package io.kq.broker.feature;
 
 import io.kq.broker.config.Host;
 import io.kq.protocol.memory.HeapBudget;
@@ -15,24 +15,19 @@ import io.kq.runtime.heap.MemoryPlan;
  * @param faults told what nobody can be answered with; ends the process in production
  * @param memory the limits of its stores and requests
  */
-record NodeEnvironment(
+public record NodeEnvironment(
         Clock clock, RandomSource random, FaultHandler faults, Host host, MemoryPlan memory) {
 
     private static final HeapBudget PARSING =
             HeapBudget.forRequests(MemoryPlan.PROCESS.limit(HeapLimit.PARSING_BYTES));
 
     /** Memory for parsing and validation. Nodes in one process share it, as they share the heap. */
-    HeapBudget parsing() {
+    public HeapBudget parsing() {
         return PARSING;
     }
 
     /** This process on this machine. */
-    static NodeEnvironment ofProcess(Host host) {
-        return ofProcess(host, new HaltingFaults());
-    }
-
-    /** The same in a process that a fault must not end. */
-    static NodeEnvironment ofProcess(Host host, FaultHandler faults) {
+    public static NodeEnvironment ofProcess(Host host, FaultHandler faults) {
         return new NodeEnvironment(
                 Clock.system(), RandomSource.secure(), faults, host, MemoryPlan.PROCESS);
     }

@@ -1,4 +1,4 @@
-package io.kq.broker;
+package io.kq.broker.feature;
 
 import io.kq.runtime.Bugs;
 import java.util.ArrayList;
@@ -14,12 +14,12 @@ import org.slf4j.LoggerFactory;
  * made; {@link #run} goes through the stages in order. A step that fails does not keep the others
  * from running. Any thread.
  */
-final class StopSequence {
+public final class StopSequence {
 
     private static final Logger log = LoggerFactory.getLogger(StopSequence.class);
 
     /** In this order. */
-    enum Stage {
+    public enum Stage {
         /** Others take over what this node leads. */
         DRAIN,
         /** The session with the controller ends. */
@@ -44,7 +44,7 @@ final class StopSequence {
     private boolean running;
 
     /** Adds a step. Once stopping has begun it runs at once, so that nothing is left behind. */
-    void add(Stage stage, String name, AutoCloseable action) {
+    public void add(Stage stage, String name, AutoCloseable action) {
         Step step = new Step(name, action);
         synchronized (this) {
             if (!running) {
@@ -56,33 +56,33 @@ final class StopSequence {
     }
 
     /** Whether stopping has begun. */
-    synchronized boolean hasRun() {
+    public synchronized boolean hasRun() {
         return running;
     }
 
     /** Blocks until all steps have run. */
-    void awaitEnd() {
+    public void awaitEnd() {
         ended.join();
     }
 
     /** {@link CompletableFuture#join} for a step of the start that depends on other nodes. */
-    <T> T await(CompletableFuture<T> step) {
+    public <T> T await(CompletableFuture<T> step) {
         CompletableFuture.anyOf(step, abandoned).join();
         return step.join();
     }
 
     /** Makes {@link #await} throw: a process would simply end, but a thread has to be told. */
-    void abandonStart() {
+    public void abandonStart() {
         abandoned.completeExceptionally(new IllegalStateException("stopped while it was starting"));
     }
 
     /** Leaves out the steps that one stage has so far. */
-    synchronized void skip(Stage stage) {
+    public synchronized void skip(Stage stage) {
         steps.remove(stage);
     }
 
     /** Runs the steps of one stage ahead of their turn. Blocking. */
-    void runEarly(Stage stage) {
+    public void runEarly(Stage stage) {
         List<Step> early;
         synchronized (this) {
             early = running ? null : steps.remove(stage);
@@ -93,7 +93,7 @@ final class StopSequence {
     }
 
     /** Runs all steps; a second call does nothing. Blocking. */
-    void run() {
+    public void run() {
         List<Step> ordered = new ArrayList<>();
         synchronized (this) {
             if (running) {

@@ -1,109 +1,87 @@
-package io.kq.broker;
+package io.kq.broker.restore;
 
-import io.kq.broker.config.Host;
-import io.kq.broker.config.NodeKeys;
+import io.kq.broker.birth.DirectoryHold;
 import io.kq.broker.config.RemoteKeys;
 import io.kq.broker.config.Settings;
 import io.kq.broker.config.StartRefusedException;
-import io.kq.broker.config.TieringKeys;
-import io.kq.broker.restore.DiskBackupFile;
-import io.kq.broker.restore.Flag;
-import io.kq.broker.restore.ReclaimCommand;
-import io.kq.broker.restore.RestoreCommand;
-import io.kq.broker.restore.RestoreOnce;
-import io.kq.broker.restore.StoppedNode;
-import io.kq.broker.restore.VerifyCommand;
 import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.ObjectStores;
+import io.kq.runtime.Clock;
+import io.kq.runtime.RandomSource;
 import io.kq.runtime.Terminals;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Wires up the commands that work on a node's disks or object store without starting it. */
-final class RecoveryCommands {
+/** The commands that work on a node's disks or object store without starting it. Blocking. */
+public final class RecoveryCommands implements AutoCloseable {
 
-    private final NodeConfig config;
     private final StoppedNode node;
     private final RestoreCommand.Surroundings outside;
+    private final Optional<ObjectStore> store;
 
-    RecoveryCommands(NodeConfig config, Host host, PrintStream out, PrintStream err) {
-        this.config = config;
-        this.node =
-                new StoppedNode(
-                        config.nodeId(),
-                        config.dataDirectories(),
-                        config.quorum().peers(),
-                        NodeAddresses.raft(config, config.listeners().metadata(), host),
-                        config.settings().get(NodeKeys.COORDINATION_SHARDS),
-                        NodeRetention.of(config).own(),
-                        config.settings().get(TieringKeys.UPLOAD_INTERVAL));
-        NodeEnvironment environment = NodeEnvironment.ofProcess(host);
+    public RecoveryCommands(StoppedNode node, Settings settings, PrintStream out, PrintStream err) {
+        Clock clock = Clock.system();
+        this.node = node;
         this.outside =
                 new RestoreCommand.Surroundings(
                         out,
                         err,
                         Terminals.find().isPresent(),
-                        environment.clock(),
-                        environment.random(),
+                        clock,
+                        RandomSource.secure(),
                         duration -> TimeUnit.MILLISECONDS.sleep(duration.toMillis()));
-    }
-
-    void run(Arguments arguments) {
-        Settings settings = config.settings();
-        Optional<ObjectStore> store =
+        this.store =
                 settings.find(RemoteKeys.URL)
-                        .map(
-                                url ->
-                                        ObjectStores.open(
-                                                url, RemoteKeys.access(settings), outside.clock()));
-        try {
-            switch (arguments.mode()) {
-                case VERIFY -> new VerifyCommand(node, store, outside).run(options(arguments));
-                case RECLAIM -> new ReclaimCommand(node, store, outside).run(arguments.flags());
-                default -> {
-                    if (arguments.flags().contains(Flag.LIST_POINTS)) {
-                        new RestoreCommand(node, store, outside).listPoints();
-                    } else if (arguments.onceFrom().isPresent()) {
-                        new RestoreOnce(node, store, outside)
-                                .run(arguments.onceFrom().get(), () -> onDisks(arguments, store));
-                    } else {
-                        onDisks(arguments, store);
-                    }
-                }
-            }
-        } finally {
-            store.ifPresent(ObjectStore::close);
+                        .map(url -> ObjectStores.open(url, RemoteKeys.access(settings), clock));
+    }
+
+    public void backUp(Path file) {
+        withDirectoriesLocked(
+                () ->
+                        DiskBackupFile.write(
+                                file, node, outside.clock().epochMillis(), outside.out()));
+    }
+
+    /** {@code onceFrom} is the id of a cluster that is restored only if it has not been yet. */
+    public void restore(RestoreCommand.Options options, Optional<String> onceFrom) {
+        RestoreCommand command = new RestoreCommand(node, store, outside);
+        Runnable restore = () -> withDirectoriesLocked(() -> command.run(options));
+        if (options.has(Flag.LIST_POINTS)) {
+            command.listPoints();
+        } else if (onceFrom.isPresent()) {
+            new RestoreOnce(node, store, outside).run(onceFrom.get(), restore);
+        } else {
+            restore.run();
         }
     }
 
-    /** What needs a stopped node. */
-    private void onDisks(Arguments arguments, Optional<ObjectStore> store) {
-        try (DirectoryHold hold = DirectoryHold.take(config.dataDirectories())) {
-            hold.unusable()
-                    .forEach(
-                            (path, problem) -> {
-                                throw StartRefusedException.failed(
-                                        "DATA_DIRECTORY_UNUSABLE",
-                                        "the data directory "
-                                                + path
-                                                + " cannot be used: "
-                                                + problem,
-                                        "fix it, or remove it from data.dirs");
-                            });
-            if (arguments.mode() == Arguments.Mode.BACKUP) {
-                DiskBackupFile.write(
-                        arguments.backup().orElseThrow(),
-                        node,
-                        outside.clock().epochMillis(),
-                        outside.out());
-            } else {
-                new RestoreCommand(node, store, outside).run(options(arguments));
-            }
+    public void verify(RestoreCommand.Options options) {
+        new VerifyCommand(node, store, outside).run(options);
+    }
+
+    public void reclaim(Set<Flag> flags) {
+        new ReclaimCommand(node, store, outside).run(flags);
+    }
+
+    private void withDirectoriesLocked(Runnable work) {
+        try (DirectoryHold hold = DirectoryHold.take(node.directories())) {
+            hold.unusable().forEach(RecoveryCommands::rejectUnusable);
+            work.run();
         }
     }
 
-    private static RestoreCommand.Options options(Arguments arguments) {
-        return new RestoreCommand.Options(arguments.backup(), arguments.flags(), arguments.at());
+    private static void rejectUnusable(Path directory, String problem) {
+        throw StartRefusedException.failed(
+                "DATA_DIRECTORY_UNUSABLE",
+                "the data directory " + directory + " cannot be used: " + problem,
+                "fix it, or remove it from data.dirs");
+    }
+
+    @Override
+    public void close() {
+        store.ifPresent(ObjectStore::close);
     }
 }

@@ -1,6 +1,6 @@
 package io.kq.mirror.control;
 
-import io.kq.broker.MirrorHost;
+import io.kq.broker.feature.FeatureHost;
 import io.kq.broker.health.Finding;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
@@ -54,7 +54,7 @@ final class LinkStatus {
 
     /** Never blocks. */
     CompletableFuture<MirrorDescription> describe(
-            MirrorLink link, MirrorHost host, Leaders leaders) {
+            MirrorLink link, FeatureHost host, Leaders leaders) {
         MetadataImage image = host.image();
         List<TopicImage> topics = image.topicsOf(link.name());
         Losses losses = new Losses(image.mirrors(), link.name());

@@ -1,7 +1,8 @@
 package io.kq.mirror.control;
 
-import io.kq.broker.MirrorHost;
+import io.kq.broker.feature.FeatureHost;
 import io.kq.broker.health.Finding;
+import io.kq.broker.request.schema.LazyRegistry;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.image.MirrorsImage;
 import io.kq.mirror.source.Source;
@@ -33,7 +34,8 @@ public final class MirrorControl {
 
     private static final Logger LOG = LoggerFactory.getLogger(MirrorControl.class);
 
-    private final MirrorHost host;
+    private final FeatureHost host;
+    private final LazyRegistry registry;
     private final Leaders leaders;
     private final Tasks tasks;
     private final Map<String, LinkStatus> statuses = new ConcurrentHashMap<>();
@@ -41,8 +43,9 @@ public final class MirrorControl {
     /** By mirror, the one task that changes it. */
     private final Map<String, Task> changing = new ConcurrentHashMap<>();
 
-    public MirrorControl(MirrorHost host, Leaders leaders) {
+    public MirrorControl(FeatureHost host, LazyRegistry registry, Leaders leaders) {
         this.host = host;
+        this.registry = registry;
         this.leaders = leaders;
         this.tasks = new Tasks(host.clock());
     }
@@ -72,7 +75,9 @@ public final class MirrorControl {
 
     public Worker.Loop syncLoop(MirrorLink link, Cancellation cancellation) {
         return new SyncLoop(
-                new Target(host, leaders, link.name(), cancellation), link, status(link.name()));
+                new Target(host, registry, leaders, link.name(), cancellation),
+                link,
+                status(link.name()));
     }
 
     private LinkStatus status(String mirror) {
@@ -108,7 +113,7 @@ public final class MirrorControl {
     }
 
     private MirrorTask run(UUID id, String mirror, MirrorCommand command, Task task) {
-        Target target = new Target(host, leaders, mirror, task.cancellation());
+        Target target = new Target(host, registry, leaders, mirror, task.cancellation());
         try (Source source = target.openSource()) {
             while (!(command instanceof MirrorCommand.Verify)
                     && changing.putIfAbsent(mirror, task) != null) {

@@ -2,6 +2,7 @@ package io.kq.mirror.control;
 
 import static java.util.Objects.requireNonNull;
 
+import io.kq.broker.config.MirrorKeys;
 import io.kq.broker.health.MirrorFindings;
 import io.kq.metadata.image.MirrorsImage;
 import io.kq.metadata.image.TopicImage;
@@ -85,7 +86,7 @@ final class SyncLoop implements Worker.Loop {
                 MirrorFindings.of(
                         target.await(status.describe(link, target.host(), target.leaders())),
                         Duration.ofNanos(target.nanoTime() - startedNanos)));
-        return target.host().syncInterval();
+        return target.host().settings().started().get(MirrorKeys.SYNC_INTERVAL);
     }
 
     private List<String> sync() {

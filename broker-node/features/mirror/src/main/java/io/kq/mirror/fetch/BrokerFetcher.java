@@ -2,7 +2,7 @@ package io.kq.mirror.fetch;
 
 import static java.util.Objects.requireNonNull;
 
-import io.kq.broker.MirrorHost;
+import io.kq.broker.feature.FeatureHost;
 import io.kq.mirror.fetch.PartitionCopy.Fetch;
 import io.kq.mirror.source.Fetched;
 import io.kq.mirror.source.Source;
@@ -46,7 +46,7 @@ final class BrokerFetcher implements Worker.Loop {
     private final Set<PartitionCopy> suspects = new HashSet<>();
 
     BrokerFetcher(
-            MirrorHost host, Source source, BacklogRate rate, Map<PartitionCopy, Route> assigned) {
+            FeatureHost host, Source source, BacklogRate rate, Map<PartitionCopy, Route> assigned) {
         this.source = source;
         this.rate = rate;
         this.clock = host.clock();

@@ -1,7 +1,7 @@
 package io.kq.mirror.fetch;
 
-import io.kq.broker.MirrorHost;
 import io.kq.broker.admin.MirrorMetrics;
+import io.kq.broker.feature.FeatureHost;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.Watermarks;
 import io.kq.metadata.image.MetadataImage;
@@ -22,10 +22,10 @@ import java.util.stream.IntStream;
 /** The mirror partitions that this node leads. Any thread; methods may block on logs. */
 public final class Copies {
 
-    private final MirrorHost host;
+    private final FeatureHost host;
     private final Map<PartitionLeader, PartitionCopy> byLeader = new ConcurrentHashMap<>();
 
-    public Copies(MirrorHost host) {
+    public Copies(FeatureHost host) {
         this.host = host;
     }
 

@@ -2,7 +2,7 @@ package io.kq.mirror.fetch;
 
 import static java.util.Objects.requireNonNull;
 
-import io.kq.broker.MirrorHost;
+import io.kq.broker.feature.FeatureHost;
 import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.LeaderLog;
 import io.kq.broker.partition.PartitionLeader;
@@ -55,12 +55,12 @@ public final class LedLog implements CopyLog {
 
     private static final int DISK_FREE_PERCENT_MIN = 20;
 
-    private final MirrorHost host;
+    private final FeatureHost host;
     private final PartitionLeader leader;
     private final AtomicLong unreplicatedBytes = new AtomicLong();
     private CompletableFuture<Long> deletion = CompletableFuture.completedFuture(0L);
 
-    LedLog(MirrorHost host, PartitionLeader leader) {
+    LedLog(FeatureHost host, PartitionLeader leader) {
         this.host = host;
         this.leader = leader;
     }

@@ -1,6 +1,7 @@
 package io.kq.mirror.fetch;
 
-import io.kq.broker.MirrorHost;
+import io.kq.broker.config.MirrorKeys;
+import io.kq.broker.feature.FeatureHost;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.mirror.source.Source;
@@ -29,7 +30,7 @@ public final class LinkFetcher implements Worker.Loop {
     private static final Duration TICK = Duration.ofMillis(200);
     private static final Duration METADATA_INTERVAL = Duration.ofSeconds(1);
 
-    private final MirrorHost host;
+    private final FeatureHost host;
     private final MirrorLink link;
     private final Copies copies;
     private final Source source;
@@ -40,11 +41,14 @@ public final class LinkFetcher implements Worker.Loop {
 
     private record Running(BrokerFetcher fetcher, Worker worker, SourceFile file) {}
 
-    public LinkFetcher(MirrorHost host, MirrorLink link, Copies copies, Cancellation cancellation) {
+    public LinkFetcher(
+            FeatureHost host, MirrorLink link, Copies copies, Cancellation cancellation) {
         this.host = host;
         this.link = link;
         this.copies = copies;
-        this.source = new Source(host.configDirectory(), link.name(), cancellation);
+        this.source =
+                new Source(
+                        MirrorKeys.directory(host.settings().started()), link.name(), cancellation);
         this.rate = new BacklogRate(link.selection().bytesPerSecond(), host.clock().nanoTime());
     }
 
@@ -110,7 +114,11 @@ public final class LinkFetcher implements Worker.Loop {
         Cancellation own = new Cancellation();
         BrokerFetcher fetcher =
                 new BrokerFetcher(
-                        host, new Source(host.configDirectory(), link.name(), own), rate, routes);
+                        host,
+                        new Source(
+                                MirrorKeys.directory(host.settings().started()), link.name(), own),
+                        rate,
+                        routes);
         return new Running(
                 fetcher, Worker.start(link.name() + "-fetch-" + broker.id(), own, fetcher), file);
     }

@@ -1,6 +1,6 @@
 package io.kq.mirror.fetch;
 
-import io.kq.broker.MirrorHost;
+import io.kq.broker.feature.FeatureHost;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.Watermarks;
 import io.kq.mirror.source.Fetched;
@@ -64,7 +64,7 @@ final class PartitionCopy {
             Position position,
             long askedMillis) {}
 
-    PartitionCopy(MirrorHost host, PartitionLeader leader, MirrorLink link, MirroredTopic topic) {
+    PartitionCopy(FeatureHost host, PartitionLeader leader, MirrorLink link, MirroredTopic topic) {
         this.leader = leader;
         this.log = new LedLog(host, leader);
         this.cursor = new CopyCursor(log, link.salt(), topic.sinceMillis(), topic.firstEpoch());

@@ -1,7 +1,7 @@
 package io.kq.mirror.rpc;
 
 import io.grpc.stub.StreamObserver;
-import io.kq.broker.MirrorHost;
+import io.kq.broker.feature.FeatureHost;
 import io.kq.broker.rpc.Answers;
 import io.kq.internal.v1.CompareCopiesRequest;
 import io.kq.internal.v1.CompareCopiesResponse;
@@ -31,13 +31,13 @@ public final class MirrorLeaderService extends MirrorLeaderServiceGrpc.MirrorLea
     private static final Duration METADATA_TIMEOUT = Duration.ofSeconds(2);
     private static final int QUEUE_MAX = 64;
 
-    private final MirrorHost host;
+    private final FeatureHost host;
     private final Copies copies;
     private final Tasks comparisons;
 
     private final ExecutorService threads = Threads.refusing("kq-mirror-status", 2, QUEUE_MAX);
 
-    public MirrorLeaderService(MirrorHost host, Copies copies, Tasks comparisons) {
+    public MirrorLeaderService(FeatureHost host, Copies copies, Tasks comparisons) {
         this.host = host;
         this.copies = copies;
         this.comparisons = comparisons;

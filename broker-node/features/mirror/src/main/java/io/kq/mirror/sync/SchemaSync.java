@@ -24,6 +24,7 @@ import io.kq.schema.copy.ImportPlan;
 import io.kq.schema.copy.RegistryCopy;
 import io.kq.schema.copy.SourceRegistry;
 import io.kq.schema.copy.TargetRegistry;
+import java.net.URL;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,7 +85,7 @@ public record SchemaSync(Round round) {
 
     private void write(ImportPlan plan, RegistryCopy copy, TargetRegistry local) {
         Target target = round.target();
-        SchemaOperations registry = target.host().requests().schemas().get();
+        SchemaOperations registry = target.registry().get();
         if (round.mode() == Round.Mode.APPLY && target.link().state() == MirrorLink.State.ACTIVE) {
             target.note(MirrorNote.Kind.REGISTRY, MODE_NOTE);
             if (!local.config(SubjectConfig.GLOBAL)
@@ -146,13 +147,7 @@ public record SchemaSync(Round round) {
         LogPosition from = LogPosition.START;
         boolean more = target.image().topic(RegistryRecord.TOPIC).isPresent();
         while (more) {
-            LogPage page =
-                    target.await(
-                            target.host()
-                                    .requests()
-                                    .schemas()
-                                    .get()
-                                    .readLog(target.context(), from));
+            LogPage page = target.await(target.registry().get().readLog(target.context(), from));
             if (page.restarted()) {
                 byKey.clear();
             }
@@ -209,6 +204,6 @@ public record SchemaSync(Round round) {
     }
 
     private static void alter(Target target, SubjectConfigChange change) {
-        target.await(target.host().requests().schemas().get().alter(target.context(), change));
+        target.await(target.registry().get().alter(target.context(), change));
     }
 }

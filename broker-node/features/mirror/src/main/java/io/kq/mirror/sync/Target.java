@@ -1,9 +1,11 @@
 package io.kq.mirror.sync;
 
-import io.kq.broker.MirrorHost;
+import io.kq.broker.config.MirrorKeys;
+import io.kq.broker.feature.FeatureHost;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.admin.ConfigEdit;
 import io.kq.broker.request.admin.ConfigResource;
+import io.kq.broker.request.schema.LazyRegistry;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.decision.MetadataOperation;
 import io.kq.metadata.decision.MirrorOperation;
@@ -32,7 +34,12 @@ import java.util.stream.IntStream;
  * This cluster, as one thread of a mirror reads and changes it. Blocking; methods may throw a
  * {@link RejectedException}.
  */
-public record Target(MirrorHost host, Leaders leaders, String mirror, Cancellation cancellation) {
+public record Target(
+        FeatureHost host,
+        LazyRegistry registry,
+        Leaders leaders,
+        String mirror,
+        Cancellation cancellation) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -135,7 +142,7 @@ public record Target(MirrorHost host, Leaders leaders, String mirror, Cancellati
 
     /** New clients of the source, which the caller closes. */
     public Source openSource() {
-        return new Source(host.configDirectory(), mirror, cancellation);
+        return new Source(MirrorKeys.directory(host.settings().started()), mirror, cancellation);
     }
 
     public long nanoTime() {

@@ -192,7 +192,7 @@ public record TopicSync(Round round) {
             SourceCluster.Topic topic, SourceAdmin.Configs effective, Optional<UUID> replaced) {
         Map<String, String> configs = new TreeMap<>(translate(topic, effective).configs());
         Map<String, String> tiering = ConfigCopy.tiering(effective);
-        if (round.target().host().hasObjectStore()) {
+        if (round.target().host().tiering().isPresent()) {
             configs.putAll(tiering);
         } else if (!tiering.isEmpty()) {
             round.report()

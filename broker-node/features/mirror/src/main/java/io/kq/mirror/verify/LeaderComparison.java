@@ -1,6 +1,7 @@
 package io.kq.mirror.verify;
 
-import io.kq.broker.MirrorHost;
+import io.kq.broker.config.MirrorKeys;
+import io.kq.broker.feature.FeatureHost;
 import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.LeaderLog;
 import io.kq.broker.partition.PartitionLeader;
@@ -50,7 +51,7 @@ public final class LeaderComparison {
 
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
-    private final MirrorHost host;
+    private final FeatureHost host;
     private final Task task;
 
     /** Null before the first read, and after a failed one. */
@@ -59,7 +60,7 @@ public final class LeaderComparison {
     /** Since the last successful read, so that an absent source is waited for only once. */
     private int retryCount;
 
-    public LeaderComparison(MirrorHost host, Task task) {
+    public LeaderComparison(FeatureHost host, Task task) {
         this.host = host;
         this.task = task;
     }
@@ -68,7 +69,11 @@ public final class LeaderComparison {
     public MirrorTask run(String mirror, List<MirrorPartition> partitions) {
         Report report = new Report();
         long completed = 0;
-        try (Source source = new Source(host.configDirectory(), mirror, task.cancellation())) {
+        try (Source source =
+                new Source(
+                        MirrorKeys.directory(host.settings().started()),
+                        mirror,
+                        task.cancellation())) {
             SourceConnection connection = source.connection();
             MirrorLink link = host.image().mirrors().require(mirror);
             for (MirrorPartition one : partitions) {

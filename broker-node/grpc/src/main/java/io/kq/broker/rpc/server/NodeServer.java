@@ -151,12 +151,10 @@ public final class NodeServer implements AutoCloseable {
         return services.stream().map(one -> ServerInterceptors.intercept(one, gate)).toList();
     }
 
-    /** Serves one more to other nodes, from now on. */
-    public void serveNodes(BindableService internalService) {
-        addForNodes(bound(List.of(internalService)), true);
-    }
-
-    /** The same before {@link #serve}: what is not served yet still gets NOT_READY. */
+    /**
+     * Serves one more to other nodes before {@link #serve}: what is not served yet still gets
+     * NOT_READY.
+     */
     public void serveNodesEarly(BindableService internalService) {
         addForNodes(bound(List.of(internalService)), false);
     }

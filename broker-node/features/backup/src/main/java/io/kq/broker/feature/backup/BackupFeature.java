@@ -1,6 +1,5 @@
-package io.kq.broker;
+package io.kq.broker.feature.backup;
 
-import io.kq.broker.StopSequence.Stage;
 import io.kq.broker.admin.RemoteMetrics;
 import io.kq.broker.backup.BackupSwitch;
 import io.kq.broker.backup.BackupUploader;
@@ -17,11 +16,15 @@ import io.kq.broker.config.ConfigKey;
 import io.kq.broker.config.Settings;
 import io.kq.broker.config.TieringKeys;
 import io.kq.broker.config.TopicDefaultKeys;
+import io.kq.broker.feature.FeatureHost;
+import io.kq.broker.feature.NodeFeature;
+import io.kq.broker.feature.StopSequence.Stage;
 import io.kq.broker.health.BackupFindings;
 import io.kq.broker.health.NodeReport;
 import io.kq.broker.request.admin.LeaderOffsets;
+import io.kq.broker.request.schema.LazyRegistry;
 import io.kq.broker.rpc.GrpcServices;
-import io.kq.broker.rpc.admin.RestorePointService;
+import io.kq.broker.rpc.backup.RestorePointService;
 import io.kq.broker.rpc.group.GrpcLogStarts;
 import io.kq.broker.tiering.Tiering;
 import io.kq.metadata.MetadataSource;
@@ -42,7 +45,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Wires up the uploads of metadata backups and restore points. */
-final class NodeBackups {
+public final class BackupFeature {
 
     private static final Duration TICK = Duration.ofMillis(250);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
@@ -50,60 +53,52 @@ final class NodeBackups {
     /** For elections and restarts, beyond the time that two points take. */
     private static final Duration POINT_GRACE = Duration.ofMinutes(5);
 
-    private NodeBackups() {}
+    private BackupFeature() {}
 
     /** Uploads nothing on a node without a store. */
-    static NodeFeature start(
-            NodeServices node, NodeTiering tiered, NodeRequests requests, StopSequence stop) {
-        if (tiered.remote().isEmpty()) {
-            return pointService(node, Optional.empty());
+    public static NodeFeature start(FeatureHost host, LazyRegistry registry) {
+        if (host.tiering().isEmpty()) {
+            return pointService(host, Optional.empty());
         }
-        MetadataSource metadata = node.knowledge().source();
-        Clock clock = node.environment().clock();
-        int nodeId = node.config().nodeId();
+        Tiering tiering = host.tiering().get();
+        MetadataSource metadata = host.metadata();
+        Clock clock = host.clock();
+        int nodeId = host.nodeId();
         Supplier<Optional<MetadataImage>> controlled =
                 () ->
-                        Optional.of(imageToBackUp(node))
+                        Optional.of(imageToBackUp(host))
                                 .filter(image -> !image.cluster().id().isEmpty())
                                 .filter(image -> metadata.controller().nodeId() == nodeId);
         LeaderOffsets ends =
-                new LeaderOffsets(new GrpcLogStarts(nodeId, node.channels())::findEnds);
+                new LeaderOffsets(new GrpcLogStarts(nodeId, host.channels())::findEnds);
         BackupUploader uploader =
                 new BackupUploader(
                         controlled,
                         new ClusterExport(
-                                metadata::image,
-                                requests.groups(),
-                                requests.schemas(),
-                                ends,
-                                clock),
-                        tiered.tiering()::ownsStore,
-                        new StoredBackups(tiered.tiering().ownedStore()),
-                        node.config().settings().get(TieringKeys.BACKUP_INTERVAL),
+                                metadata::image, host.requests().groups(), registry, ends, clock),
+                        tiering::ownsStore,
+                        new StoredBackups(tiering.ownedStore()),
+                        host.settings().started().get(TieringKeys.BACKUP_INTERVAL),
                         clock);
         HeartbeatWriter heartbeats =
-                new HeartbeatWriter(
-                        controlled, new OwnerHeartbeat(tiered.tiering().ownedStore()), clock);
-        repeat("backup", uploader::step, node, stop);
-        repeat("store-heartbeat", heartbeats::step, node, stop);
-        return points(node, tiered.tiering(), requests, stop)
-                .withMeters(RemoteMetrics.ofBackups(uploader::age));
+                new HeartbeatWriter(controlled, new OwnerHeartbeat(tiering.ownedStore()), clock);
+        repeat("backup", uploader::step, host);
+        repeat("store-heartbeat", heartbeats::step, host);
+        return points(host, tiering, registry).withMeters(RemoteMetrics.ofBackups(uploader::age));
     }
 
-    private static NodeFeature points(
-            NodeServices node, Tiering tiering, NodeRequests requests, StopSequence stop) {
-        MetadataSource metadata = node.knowledge().source();
-        Settings settings = node.config().settings();
-        Clock clock = node.environment().clock();
-        RandomSource random = node.environment().random();
-        BooleanSupplier controlling =
-                () -> metadata.controller().nodeId() == node.config().nodeId();
+    private static NodeFeature points(FeatureHost host, Tiering tiering, LazyRegistry registry) {
+        MetadataSource metadata = host.metadata();
+        Settings settings = host.settings().started();
+        Clock clock = host.clock();
+        RandomSource random = host.environment().random();
+        BooleanSupplier controlling = () -> metadata.controller().nodeId() == host.nodeId();
         Duration interval = settings.get(TieringKeys.BACKUP_INTERVAL);
         StoredPoints points = new StoredPoints(tiering.ownedStore());
         PointWriter writer =
                 new PointWriter(
                         controlling,
-                        cutSource(node, requests),
+                        cutSource(host, registry),
                         points,
                         new PointWriter.Schedule(
                                 interval, settings.get(TieringKeys.BACKUP_RETENTION)),
@@ -112,7 +107,7 @@ final class NodeBackups {
         PointCatalog catalog =
                 new PointCatalog(metadata::image, points, tiering::setPins, interval, clock);
         BackupSwitch enabling =
-                new BackupSwitch(metadata::image, requests.admin().configs(), clock, random);
+                new BackupSwitch(metadata::image, host.requests().admin().configs(), clock, random);
         Task task =
                 () -> {
                     if (settings.get(TieringKeys.BACKUP_ENABLE) && controlling.getAsBoolean()) {
@@ -120,13 +115,13 @@ final class NodeBackups {
                     }
                     catalog.step(writer.step());
                 };
-        repeat("restore-points", task, node, stop);
+        repeat("restore-points", task, host);
         Duration ageMax =
                 settings.get(TieringKeys.UPLOAD_INTERVAL)
                         .plus(interval)
                         .multipliedBy(2)
                         .plus(POINT_GRACE);
-        return pointService(node, Optional.of(catalog))
+        return pointService(host, Optional.of(catalog))
                 .withMeters(RemoteMetrics.ofRestorePoints(catalog::age))
                 .withHealth(report -> withDownloads(report, tiering.downloads()))
                 .withHealth(
@@ -143,10 +138,10 @@ final class NodeBackups {
      * With this node's default cleanup policy as a setting of all brokers. A restored node whose
      * file lacks the line would otherwise expire the keys of compacted topics.
      */
-    private static MetadataImage imageToBackUp(NodeServices node) {
-        MetadataImage image = node.knowledge().source().image();
+    private static MetadataImage imageToBackUp(FeatureHost host) {
+        MetadataImage image = host.image();
         ConfigKey<?> key = TopicDefaultKeys.of(TopicConfig.CLEANUP_POLICY).orElseThrow();
-        String policy = node.config().settings().get(key).toString();
+        String policy = host.settings().started().get(key).toString();
         if (!image.brokerConfigs().backsUp()
                 || policy.equals(key.defaultText())
                 || image.brokerConfigs().of(BrokerConfigChanged.ALL).containsKey(key.name())) {
@@ -169,26 +164,24 @@ final class NodeBackups {
                                         report.nodeId(), downloads.count(), downloads.error())));
     }
 
-    private static CutSource cutSource(NodeServices node, NodeRequests requests) {
-        MetadataSource metadata = node.knowledge().source();
-        Clock clock = node.environment().clock();
-        GrpcLogStarts leaders = new GrpcLogStarts(node.config().nodeId(), node.channels());
+    private static CutSource cutSource(FeatureHost host, LazyRegistry registry) {
+        MetadataSource metadata = host.metadata();
+        Clock clock = host.clock();
+        GrpcLogStarts leaders = new GrpcLogStarts(host.nodeId(), host.channels());
         LeaderOffsets ends = new LeaderOffsets(leaders::findEnds);
         return new RunningCluster(
-                () -> imageToBackUp(node),
-                new ClusterExport(
-                        metadata::image, requests.groups(), requests.schemas(), ends, clock),
-                requests.transactions().router(),
+                () -> imageToBackUp(host),
+                new ClusterExport(metadata::image, host.requests().groups(), registry, ends, clock),
+                host.requests().transactions().router(),
                 new LeaderOffsets(leaders::find),
                 ends,
                 clock);
     }
 
-    private static NodeFeature pointService(NodeServices node, Optional<PointCatalog> catalog) {
+    private static NodeFeature pointService(FeatureHost host, Optional<PointCatalog> catalog) {
         return NodeFeature.serving(
                 new GrpcServices(
-                        List.of(new RestorePointService(node.knowledge().source(), catalog)),
-                        List.of()),
+                        List.of(new RestorePointService(host.metadata(), catalog)), List.of()),
                 List.of());
     }
 
@@ -196,7 +189,7 @@ final class NodeBackups {
         void step() throws InterruptedException;
     }
 
-    private static void repeat(String name, Task task, NodeServices node, StopSequence stop) {
+    private static void repeat(String name, Task task, FeatureHost host) {
         ScheduledExecutorService thread = Threads.scheduler("kq-" + name);
         Runnable step =
                 () -> {
@@ -207,19 +200,20 @@ final class NodeBackups {
                     } catch (RuntimeException bug) {
                         if (!thread.isShutdown()) {
                             Bugs.report("Failed to run a step of=" + name, bug);
-                            node.environment().faults().onFault(name, bug);
+                            host.environment().faults().onFault(name, bug);
                         }
                     }
                 };
         var unused =
                 thread.scheduleWithFixedDelay(
                         step, TICK.toMillis(), TICK.toMillis(), TimeUnit.MILLISECONDS);
-        stop.add(
-                Stage.LEAVE,
-                name,
-                () -> {
-                    thread.shutdownNow();
-                    thread.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-                });
+        host.stop()
+                .add(
+                        Stage.LEAVE,
+                        name,
+                        () -> {
+                            thread.shutdownNow();
+                            thread.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+                        });
     }
 }

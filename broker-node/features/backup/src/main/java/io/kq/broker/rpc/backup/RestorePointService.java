@@ -1,4 +1,4 @@
-package io.kq.broker.rpc.admin;
+package io.kq.broker.rpc.backup;
 
 import io.grpc.stub.StreamObserver;
 import io.kq.broker.backup.PointCatalog;

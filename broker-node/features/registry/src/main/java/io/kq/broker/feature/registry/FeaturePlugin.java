@@ -1,27 +1,17 @@
-package io.kq.broker;
+package io.kq.broker.feature.registry;
 
-import io.kq.broker.admin.MirrorMetrics;
-import io.kq.broker.health.Finding;
-import io.kq.broker.rpc.GrpcServices;
-import java.util.List;
-import java.util.function.Supplier;
+import io.kq.broker.feature.FeatureHost;
+import io.kq.broker.feature.NodeFeature;
+import io.kq.broker.request.schema.LazyRegistry;
 
 /**
- * Mirroring, which has its own module and libraries. Only a node with {@code mirror.config.dir}
- * loads it.
+ * A feature that the node finds through {@code ServiceLoader}, so that the embedded node can ship
+ * without its libraries. It is declared here because the node passes it the registry.
  */
-public interface MirrorPlugin {
+public interface FeaturePlugin {
 
-    /**
-     * What it adds to the node. The suppliers never block.
-     *
-     * @param stop ends its threads
-     */
-    record Running(
-            GrpcServices grpc,
-            Supplier<List<MirrorMetrics.Sample>> samples,
-            Supplier<List<Finding>> findings,
-            AutoCloseable stop) {}
+    /** The name by which the node asks for it. */
+    String name();
 
-    Running start(MirrorHost host);
+    NodeFeature start(FeatureHost host, LazyRegistry registry);
 }

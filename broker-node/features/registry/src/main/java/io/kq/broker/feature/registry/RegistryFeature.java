@@ -1,153 +1,154 @@
-package io.kq.broker;
+package io.kq.broker.feature.registry;
 
-import io.kq.broker.StopSequence.Stage;
 import io.kq.broker.capacity.Store;
 import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.SchemaKeys;
 import io.kq.broker.config.Settings;
-import io.kq.broker.partition.PartitionRegistry;
+import io.kq.broker.feature.FeatureHost;
+import io.kq.broker.feature.HttpAccess;
+import io.kq.broker.feature.NodeFeature;
+import io.kq.broker.feature.Site;
+import io.kq.broker.feature.StopSequence.Stage;
 import io.kq.broker.request.RequestContext;
-import io.kq.broker.request.admin.AdminOperations;
 import io.kq.broker.request.admin.ConfigAdmin;
 import io.kq.broker.request.admin.ConfigEntry;
 import io.kq.broker.request.admin.ConfigResource;
-import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.schema.LazyRegistry;
 import io.kq.broker.request.schema.RegistryCapacity;
 import io.kq.broker.request.schema.RegistryHost;
 import io.kq.broker.request.schema.SchemaOperations;
 import io.kq.broker.rest.RestApi;
 import io.kq.broker.rest.RestGate;
+import io.kq.broker.rpc.GrpcServices;
 import io.kq.broker.rpc.forward.Forwarder;
-import io.kq.broker.rpc.http.AllowedHosts;
 import io.kq.broker.rpc.schema.GrpcRemoteRegistry;
+import io.kq.broker.rpc.schema.SchemaService;
 import io.kq.runtime.Usage;
 import java.time.Duration;
-import java.util.Set;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** Wires up a node's schema registry and its REST listeners. */
-final class NodeSchemas {
+public final class RegistryFeature {
 
     /** A node that is down delays one change a minute by this much. */
     private static final Duration LIMIT_TIMEOUT = Duration.ofSeconds(1);
 
-    private final NodeServices node;
-    private final NodeAccess access;
+    private final FeatureHost host;
+    private final RegistryCapacity capacity;
     private final LazyRegistry registry;
 
-    NodeSchemas(
-            NodeServices node,
-            PartitionRegistry partitions,
-            AdminOperations admin,
-            LogOperations logs,
-            NodeAccess access,
-            StopSequence stop) {
-        this.access = access;
-
-        this.node = node;
-        RegistryCapacity capacity = capacity(admin.configs());
-        this.registry =
-                new LazyRegistry(
-                        () ->
-                                new RegistryHost(
-                                        node.config().nodeId(),
-                                        node.knowledge().source(),
-                                        partitions,
-                                        admin,
-                                        new GrpcRemoteRegistry(
-                                                new Forwarder(
-                                                        node.config().nodeId(), node.channels())),
-                                        capacity,
-                                        node.config().dataDirectory(),
-                                        node.environment().parsing(),
-                                        node.environment().memory(),
-                                        node.environment().clock()));
-        stop.add(Stage.LEAVE, "schema registry", registry);
-        logs.validateWith(() -> operations().validation());
-        node.born()
-                .stores()
-                .register(
-                        Store.SCHEMA_REGISTRY,
-                        () -> usage(capacity),
-                        () -> registry.loaded().map(SchemaOperations::heapBytes).orElse(0L));
+    public RegistryFeature(FeatureHost host) {
+        this.host = host;
+        this.capacity = capacity(host.requests().admin().configs());
+        this.registry = new LazyRegistry(this::registryHost);
     }
 
-    private Usage usage(RegistryCapacity capacity) {
+    /** For the features that copy schemas. */
+    public LazyRegistry registry() {
+        return registry;
+    }
+
+    public NodeFeature start() {
+        host.stop().add(Stage.LEAVE, "schema registry", registry);
+        host.requests().log().validateWith(() -> operations().validation());
+        GrpcServices grpc = new GrpcServices(List.of(new SchemaService(registry)), List.of());
+        return NodeFeature.serving(grpc, List.of())
+                .withStore(Store.SCHEMA_REGISTRY, this::usage, this::heapBytes)
+                .plus(onAdminPort())
+                .plus(onOwnPort());
+    }
+
+    private RegistryHost registryHost() {
+        return new RegistryHost(
+                host.nodeId(),
+                host.metadata(),
+                host.partitions(),
+                host.requests().admin(),
+                new GrpcRemoteRegistry(new Forwarder(host.nodeId(), host.channels())),
+                capacity,
+                host.dataDirectories().get(0),
+                host.environment().parsing(),
+                host.memory(),
+                host.clock());
+    }
+
+    private Usage usage() {
         return registry.loaded()
                 .map(loaded -> new Usage(loaded.storedBytes(), capacity.limitBytes()))
                 .orElse(Usage.NONE);
     }
 
+    private long heapBytes() {
+        return registry.loaded().map(SchemaOperations::heapBytes).orElse(0L);
+    }
+
     private RegistryCapacity capacity(ConfigAdmin configs) {
         return new RegistryCapacity(
-                () -> SchemaKeys.bytesMax(node.settings().now()),
-                node.born().stores().sharedHeap(),
+                () -> SchemaKeys.bytesMax(host.settings().now()),
+                host.storeHeap(),
                 () ->
-                        node.knowledge().source().image().brokers().keySet().stream()
-                                .filter(id -> id != node.config().nodeId())
+                        host.image().brokers().keySet().stream()
+                                .filter(id -> id != host.nodeId())
                                 .collect(Collectors.toSet()),
                 nodeId -> limitOf(nodeId, configs),
-                node.environment().clock());
+                host.clock());
     }
 
     private CompletableFuture<Long> limitOf(int nodeId, ConfigAdmin configs) {
         RequestContext self =
-                RequestContext.internal("schema registry", node.environment().clock())
-                        .withTimeout(LIMIT_TIMEOUT);
+                RequestContext.internal("schema registry", host.clock()).withTimeout(LIMIT_TIMEOUT);
         return configs.describe(
                         self,
                         new ConfigResource(ConfigResource.Type.BROKER, String.valueOf(nodeId)))
-                .thenApply(
-                        entries ->
-                                entries.stream()
-                                        .filter(
-                                                one ->
-                                                        one.name()
-                                                                .equals(
-                                                                        SchemaKeys.MAX_BYTES
-                                                                                .name()))
-                                        .map(ConfigEntry::value)
-                                        .filter(text -> !text.isEmpty())
-                                        .map(SchemaKeys.MAX_BYTES.type().parser())
-                                        .findFirst()
-                                        .orElse(SchemaKeys.MAX_BYTES_BEFORE_0_3));
+                .thenApply(RegistryFeature::limitIn);
     }
 
-    LazyRegistry registry() {
-        return registry;
+    private static long limitIn(List<ConfigEntry> entries) {
+        return entries.stream()
+                .filter(entry -> entry.name().equals(SchemaKeys.MAX_BYTES.name()))
+                .map(ConfigEntry::value)
+                .filter(text -> !text.isEmpty())
+                .map(SchemaKeys.MAX_BYTES.type().parser())
+                .findFirst()
+                .orElse(SchemaKeys.MAX_BYTES_BEFORE_0_3);
     }
 
-    /** Serves the REST API. Call it once the node knows the cluster's metadata. */
-    void serveRest(StopSequence stop) {
-        Settings settings = node.config().settings();
-        NodeHttp http = node.born().http();
-        Set<String> domains = settings.get(NodeKeys.HTTP_ALLOWED_HOSTS);
-        if (settings.get(SchemaKeys.ON_ADMIN_LISTENER) && http.admin().isPresent()) {
-            boolean readOnly = settings.get(NodeKeys.CONSOLE_READONLY);
-            AllowedHosts hosts =
-                    new AllowedHosts(settings.get(NodeKeys.ADMIN_LISTENER).isLoopback(), domains);
-            http.registryOnAdmin().serve(api(access.adminGate(hosts, readOnly), stop));
+    private NodeFeature onAdminPort() {
+        Settings settings = host.settings().started();
+        if (!settings.get(SchemaKeys.ON_ADMIN_LISTENER)) {
+            return NodeFeature.NONE;
         }
-        settings.find(SchemaKeys.LISTENER)
-                .map(address -> new AllowedHosts(address.isLoopback(), domains))
-                .ifPresent(
-                        hosts ->
-                                http.registryListener()
-                                        .serve(api(access.registryGate(hosts), stop)));
+        boolean readOnly = settings.get(NodeKeys.CONSOLE_READONLY);
+        return restApi(Site.REGISTRY_ON_ADMIN, host.http().admin(), readOnly);
     }
 
-    private RestApi api(RestGate gate, StopSequence stop) {
+    private NodeFeature onOwnPort() {
+        return host.http()
+                .registry()
+                .map(port -> restApi(Site.REGISTRY_LISTENER, port, /* readOnly= */ false))
+                .orElse(NodeFeature.NONE);
+    }
+
+    private NodeFeature restApi(Site site, HttpAccess.Port port, boolean readOnly) {
+        boolean certificatesRequired = port.authenticator().rules().certificates().areRequired();
+        RestGate gate =
+                new RestGate(
+                        port.authenticator(),
+                        host.requests().policy(),
+                        new RestGate.Rules(
+                                port.hosts(), certificatesRequired, readOnly, port.trusted()),
+                        host.http().caughtUp());
         RestApi api =
                 new RestApi(
                         gate,
                         this::operations,
-                        node.environment().parsing(),
-                        node.born().http().limits().waitingCallsMax());
-        stop.add(Stage.LEAVE, "schema registry calls", api::failWaitingCalls);
-        stop.add(Stage.REST, "schema registry API", api);
-        return api;
+                        host.environment().parsing(),
+                        host.http().limits().waitingCallsMax());
+        host.stop().add(Stage.LEAVE, "schema registry calls", api::failWaitingCalls);
+        host.stop().add(Stage.REST, "schema registry API", api);
+        return NodeFeature.NONE.withSite(site, api);
     }
 
     private SchemaOperations operations() {

@@ -1,0 +1,8 @@
+/**
+ * Restore points over gRPC: {@link io.kq.broker.rpc.backup.RestorePointService}. Any thread; never
+ * blocks. Imports {@code broker.backup} and the request layer.
+ */
+@NullMarked
+package io.kq.broker.rpc.backup;
+
+import org.jspecify.annotations.NullMarked;
