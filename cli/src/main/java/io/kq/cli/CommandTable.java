@@ -87,9 +87,6 @@ import java.util.function.Function;
 final class CommandTable {
 
     private static final String DATA = "Topics and records";
-    private static final String USERS = "Users";
-    private static final String SCHEMAS = "Schemas";
-    private static final String MIRRORS = "Mirrors";
     private static final String CLUSTER = "Cluster";
     private static final String MORE = "More";
     private static final String RUN = "Nodes";
@@ -185,97 +182,97 @@ final class CommandTable {
                             PerfRoundTripCommand::new),
                     new Entry(
                             "users create",
-                            USERS,
+                            CLUSTER,
                             "Create a user with a password",
                             UsersCreateCommand::new),
-                    new Entry("users list", USERS, "List the users", UsersListCommand::new),
+                    new Entry("users list", CLUSTER, "List the users", UsersListCommand::new),
                     new Entry(
                             "users update",
-                            USERS,
+                            CLUSTER,
                             "Change a user's password",
                             UsersUpdateCommand::new),
-                    new Entry("users delete", USERS, "Delete a user", UsersDeleteCommand::new),
+                    new Entry("users delete", CLUSTER, "Delete a user", UsersDeleteCommand::new),
                     new Entry(
                             "users groups",
-                            USERS,
+                            CLUSTER,
                             "List or change user groups",
                             UsersGroupsCommand::new),
                     new Entry(
                             "schemas register",
-                            SCHEMAS,
+                            CLUSTER,
                             "Add a schema to a subject",
                             SchemasRegisterCommand::new),
                     new Entry(
                             "schemas list",
-                            SCHEMAS,
+                            CLUSTER,
                             "List subjects, or the versions of one",
                             SchemasListCommand::new),
-                    new Entry("schemas get", SCHEMAS, "Print a schema", SchemasGetCommand::new),
+                    new Entry("schemas get", CLUSTER, "Print a schema", SchemasGetCommand::new),
                     new Entry(
                             "schemas check",
-                            SCHEMAS,
+                            CLUSTER,
                             "Check a schema for compatibility",
                             SchemasCheckCommand::new),
                     new Entry(
                             "schemas delete",
-                            SCHEMAS,
+                            CLUSTER,
                             "Delete a subject or a version",
                             SchemasDeleteCommand::new),
                     new Entry(
                             "schemas config",
-                            SCHEMAS,
+                            CLUSTER,
                             "Show or change the compatibility level and mode",
                             SchemasConfigCommand::new),
                     new Entry(
                             "schemas import",
-                            SCHEMAS,
+                            CLUSTER,
                             "Copy another schema registry, with its ids",
                             SchemasImportCommand::new),
                     new Entry(
                             "mirror list",
-                            MIRRORS,
+                            CLUSTER,
                             "List the mirrors and their lag",
                             MirrorListCommand::new),
                     new Entry(
                             "mirror create",
-                            MIRRORS,
+                            CLUSTER,
                             "Copy a Kafka or kq cluster, with equal offsets",
                             MirrorCreateCommand::new),
                     new Entry(
                             "mirror describe",
-                            MIRRORS,
+                            CLUSTER,
                             "Show a mirror's topics, lag and problems",
                             MirrorDescribeCommand::new),
                     new Entry(
                             "mirror verify",
-                            MIRRORS,
+                            CLUSTER,
                             "Compare a mirror with its source",
                             MirrorVerifyCommand::new),
                     new Entry(
                             "mirror promote",
-                            MIRRORS,
+                            CLUSTER,
                             "Make the topics writable, losing nothing",
                             MirrorPromoteCommand::new),
                     new Entry(
                             "mirror failover",
-                            MIRRORS,
+                            CLUSTER,
                             "Make the topics writable without the source",
                             MirrorFailoverCommand::new),
                     new Entry(
                             "mirror reverse",
-                            MIRRORS,
+                            CLUSTER,
                             "Make this former source a mirror",
                             MirrorReverseCommand::new),
-                    new Entry("mirror pause", MIRRORS, "Stop copying", MirrorPauseCommand::new),
+                    new Entry("mirror pause", CLUSTER, "Stop copying", MirrorPauseCommand::new),
                     new Entry(
-                            "mirror resume", MIRRORS, "Continue copying", MirrorResumeCommand::new),
+                            "mirror resume", CLUSTER, "Continue copying", MirrorResumeCommand::new),
                     new Entry(
                             "mirror resync",
-                            MIRRORS,
+                            CLUSTER,
                             "Delete a topic's copy, and copy it again",
                             MirrorResyncCommand::new),
                     new Entry(
-                            "mirror delete", MIRRORS, "Delete a mirror", MirrorDeleteCommand::new),
+                            "mirror delete", CLUSTER, "Delete a mirror", MirrorDeleteCommand::new),
                     new Entry(
                             "doctor",
                             CLUSTER,

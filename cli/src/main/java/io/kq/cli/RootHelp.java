@@ -1,18 +1,37 @@
 package io.kq.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** The help of {@code kq} itself and of its two-word commands. */
 final class RootHelp {
 
+    /** Summaries of the commands that share a first word. */
+    private static final Map<String, String> FAMILIES =
+            Map.ofEntries(
+                    Map.entry("transactions", "List, describe and abort transactions"),
+                    Map.entry("perf", "Measure throughput and latency"),
+                    Map.entry("users", "Manage users, passwords and user groups"),
+                    Map.entry("schemas", "Register, check, list and import schemas"),
+                    Map.entry("mirror", "Copy a Kafka or kq cluster, and switch to the copy"),
+                    Map.entry("cluster", "Health, voters, balancing, upgrades, metadata backups"),
+                    Map.entry("node", "Check, drain and remove nodes"),
+                    Map.entry("kubernetes", "Restart pods safely, and check changes"),
+                    Map.entry("server", "Run a node, check its settings, restore a cluster"),
+                    Map.entry("certs", "Create test certificates for TLS"),
+                    Map.entry("profile", "Save and select cluster addresses and credentials"));
+
     private RootHelp() {}
 
-    /** All commands, by heading. */
+    /** One line for each command or family of commands, by heading. */
     static String text() {
         StringBuilder text =
                 new StringBuilder(
@@ -21,13 +40,19 @@ final class RootHelp {
 
                         Usage: kq [GLOBAL OPTIONS] COMMAND [OPTIONS]
                         """);
-        String group = "";
+        Set<String> listedFamilies = new HashSet<>();
+String group = "";
         for (CommandTable.Entry entry : CommandTable.entries()) {
             if (!entry.group().equals(group)) {
                 group = entry.group();
                 text.append('\n').append(group).append(":\n");
             }
-            text.append(line(entry));
+            String word = entry.name().split(" ", -1)[0];
+            if (word.equals(entry.name())) {
+                text.append(line(word, entry.summary()));
+            } else if (listedFamilies.add(word)) {
+                text.append(line(word + " ...", requireNonNull(FAMILIES.get(word), word)));
+            }
         }
         return text.append(
                         """
@@ -44,7 +69,7 @@ final class RootHelp {
                           echo 'hello' | kq produce first_topic
                           kq consume first_topic --from-beginning
 
-                        Help on one command: kq COMMAND --help
+                        Options of a command, or its subcommands (...): kq COMMAND --help
                         """)
                 .toString();
     }
@@ -60,7 +85,7 @@ final class RootHelp {
     static String group(List<String> typed) {
         String word = typed.get(0);
         StringBuilder text = new StringBuilder("Usage: kq " + word + " COMMAND [OPTIONS]\n\n");
-        CommandTable.under(word).forEach(entry -> text.append(line(entry)));
+        CommandTable.under(word).forEach(entry -> text.append(line(entry.name(), entry.summary())));
         String first = CommandTable.under(word).get(0).name();
         return text.append("\nExample:\n  kq ")
                 .append(first)
@@ -70,13 +95,9 @@ final class RootHelp {
                 .toString();
     }
 
-    private static String line(CommandTable.Entry entry) {
-        return "  "
-                + entry.name()
-                + " ".repeat(22 - entry.name().length())
-                + entry.summary()
-                + "\n";
-    }
+    private static String line(String name, String summary) {
+return "  " + name + " ".repeat(22 - name.length()) + summary + "\n";
+}
 
     /** The version of this build. */
     static String version() {

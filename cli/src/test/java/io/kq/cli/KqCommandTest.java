@@ -354,6 +354,19 @@ class KqCommandTest {
         }
     }
 
+    @Test
+    void rootHelpHasOneLineForEachFamilyWhoseHelpListsItsCommands() {
+        String root = run("--help").out();
+        for (CommandTable.Entry entry : CommandTable.entries()) {
+            String word = entry.name().split(" ", -1)[0];
+            assertThat(root).containsOnlyOnce("\n  " + word + " ");
+            if (!word.equals(entry.name())) {
+                assertThat(root).contains("\n  " + word + " ... ");
+                assertThat(run("help " + word).out()).contains("\n  " + entry.name() + " ");
+            }
+        }
+    }
+
     private void assertHelps(String line, String example) {
         CommandRun run = run(line);
         assertThat(run.exitCode()).as(line).isZero();

@@ -22,8 +22,10 @@ class HelpIT {
 
     private static final int COLUMNS_MAX = 80;
 
-    /** {@code cluster status Show health, ...} in the help of kq itself. */
+    /** {@code cluster status Show health, ...} in the help of kq or of a family. */
     private static final Pattern COMMAND = Pattern.compile("  ([a-z][a-z0-9 -]*?) +[A-Z].*");
+
+    private static final Pattern FAMILY = Pattern.compile("  ([a-z]+) \\.{3} +[A-Z].*");
 
     private static final Pattern EXAMPLE = Pattern.compile("  .*\\bkq [a-z].*");
 
@@ -33,20 +35,21 @@ class HelpIT {
     void everyCommandThatTheHelpNamesHasAHelpWithAnExample() {
         Shell shell = Shell.in(directory);
         Ran root = helps(shell, "kq --help");
-        List<String> commands = new ArrayList<>();
-        root.out()
-                .lines()
-                .map(COMMAND::matcher)
-                .filter(Matcher::matches)
-                .forEach(line -> commands.add(line.group(1)));
+        List<String> commands = new ArrayList<>(names(COMMAND, root));
+for (String family : names(FAMILY, root)) {
+commands.addAll(names(COMMAND, helps(shell, "kq " + family + " --help")));
+}
         assertThat(commands).contains("topics", "cluster status", "server start", "inspect");
         for (String command : commands) {
             helps(shell, "kq " + command + " --help");
         }
-        helps(shell, "kq cluster --help");
         helps(shell, "kq help topics");
         helps(shell, "kafka-console-consumer.sh --help");
     }
+
+private static List<String> names(Pattern pattern, Ran help) {
+return help.out().lines().map(pattern::matcher).filter(Matcher::matches).map(line -> line.group(1)).toList();
+}
 
     private static Ran helps(Shell shell, String line) {
         Ran ran = shell.run(line);

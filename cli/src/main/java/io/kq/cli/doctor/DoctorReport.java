@@ -23,6 +23,9 @@ record DoctorReport(Facts facts, List<Checks.Result> results, SurveyLimits limit
 
     private static final String COMMAND = "kq ";
 
+    /** Has a heading for each code of the health model. */
+    private static final String HEALTH_PAGE = "docs/reference/health.md";
+
     /** Behind an indent of two. */
     private static final int COLUMNS = 78;
 
@@ -73,6 +76,9 @@ record DoctorReport(Facts facts, List<Checks.Result> results, SurveyLimits limit
                             + problem.substring(severity.length()));
             terminal.println("  " + fitted(terminal, finding.meaning()));
             finding.next().forEach(step -> terminal.println("  next: " + addressed(session, step)));
+            if (!finding.code().isEmpty()) {
+                terminal.println("  see: " + HEALTH_PAGE + "#" + finding.code());
+            }
         }
         terminal.println("");
         if (shown < found.size()) {
