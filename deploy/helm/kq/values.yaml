@@ -121,7 +121,7 @@ authorization:
   enabled: false
   superUsers: ["User:admin"]
 
-# Single sign-on to the console (docs/deploy/single-sign-on.md). Further console.oidc.* settings go into `config`.
+# Single sign-on to the console (docs/deploy/logins.md). Further console.oidc.* settings go into `config`.
 oidc:
   # "": none.
   issuer: ""

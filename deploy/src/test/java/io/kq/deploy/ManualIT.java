@@ -98,7 +98,7 @@ class ManualIT {
         assertThat(sourceByReference)
                 .containsKeys(
                         "docs/deploy/security.md",
-                        "docs/operate/backup.md",
+                        "docs/operate/restore.md",
                         "docs/operate/monitoring.md")
                 .allSatisfy(
                         (reference, source) ->

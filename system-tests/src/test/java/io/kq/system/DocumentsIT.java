@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -105,9 +106,10 @@ class DocumentsIT {
             List<String> names =
                     files.filter(file -> file.toString().endsWith(".md"))
                             .filter(DocumentsIT::hasCommands)
+                            // troubleshooting.md kills a node of the shared cluster, so it is last.
+                            .sorted(Comparator.comparing(Path::getFileName))
                             .map(file -> ROOT.relativize(file).toString())
                             .filter(name -> !name.equals(NEEDS_KAFKA))
-                            .sorted()
                             .toList();
             String selection = System.getProperty("kq.document", "");
             if (selection.isEmpty()) {
@@ -119,7 +121,7 @@ class DocumentsIT {
                             .filter(name -> !name.equals("README.md"))
                             .toList();
             assertThat(selected).as("kq.document").isSubsetOf(names);
-            return selected.stream();
+            return names.stream().filter(selected::contains);
         }
     }
 

@@ -12,6 +12,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,9 +30,13 @@ class TidyTest {
     /** Of a file of Java. */
     private static final int LINES_MAX = 700;
 
-    /** The target of a Markdown link that is neither elsewhere on the net nor on the same page. */
-    private static final Pattern RELATIVE_LINK =
-            Pattern.compile("\\]\\((?![a-z]+:|#)([^)#\\s]+)[^)]*\\)");
+    /** The path and the anchor of a Markdown link within the checkout. Either may be empty. */
+    private static final Pattern RELATIVE_LINK = Pattern.compile("\\]\\((?![a-z]+:)([^)#\\s]*)#?([^)\\s]*)\\)");
+
+    /** The same for a page that a message, comment or script names. */
+    private static final Pattern NAMED_PAGE = Pattern.compile("(docs/[\\w/-]+\\.md)#?([\\w-]*)");
+
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
 
     private static final List<Path> FILES = new ArrayList<>();
 
@@ -130,21 +135,54 @@ class TidyTest {
     }
 
     @Test
-    void everyLinkOfADocumentLeadsToAFile() throws IOException {
+    void everyLinkOfADocumentLeadsToAFileAndItsHeading() throws IOException {
         List<Path> documents = FILES.stream().filter(f -> f.toString().endsWith(".md")).toList();
         List<String> broken = new ArrayList<>();
         int links = 0;
         for (Path document : documents) {
-            Matcher link = RELATIVE_LINK.matcher(Files.readString(document, UTF_8));
+            Matcher link = RELATIVE_LINK.matcher(withoutCodeBlocks(document));
             while (link.find()) {
                 links++;
-                if (!Files.exists(document.resolveSibling(link.group(1)))) {
-                    broken.add(document.getFileName() + ": " + link.group(1));
+                Path target = link.group(1).isEmpty() ? document : document.resolveSibling(link.group(1));
+                if (!exists(target, link.group(2))) {
+                    broken.add(document + ": " + link.group());
                 }
             }
         }
         assertThat(links).isPositive();
         assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void everyPageThatAFileNamesExists() throws IOException {
+        List<String> broken = new ArrayList<>();
+        int names = 0;
+        for (Path file : FILES) {
+            Matcher page = NAMED_PAGE.matcher(Files.readString(file, UTF_8));
+            while (page.find()) {
+                names++;
+                if (!exists(Path.of("..", page.group(1)), page.group(2))) {
+                    broken.add(file + ": " + page.group());
+                }
+            }
+        }
+        assertThat(names).isPositive();
+        assertThat(broken).isEmpty();
+    }
+
+    /** Derives anchors from headings as GitHub does. */
+    private static boolean exists(Path file, String anchor) throws IOException {
+        if (!Files.exists(file)) {
+            return false;
+        }
+        return anchor.isEmpty() || HEADING.matcher(withoutCodeBlocks(file)).results()
+                .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
+                .map(heading -> heading.replaceAll("[^\\w -]", "").replace(' ', '-'))
+                .anyMatch(anchor::equals);
+    }
+
+    private static String withoutCodeBlocks(Path document) throws IOException {
+        return Files.readString(document, UTF_8).replaceAll("(?ms)^ *```.*?^ *```$", "");
     }
 
     @Test

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 
 /**
  * The options of {@code kafka-console-consumer} that configure its formatter. The help leaves them
- * out; docs/start/kafka-users.md lists them.
+ * out; docs/reference/cli.md lists them.
  */
 final class FormatterOptions {
 

@@ -61,7 +61,8 @@ public final class ObjectStoreCommand {
             description = {
                 "",
                 "Give remote.storage.url back to this node's cluster after a restore took it",
-                "over. Run it on one node, which may be running. See docs/operate/backup.md."
+                "over. Run it on one node, which may be running.",
+"See docs/reference/recovery.md."
             },
             footer = {"", "Example:", "  kq server reclaim --config kq.properties --execute"})
     public static final class Reclaim implements Callable<Integer> {

@@ -55,7 +55,7 @@ public final class StoppedServerCommand {
                 "",
                 "Run it on every node with the same file: the first voter bootstraps the",
                 "metadata and the others join. With --from-bucket, begin with the first voter.",
-                "See docs/operate/backup.md for the procedure.",
+                "See docs/operate/restore.md for the procedure.",
                 "",
                 "Examples:",
                 "  kq server restore kq.backup --config kq.properties",

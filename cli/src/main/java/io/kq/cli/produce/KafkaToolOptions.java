@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 
 /**
  * The options of {@code kafka-console-producer} that are other names for producer properties. The
- * help leaves them out; docs/start/kafka-users.md lists them.
+ * help leaves them out; docs/reference/cli.md lists them.
  */
 final class KafkaToolOptions {
 

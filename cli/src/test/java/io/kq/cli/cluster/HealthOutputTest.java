@@ -72,7 +72,8 @@ class HealthOutputTest {
         assertThat(run("cluster status").out()).contains("HEALTH  " + verdict);
         assertThat(run("doctor").out())
                 .startsWith("CRITICAL")
-                .contains("CRITICAL: " + PROBLEM + "\n  Groups stop.\n  next: start nodes 1, 2\n");
+                .contains("CRITICAL: " + PROBLEM + "\n  Groups stop.\n  next: start nodes 1, 2\n")
+.contains("\n  see: docs/reference/health.md#shard_no_majority\n");
         assertThat(run("node status").out()).doesNotContain(" ok");
 
         String json = run("cluster status -o json").out();

@@ -194,7 +194,7 @@ public final class KeptTopicDecisions {
                     ErrorCode.FAILED_PRECONDITION,
                     "Topic '"
                             + kept.name()
-                            + "' is in the cluster backup, which is off now. Set "
+                            + "' is in the continuous backup, which is off now. Set "
                             + TierMode.BACKUP_SETTING
                             + "=true for all brokers first.");
         }

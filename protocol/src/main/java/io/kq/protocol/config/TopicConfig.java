@@ -246,7 +246,7 @@ public enum TopicConfig {
             ValueRule.bool(),
             "true",
             Effect.APPLIED,
-            "`false` leaves the topic out of the cluster backup, and deletes its copy in the store."
+            "`false` leaves the topic out of the continuous backup, and deletes its copy in the store."
                     + " It has no effect on a tiered topic, or without the broker setting of this"
                     + " name."),
 

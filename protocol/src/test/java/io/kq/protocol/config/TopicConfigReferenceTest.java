@@ -16,7 +16,7 @@ class TopicConfigReferenceTest {
             accept `B`, `KiB`, `MiB`, `GiB`, `TiB` (also `kB`, `MB`, `GB`) and durations accept `ms`, `s`, `m`, `h`, `d`, `w`.
             Plain numbers are bytes and milliseconds, which is also how values are stored and shown.
 
-            Brokers can change the [defaults](../operate/operate.md#topic-defaults). An unknown name is rejected with UNKNOWN_CONFIG, and an invalid value with INVALID_CONFIG.
+            Brokers can change the [defaults](topic-defaults.md#topic-defaults). An unknown name is rejected with UNKNOWN_CONFIG, and an invalid value with INVALID_CONFIG.
             """;
 
     @Test

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * @param name dotted, lower case, without {@code _} and {@code -}, so that {@link #variable()} maps
  *     one to one. Only the name of a {@linkplain #forListener listener} in it may have a {@code _}.
  * @param defaultText in the form a person would write it; empty: the setting may be absent
- * @param defaultNote what an empty default means, for the reference
+ * @param defaultNote what the reference shows in place of the default; empty: the default itself
  * @param doc one or two sentences, for the reference
  * @param clusterWide whether a change at runtime must be for all brokers. The active controller
  *     applies such a setting, so one broker's value would come and go with controller elections.
@@ -46,6 +46,11 @@ public record ConfigKey<T>(
     /** A setting without a value by default; {@code note} says what happens then. */
     static <T> ConfigKey<T> absent(String name, ConfigType<T> type, String note, String doc) {
         return new ConfigKey<>(name, type, "", note, doc, false);
+    }
+
+    /** The same setting, for a default that depends on the cluster. */
+    ConfigKey<T> withDefaultNote(String note) {
+        return new ConfigKey<>(name, type, defaultText, note, doc, clusterWide);
     }
 
     /** The same setting, declared {@link #clusterWide}. */

@@ -86,7 +86,7 @@ public final class ConfigReference {
         page.append("| key | type | default | range | meaning |\n|---|---|---|---|---|\n");
         for (ConfigKey<?> key : keys) {
             String byDefault =
-                    key.defaultText().isEmpty() ? key.defaultNote() : "`" + key.defaultText() + "`";
+                    key.defaultNote().isEmpty() ? "`" + key.defaultText() + "`" : key.defaultNote();
             page.append(
                     String.format(
                             Locale.ROOT,

@@ -127,7 +127,7 @@ public final class EmbeddedSettings {
         if (equivalent.settings().stream().anyMatch(one -> one.startsWith(PROTOCOL_MAP + "="))) {
             throw new IllegalArgumentException(
                     "listeners in Kafka's form must be PLAINTEXT for an embedded node; add a"
-                            + " secured one with named.listeners (docs/deploy/security.md)");
+                            + " secured one with named.listeners (docs/reference/listeners.md)");
         }
     }
 

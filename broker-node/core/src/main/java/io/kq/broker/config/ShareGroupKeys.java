@@ -170,8 +170,7 @@ public final class ShareGroupKeys {
                     ConfigType.flag(),
                     "false",
                     "Whether a dead letter has the key, value and headers of its record, and not"
-                            + " only its position. The default is `true` in a cluster that was"
-                            + " bootstrapped by 0.4.0 or later.");
+                            + " only its position.").withDefaultNote("true; false in a cluster that was bootstrapped before 0.4.0");
 
     /** In the order of the reference. */
     static final List<ConfigKey<?>> ALL =

@@ -30,7 +30,7 @@ public final class TieringKeys {
             ConfigKey.absent(
                     "remote.deleted.topic.retention",
                     ConfigType.duration(Duration.ZERO, Duration.ofDays(365), "0 .. 365d"),
-                    "1d; 0 in a cluster created before 0.4.0 without the cluster backup",
+                    "1d; 0 in a cluster created before 0.4.0 without the continuous backup",
                     "How long a deleted topic can be restored from the object store. The active"
                             + " controller's value at the time of the deletion applies.");
 

@@ -134,7 +134,7 @@ public final class ListenerTls {
                             + source.setting()
                             + ": "
                             + FileProblem.of(e),
-                    "correct it (docs/deploy/security.md lists the requirements)");
+                    "correct it (docs/reference/listeners.md lists the requirements)");
         }
     }
 

@@ -31,7 +31,7 @@ class MetricsReferenceTest {
 
             ## Kafka's names
 
-            With `metrics.kafka.names.enable=true`, for [existing dashboards](../operate/monitoring.md#dashboards-and-alerts-for-kafka).
+            With `metrics.kafka.names.enable=true`, for [existing dashboards](metrics-notes.md#dashboards-and-alerts-for-kafka).
 
             | name | type | description |
             |---|---|---|

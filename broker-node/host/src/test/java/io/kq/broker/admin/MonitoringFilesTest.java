@@ -1,6 +1,7 @@
 package io.kq.broker.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Struct;
@@ -9,8 +10,11 @@ import io.kq.broker.health.FindingKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -134,20 +138,47 @@ class MonitoringFilesTest {
     }
 
     @Test
-    void eachAlertSaysWhatToDoAndIsTestedAndExplained() throws IOException {
+    void eachAlertSaysWhatToDoAndIsTested() throws IOException {
         String rules = read(FILES.resolve("kq-alerts.yml"));
         List<String> alerts = all(Pattern.compile("(?<=- alert: )\\w+"), rules);
         assertThat(alerts).isNotEmpty();
         assertThat(rules.split("\n +runbook: ", -1)).hasSize(alerts.size() + 1);
         assertThat(rules.split("\n +command: \"?kq ", -1)).hasSize(alerts.size() + 1);
         String tests = read(FILES.resolve("kq-alerts-test.yml"));
-        String page = read(DOCS.resolve("operate/monitoring.md"));
-        assertThat(alerts)
-                .allSatisfy(
-                        alert -> {
-                            assertThat(tests).contains("alertname=\"" + alert + "\"");
-                            assertThat(page).contains("`" + alert + "`");
-                        });
+        assertThat(alerts).allSatisfy(alert -> assertThat(tests).contains("alertname=\"" + alert + "\""));
+    }
+
+    /** The text of each entry of the health reference, by its anchor. */
+    private static Map<String, String> healthEntries() throws IOException {
+        return Pattern.compile("(?ms)^### `(\\w+)`$.*?(?=^#|\\z)")
+                .matcher(read(DOCS.resolve("reference/health.md")))
+                .results()
+                .collect(toMap(entry -> entry.group(1).toLowerCase(Locale.ROOT), MatchResult::group));
+    }
+
+    @Test
+    void eachAlertPointsToAnEntryThatNamesIt() throws IOException {
+        Map<String, String> entries = healthEntries();
+        Pattern pointer = Pattern.compile("(?<=docs: \"docs/reference/health\\.md#)\\w+");
+        String[] rules = read(FILES.resolve("kq-alerts.yml")).split("- alert: ", -1);
+        List<String> alerts = new ArrayList<>();
+        for (String rule : List.of(rules).subList(1, rules.length)) {
+            String alert = rule.substring(0, rule.indexOf('\n'));
+            alerts.add(alert);
+            List<String> anchors = all(pointer, rule);
+            assertThat(anchors).as(alert).hasSize(1);
+            assertThat(entries.get(anchors.get(0))).as(alert).contains("`" + alert + "`");
+        }
+        assertThat(all(Pattern.compile("(?<=`)Kq\\w+(?=`)"), String.join("", entries.values())))
+                .containsExactlyInAnyOrderElementsOf(alerts);
+    }
+
+    @Test
+    void eachFindingHasAnEntryWithItsLevel() throws IOException {
+        Map<String, String> entries = healthEntries();
+        for (FindingKind kind : FindingKind.values()) {
+            assertThat(entries.get(kind.code())).as(kind.code()).containsIgnoringCase("**" + kind.severity() + ".**");
+        }
     }
 
     /** Clients choose group ids, which may contain shell syntax. */

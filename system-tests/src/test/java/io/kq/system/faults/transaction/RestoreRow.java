@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Follows docs/operate/backup.md while two transactions are open. The other clients are stopped
+ * Follows docs/operate/restore.md while two transactions are open. The other clients are stopped
  * from the backup to the restore, because a group resumes from the offsets in the backup.
  */
 record RestoreRow(TransactionWorkload workload, Cluster cluster, Path directory) {

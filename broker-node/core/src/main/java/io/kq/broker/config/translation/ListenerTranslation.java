@@ -131,7 +131,7 @@ final class ListenerTranslation {
                     "Kafka secures "
                             + secured.get()
                             + " between its nodes, so kq's nodes need certificates that name them"
-                            + " (docs/deploy/security.md)");
+                            + " (docs/reference/listeners.md)");
             draft.set(line, "tls.ca", "/etc/kq/ca.pem");
             draft.set(line, "tls.cert", "/etc/kq/node.pem");
             draft.set(line, "tls.key", "/etc/kq/node.key");

@@ -142,7 +142,7 @@ final class TlsTranslation {
             draft.note(line, "kq has only AES-GCM and ChaCha20-Poly1305, in TLSv1.2 with ECDHE");
         }
         if (suites.isEmpty()) {
-            draft.refuse(line, "it lists none of kq's cipher suites (docs/deploy/security.md)");
+            draft.refuse(line, "it lists none of kq's cipher suites (docs/reference/listeners.md)");
             return;
         }
         if (suites.stream().noneMatch(CipherSuites.OF_TLS_1_3::contains)) {

@@ -64,7 +64,7 @@ public final class BackupSwitch {
         } catch (RejectedException e) {
             if (!warned) {
                 LOG.warn(
-                        "Failed to turn the cluster backup on, retrying reason={}", e.getMessage());
+                        "Failed to turn the continuous backup on, retrying reason={}", e.getMessage());
             }
             warned = true;
         }

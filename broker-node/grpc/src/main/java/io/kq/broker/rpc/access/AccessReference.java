@@ -59,7 +59,7 @@ public final class AccessReference {
                         permissions, see [ACLs](../deploy/acls.md). Without the permission, either the whole call is rejected,
                         or only the unauthorized items are, or the result omits what the client may not describe. `ListGroups` omits
                         nothing for a client that has DESCRIBE on the cluster. The calls about dead letters
-                        [need further permissions](../develop/queues.md#dead-letters), as does a [restore under another name](../operate/undelete.md#permissions).
+                        [need further permissions](../develop/queues.md#dead-letters), as does a [restore under another name](recovery.md#permissions).
 
                         | method | permissions | if not authorized |
                         |---|---|---|
