@@ -41,7 +41,7 @@ final class RootHelp {
                         Usage: kq [GLOBAL OPTIONS] COMMAND [OPTIONS]
                         """);
         Set<String> listedFamilies = new HashSet<>();
-String group = "";
+        String group = "";
         for (CommandTable.Entry entry : CommandTable.entries()) {
             if (!entry.group().equals(group)) {
                 group = entry.group();
@@ -96,8 +96,8 @@ String group = "";
     }
 
     private static String line(String name, String summary) {
-return "  " + name + " ".repeat(22 - name.length()) + summary + "\n";
-}
+        return "  " + name + " ".repeat(22 - name.length()) + summary + "\n";
+    }
 
     /** The version of this build. */
     static String version() {

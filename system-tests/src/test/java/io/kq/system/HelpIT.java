@@ -36,9 +36,9 @@ class HelpIT {
         Shell shell = Shell.in(directory);
         Ran root = helps(shell, "kq --help");
         List<String> commands = new ArrayList<>(names(COMMAND, root));
-for (String family : names(FAMILY, root)) {
-commands.addAll(names(COMMAND, helps(shell, "kq " + family + " --help")));
-}
+        for (String family : names(FAMILY, root)) {
+            commands.addAll(names(COMMAND, helps(shell, "kq " + family + " --help")));
+        }
         assertThat(commands).contains("topics", "cluster status", "server start", "inspect");
         for (String command : commands) {
             helps(shell, "kq " + command + " --help");
@@ -47,9 +47,14 @@ commands.addAll(names(COMMAND, helps(shell, "kq " + family + " --help")));
         helps(shell, "kafka-console-consumer.sh --help");
     }
 
-private static List<String> names(Pattern pattern, Ran help) {
-return help.out().lines().map(pattern::matcher).filter(Matcher::matches).map(line -> line.group(1)).toList();
-}
+    private static List<String> names(Pattern pattern, Ran help) {
+        return help.out()
+                .lines()
+                .map(pattern::matcher)
+                .filter(Matcher::matches)
+                .map(line -> line.group(1))
+                .toList();
+    }
 
     private static Ran helps(Shell shell, String line) {
         Ran ran = shell.run(line);

@@ -31,7 +31,8 @@ class TidyTest {
     private static final int LINES_MAX = 700;
 
     /** The path and the anchor of a Markdown link within the checkout. Either may be empty. */
-    private static final Pattern RELATIVE_LINK = Pattern.compile("\\]\\((?![a-z]+:)([^)#\\s]*)#?([^)\\s]*)\\)");
+    private static final Pattern RELATIVE_LINK =
+            Pattern.compile("\\]\\((?![a-z]+:)([^)#\\s]*)#?([^)\\s]*)\\)");
 
     /** The same for a page that a message, comment or script names. */
     private static final Pattern NAMED_PAGE = Pattern.compile("(docs/[\\w/-]+\\.md)#?([\\w-]*)");
@@ -143,7 +144,8 @@ class TidyTest {
             Matcher link = RELATIVE_LINK.matcher(withoutCodeBlocks(document));
             while (link.find()) {
                 links++;
-                Path target = link.group(1).isEmpty() ? document : document.resolveSibling(link.group(1));
+                Path target =
+                        link.group(1).isEmpty() ? document : document.resolveSibling(link.group(1));
                 if (!exists(target, link.group(2))) {
                     broken.add(document + ": " + link.group());
                 }
@@ -175,10 +177,12 @@ class TidyTest {
         if (!Files.exists(file)) {
             return false;
         }
-        return anchor.isEmpty() || HEADING.matcher(withoutCodeBlocks(file)).results()
-                .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
-                .map(heading -> heading.replaceAll("[^\\w -]", "").replace(' ', '-'))
-                .anyMatch(anchor::equals);
+        return anchor.isEmpty()
+                || HEADING.matcher(withoutCodeBlocks(file))
+                        .results()
+                        .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
+                        .map(heading -> heading.replaceAll("[^\\w -]", "").replace(' ', '-'))
+                        .anyMatch(anchor::equals);
     }
 
     private static String withoutCodeBlocks(Path document) throws IOException {

@@ -197,7 +197,7 @@ class ClusterBackupIT {
     private static void turnOff(BackedUpNode node) throws Exception {
         try (Admin admin = node.admin()) {
             assertThatThrownBy(() -> alter(admin, CLUSTER, AlterConfigOp.OpType.DELETE))
-                    .hasMessageContaining("would delete the cluster backup");
+                    .hasMessageContaining("would delete the continuous backup");
             alter(admin, CLUSTER, AlterConfigOp.OpType.SET);
         }
         assertThat(node.points().getBackupEnabled()).isFalse();

@@ -62,7 +62,7 @@ public final class ObjectStoreCommand {
                 "",
                 "Give remote.storage.url back to this node's cluster after a restore took it",
                 "over. Run it on one node, which may be running.",
-"See docs/reference/recovery.md."
+                "See docs/reference/recovery.md."
             },
             footer = {"", "Example:", "  kq server reclaim --config kq.properties --execute"})
     public static final class Reclaim implements Callable<Integer> {

@@ -91,7 +91,11 @@ public final class GroupsCommand implements Callable<Integer> {
         @Option(names = "--reset-offsets", description = "Reset the group's committed offsets.")
         boolean resetOffsets;
 
-        @Option(names = "--retry-now", description = "Retry a share group's failed jobs now. With order per key, this also ends locks" + " from before a leader change, so a running job can run twice.")
+        @Option(
+                names = "--retry-now",
+                description =
+                        "Retry a share group's failed jobs now. With order per key, this also ends"
+                            + " locks from before a leader change, so a running job can run twice.")
         boolean retryNow;
 
         @Option(

@@ -73,7 +73,7 @@ class HealthOutputTest {
         assertThat(run("doctor").out())
                 .startsWith("CRITICAL")
                 .contains("CRITICAL: " + PROBLEM + "\n  Groups stop.\n  next: start nodes 1, 2\n")
-.contains("\n  see: docs/reference/health.md#shard_no_majority\n");
+                .contains("\n  see: docs/reference/health.md#shard_no_majority\n");
         assertThat(run("node status").out()).doesNotContain(" ok");
 
         String json = run("cluster status -o json").out();

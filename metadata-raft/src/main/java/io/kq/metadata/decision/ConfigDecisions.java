@@ -144,8 +144,8 @@ public final class ConfigDecisions {
         if (change != null && change.isEmpty() && image.brokerConfigs().backsUp()) {
             throw new RejectedException(
                             ErrorCode.INVALID_CONFIG,
-                            "Removing remote.backup.enable would delete the continuous backup. If you"
-                                    + " mean that, set it to false.")
+                            "Removing remote.backup.enable would delete the continuous backup. If"
+                                    + " you mean that, set it to false.")
                     .with("name", TierMode.BACKUP_SETTING);
         }
     }

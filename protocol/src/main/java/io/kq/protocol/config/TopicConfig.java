@@ -246,9 +246,9 @@ public enum TopicConfig {
             ValueRule.bool(),
             "true",
             Effect.APPLIED,
-            "`false` leaves the topic out of the continuous backup, and deletes its copy in the store."
-                    + " It has no effect on a tiered topic, or without the broker setting of this"
-                    + " name."),
+            "`false` leaves the topic out of the continuous backup, and deletes its copy in the"
+                    + " store. It has no effect on a tiered topic, or without the broker setting of"
+                    + " this name."),
 
     LEADER_REPLICATION_THROTTLED_REPLICAS(
             "leader.replication.throttled.replicas",

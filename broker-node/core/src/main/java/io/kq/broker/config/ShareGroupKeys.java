@@ -166,11 +166,12 @@ public final class ShareGroupKeys {
 
     static final ConfigKey<Boolean> DEAD_LETTER_COPY =
             ConfigKey.of(
-                    "errors.deadletterqueue.copy.record.enable",
-                    ConfigType.flag(),
-                    "false",
-                    "Whether a dead letter has the key, value and headers of its record, and not"
-                            + " only its position.").withDefaultNote("true; false in a cluster that was bootstrapped before 0.4.0");
+                            "errors.deadletterqueue.copy.record.enable",
+                            ConfigType.flag(),
+                            "false",
+                            "Whether a dead letter has the key, value and headers of its record,"
+                                    + " and not only its position.")
+                    .withDefaultNote("true; false in a cluster that was bootstrapped before 0.4.0");
 
     /** In the order of the reference. */
     static final List<ConfigKey<?>> ALL =

@@ -20,7 +20,7 @@ class MetricsReferenceTest {
 
             Generated from the code; a test keeps this page current. Each node serves these metrics in Prometheus text format at
             `http://<admin.listener>/metrics`, with Micrometer's JVM and process metrics (`jvm_*`, `process_*`, `system_*`). For
-            alerts and runbooks, see [monitoring](../operate/monitoring.md).
+            alerts and runbooks, see [health](health.md). Also read [how to interpret the metrics](metrics-notes.md).
 
             | name | type | description |
             |---|---|---|

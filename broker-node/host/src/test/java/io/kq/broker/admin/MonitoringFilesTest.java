@@ -145,7 +145,8 @@ class MonitoringFilesTest {
         assertThat(rules.split("\n +runbook: ", -1)).hasSize(alerts.size() + 1);
         assertThat(rules.split("\n +command: \"?kq ", -1)).hasSize(alerts.size() + 1);
         String tests = read(FILES.resolve("kq-alerts-test.yml"));
-        assertThat(alerts).allSatisfy(alert -> assertThat(tests).contains("alertname=\"" + alert + "\""));
+        assertThat(alerts)
+                .allSatisfy(alert -> assertThat(tests).contains("alertname=\"" + alert + "\""));
     }
 
     /** The text of each entry of the health reference, by its anchor. */
@@ -153,7 +154,10 @@ class MonitoringFilesTest {
         return Pattern.compile("(?ms)^### `(\\w+)`$.*?(?=^#|\\z)")
                 .matcher(read(DOCS.resolve("reference/health.md")))
                 .results()
-                .collect(toMap(entry -> entry.group(1).toLowerCase(Locale.ROOT), MatchResult::group));
+                .collect(
+                        toMap(
+                                entry -> entry.group(1).toLowerCase(Locale.ROOT),
+                                MatchResult::group));
     }
 
     @Test
@@ -177,7 +181,9 @@ class MonitoringFilesTest {
     void eachFindingHasAnEntryWithItsLevel() throws IOException {
         Map<String, String> entries = healthEntries();
         for (FindingKind kind : FindingKind.values()) {
-            assertThat(entries.get(kind.code())).as(kind.code()).containsIgnoringCase("**" + kind.severity() + ".**");
+            assertThat(entries.get(kind.code()))
+                    .as(kind.code())
+                    .containsIgnoringCase("**" + kind.severity() + ".**");
         }
     }
 

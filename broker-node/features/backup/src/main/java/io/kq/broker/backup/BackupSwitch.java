@@ -64,7 +64,8 @@ public final class BackupSwitch {
         } catch (RejectedException e) {
             if (!warned) {
                 LOG.warn(
-                        "Failed to turn the continuous backup on, retrying reason={}", e.getMessage());
+                        "Failed to turn the continuous backup on, retrying reason={}",
+                        e.getMessage());
             }
             warned = true;
         }
