@@ -13,6 +13,7 @@ import io.kq.log.segment.LogTail;
 import io.kq.log.segment.Segment;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.EventLoop;
+import io.kq.runtime.Invariant;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -164,6 +165,7 @@ final class LogSyncer {
      * @throws RejectedException STORAGE_FAULT, DISK_FULL; the effect is unknown
      */
     void sync() {
+        writer.checkLockNotHeld();
         lock.lock();
         try {
             requireOpen();
@@ -192,6 +194,10 @@ final class LogSyncer {
         } finally {
             lock.unlock();
         }
+    }
+
+    void checkLockHeld() {
+        Invariant.checkHeld(lock, directory);
     }
 
     private void requireOpen() {
@@ -352,6 +358,7 @@ final class LogSyncer {
      * @throws RejectedException if the log is closed or gone
      */
     void exclusively(Work work) throws IOException {
+        writer.checkLockNotHeld();
         lock.lock();
         try {
             requireOpen();

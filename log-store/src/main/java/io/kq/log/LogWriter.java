@@ -21,6 +21,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.record.TransactionMarker;
+import io.kq.runtime.Invariant;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The end of a log at which it grows. One appender at a time by contract; the lock keeps apart the
  * appender and the background work that needs a consistent view, and is never held across an fsync.
+ *
+ * <p>Invariants: the tail is at the end of the active segment, and moves only under the lock. Each
+ * batch starts at the log end offset, in the last batch's leader epoch or a later one.
  */
 final class LogWriter {
 
@@ -217,6 +221,14 @@ final class LogWriter {
         }
     }
 
+    void checkLockHeld() {
+        Invariant.checkHeld(lock, directory);
+    }
+
+    void checkLockNotHeld() {
+        Invariant.checkNotHeld(lock, directory);
+    }
+
     private void requireOpen() {
         requireNotEnded();
         services.disk().requireWritable();
@@ -262,6 +274,7 @@ final class LogWriter {
     /** Puts batches that follow each other into one segment by one write. */
     private void write(List<StampedBatch> run, LogConfig config, long nowMillis) {
         try {
+            checkLockHeld();
             contents.checkContinues(run.get(0).header());
             writeAndPublish(run, config, nowMillis);
         } catch (RuntimeException e) {
@@ -277,6 +290,7 @@ final class LogWriter {
             services.space().requireRoom(bytes);
         }
         Segment active = activeFor(bytes, config, nowMillis);
+        contents.tail().checkAtEndOf(active);
         boolean synced = config.flush() == LogConfig.Flush.FSYNC;
         blocks.beforeAppend(
                 active.path(), active.sizeBytes(), bytes, config.segmentBytes(), synced);
@@ -358,6 +372,7 @@ final class LogWriter {
 
     /** Seals the active segment, if there is one, and begins the next. */
     private Roll roll(long nowMillis) {
+        checkLockHeld();
         SegmentList segments = contents.segments();
         LogTail tail = contents.tail();
         Segment next;
@@ -471,6 +486,7 @@ final class LogWriter {
             producers.replace(cut.run());
             unsynced.retainAll(contents.segments().all());
             Segment last = contents.segments().last();
+            contents.tail().checkAtEndOf(last);
             if (!unsynced.contains(last)) {
                 unsynced.add(last);
             }

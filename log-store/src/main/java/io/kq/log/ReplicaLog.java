@@ -27,6 +27,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.record.BatchBytes;
+import io.kq.runtime.Invariant;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,6 +43,9 @@ import org.slf4j.LoggerFactory;
  * The log of one partition in its directory: puts the rooms together. {@link LogWriter} is its end
  * that grows, {@link LogReader} finds batches, {@link LogSyncer} brings it to the disk, {@link
  * PartitionIndex} is rebuilt from it when needed.
+ *
+ * <p>Invariants: a read ends at or before its upper bound. A truncation holds the syncer's lock and
+ * then the writer's, and leaves {@code durable end <= log end}.
  */
 final class ReplicaLog implements PartitionLog {
 
@@ -226,15 +230,21 @@ final class ReplicaLog implements PartitionLog {
 
     @Override
     public LogSlice read(long fromOffset, long upperBound, int maxBytes) {
-        return reads.looking(
-                damages ->
-                        reader.read(
-                                fromOffset,
-                                upperBound,
-                                maxBytes,
-                                index,
-                                isHot(fromOffset),
-                                damages));
+        LogSlice slice =
+                reads.looking(
+                        damages ->
+                                reader.read(
+                                        fromOffset,
+                                        upperBound,
+                                        maxBytes,
+                                        index,
+                                        isHot(fromOffset),
+                                        damages));
+        if (slice.sizeBytes() > 0) {
+            Invariant.checkOrder(
+                    slice.nextOffset(), upperBound, "read end <= upper bound", directory);
+        }
+        return slice;
     }
 
     @Override
@@ -341,13 +351,18 @@ final class ReplicaLog implements PartitionLog {
         LOG.info("Truncated log partition={} logEndOffset={}", partition(), logEndOffset());
     }
 
-    /** Under both locks. */
     private ProducerTable cutTo(long endOffset) throws IOException {
+        syncer.checkLockHeld();
+        writer.checkLockHeld();
         LogTail place = lookups.batchStartingAt(endOffset, partition());
         try {
             flushSchedule.onTruncated();
-            return new LogTruncation(directory, services, contents, syncer, index, checkpointing)
-                    .cutAt(place);
+            ProducerTable producers =
+                    new LogTruncation(directory, services, contents, syncer, index, checkpointing)
+                            .cutAt(place);
+            Invariant.checkOrder(
+                    durableEndOffset(), logEndOffset(), "durable end <= log end", directory);
+            return producers;
         } catch (DamagedLogException e) {
             RejectedException refusal = reads.damaged(e.damage());
             abandon(refusal);

@@ -1,7 +1,7 @@
 package io.kq.runtime;
 
 /** Thrown by {@link Invariant}, which has already reported it to {@link Bugs}. */
-final class BrokenInvariantException extends IllegalStateException {
+public final class BrokenInvariantException extends IllegalStateException {
 
     private static final long serialVersionUID = 1L;
 

@@ -13,6 +13,7 @@ import io.kq.log.segment.BatchScanner;
 import io.kq.log.segment.LogTail;
 import io.kq.log.segment.Segment;
 import io.kq.log.segment.SegmentList;
+import io.kq.runtime.Invariant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +32,10 @@ import org.slf4j.LoggerFactory;
  * the recovery point on are read and their CRCs checked; the first place where no whole batch is,
  * is where the log was torn, and everything from there on is cut off. Below the recovery point
  * nothing may be missing: what does not fit there is damage, the log is not opened and not touched.
+ *
+ * <p>Invariants, whatever the files contain: it deletes no segment with records from the log start
+ * on, truncates no byte before the recovery point, and returns a tail at the end of the last
+ * segment.
  */
 public final class LogRecovery {
 
@@ -151,6 +156,13 @@ public final class LogRecovery {
             if (base <= keptFrom && snapshots.read(base).isPresent()) {
                 gone = i;
             }
+        }
+        if (gone > 0) {
+            Invariant.checkOrder(
+                    segments.get(gone).baseOffset(),
+                    known.logStartOffset(),
+                    "end of the deleted segments <= log start",
+                    directory);
         }
         deleteFirst(segments, gone);
         if (gone > 0) {

@@ -25,6 +25,12 @@ public record RecoveredLog(
         RecoveryReport report,
         boolean startInferred) {
 
+    public RecoveredLog {
+        if (!segments.isEmpty()) {
+            tail.checkAtEndOf(segments.last());
+        }
+    }
+
     RecoveredLog(
             SegmentList segments,
             long logStartOffset,

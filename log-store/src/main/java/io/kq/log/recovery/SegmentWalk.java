@@ -11,6 +11,7 @@ import io.kq.log.segment.Segment;
 import io.kq.log.segment.SegmentList;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.record.TransactionMarker;
+import io.kq.runtime.Invariant;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -94,6 +95,7 @@ final class SegmentWalk {
             }
             if (problem != null) {
                 requireTorn(segment, position, problem, durable);
+                checkKeepsDurable(segment, durable);
                 cutFrom(segments, i, problem);
                 return;
             }
@@ -156,6 +158,20 @@ final class SegmentWalk {
                 || position < knownBytes(segment, durable)) {
             throw Damage.at(segment.path(), position, problem);
         }
+    }
+
+    /** Asserts S3 before any file changes. It compares positions, since offsets can be damaged. */
+    private void checkKeepsDurable(Segment torn, LogTail durable) {
+        boolean keeps =
+                tail.segmentBaseOffset() == durable.segmentBaseOffset()
+                        ? tail.positionBytes() >= durable.positionBytes()
+                        : tail.segmentBaseOffset() > durable.segmentBaseOffset();
+        Invariant.check(
+                keeps,
+                "recovery would truncate durable bytes of %s: %s is before %s",
+                torn.path(),
+                tail,
+                durable);
     }
 
     /** Cuts segment {@code index} at the tail and removes what follows, last file first. */

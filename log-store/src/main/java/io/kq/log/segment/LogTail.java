@@ -1,6 +1,7 @@
 package io.kq.log.segment;
 
 import io.kq.protocol.record.RecordBatchHeader;
+import io.kq.runtime.Invariant;
 
 /**
  * The end of a log, or a point in it, with what can only be known by having seen everything before
@@ -32,6 +33,17 @@ public record LogTail(
                 positionBytes + header.sizeBytes(),
                 header.leaderEpoch(),
                 Math.max(maxTimestampMillis, header.maxTimestamp()));
+    }
+
+    /** Asserts that the next write to a segment would start at this point. */
+    public void checkAtEndOf(Segment active) {
+        Invariant.checkEqual(
+                segmentBaseOffset,
+                active.baseOffset(),
+                "tail segment == active segment",
+                active.path());
+        Invariant.checkEqual(
+                positionBytes, active.sizeBytes(), "tail position == segment size", active.path());
     }
 
     /** The same point, at the start of a new segment. */

@@ -1,19 +1,15 @@
 package io.kq.metadata.controller;
 
 import io.kq.metadata.decision.Decision;
+import io.kq.metadata.image.DecisionInvariants;
 import io.kq.metadata.image.ImageTransition;
 import io.kq.metadata.image.MetadataDelta;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.image.PartitionImage;
-import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.RecordSize;
 import io.kq.protocol.RejectedException;
-import io.kq.runtime.Invariant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -68,7 +64,7 @@ final class Batch {
         Decision<?> decision = decided.decision();
         if (!decision.records().isEmpty()) {
             MetadataDelta delta = ImageTransition.applyStrictly(scratch, decision.records());
-            checkPartitions(delta);
+            DecisionInvariants.check(decision.records(), delta);
             scratch = delta.after();
             records.addAll(decision.records());
             bytes += RecordSize.boundBytes(decision.records());
@@ -92,30 +88,5 @@ final class Batch {
     /** The records are applied, or there are none. */
     void answerAll() {
         answers.forEach(Runnable::run);
-    }
-
-    /** No decision breaks M2, M3 and M10, whatever its code does. */
-    private static void checkPartitions(MetadataDelta delta) {
-        for (String name : delta.changedTopics()) {
-            List<PartitionImage> before =
-                    delta.before().topic(name).map(TopicImage::partitions).orElseGet(List::of);
-            List<PartitionImage> after = delta.after().topic(name).orElseThrow().partitions();
-            for (int i = 0; i < after.size(); i++) {
-                PartitionImage partition = after.get(i);
-                if (i < before.size() && Objects.equals(before.get(i), partition)) {
-                    continue;
-                }
-                Optional<String> problem = partition.problem();
-                Invariant.check(
-                        problem.isEmpty(), "a partition of %s: %s", name, problem.orElse(""));
-                for (int replica : partition.replicas()) {
-                    Invariant.check(
-                            !delta.after().isControllerOnly(replica),
-                            "a partition of %s has a replica on controller-only node %s",
-                            name,
-                            replica);
-                }
-            }
-        }
     }
 }

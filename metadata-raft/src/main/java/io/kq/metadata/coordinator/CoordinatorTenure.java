@@ -11,6 +11,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.acl.AclRules;
 import io.kq.runtime.EventLoop;
+import io.kq.runtime.Invariant;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -26,6 +27,8 @@ import org.slf4j.LoggerFactory;
  * A coordinator from when it was ready to when it lost its leadership: the queue and the one batch
  * in flight. What comes while that is on its way makes the next one, so that commits are as many to
  * an entry as there are (rule 15). Loop thread only.
+ *
+ * <p>Invariant: a batch is answered only once the committed image has it.
  */
 final class CoordinatorTenure
         implements OperationQueue, BatchQueue.Owner<CoordinatorTenure.Waiting> {
@@ -50,6 +53,7 @@ final class CoordinatorTenure
     record Waiting(Consumer<TurnBatch> operation, CompletableFuture<?> reply) {}
 
     private final int shard;
+    private final String name;
     private final long term;
     private final CoordinatorPorts ports;
     private final Runnable onLost;
@@ -95,6 +99,7 @@ final class CoordinatorTenure
             TopicSweep topicSweep,
             Runnable onLost) {
         this.shard = shard;
+        this.name = "shard " + shard;
         this.term = term;
         this.ports = ports;
         this.topicSweep = topicSweep;
@@ -247,10 +252,12 @@ final class CoordinatorTenure
 
     @Override
     public <R> void enqueue(ShardOperation<R> operation, CompletableFuture<R> reply) {
+        Invariant.checkOnLoop(ports.loop(), name);
         queue.add(new Waiting(batch -> batch.add(operation, reply), reply));
     }
 
     <R> void enqueue(GroupOperation<R> operation, CompletableFuture<R> reply) {
+        Invariant.checkOnLoop(ports.loop(), name);
         queue.add(new Waiting(batch -> batch.add(operation, reply), reply));
     }
 
@@ -360,10 +367,13 @@ final class CoordinatorTenure
     }
 
     private void onApplied(TurnBatch batch, int paced) {
+        Invariant.checkOnLoop(ports.loop(), name);
         sequence++;
         lastCommitNanos = ports.clock().nanoTime() - queue.submittedNanos();
         lastEntry = new BatchTiming.LastEntry(paced, queue.size(), lastCommitNanos);
         ShardImage image = ports.committed().get();
+        Invariant.checkOrder(
+                sequence, image.lastBatchSequence(), "answered batch <= committed batch", name);
         services.forEach(service -> service.onCommitted(batch.records(), image));
         batch.answer();
         Set<String> changed = batch.changedGroups();

@@ -12,6 +12,7 @@ import io.kq.metadata.transaction.TransactionRequest;
 import io.kq.metadata.transaction.TransactionStatus;
 import io.kq.metadata.transaction.Transition;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.Invariant;
 import io.kq.runtime.Usage;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,11 +101,31 @@ record TransactionDecision(
         }
     }
 
+    /**
+     * A decided transaction stays as it is until its markers are written (T3), and no epoch falls
+     * (T5).
+     */
+    private void checkChange(TransactionStatus old, TransactionStatus next) {
+        Invariant.check(
+                !old.state().isCompleting(),
+                "a decided transaction would change: %s to %s",
+                id,
+                next);
+        if (old.producer().id() == next.producer().id()) {
+            Invariant.checkOrder(
+                    old.producer().epoch(),
+                    next.producer().epoch(),
+                    "old <= new producer epoch",
+                    id);
+        }
+    }
+
     private List<ShardRecord> changes(Optional<TransactionStatus> before, Transition transition) {
         List<ShardRecord> records = new ArrayList<>();
         Consumer<TransactionStatus> store =
                 status -> {
                     if (!before.equals(Optional.of(status))) {
+                        before.ifPresent(old -> checkChange(old, status));
                         records.add(new TransactionChanged(id, status));
                     }
                 };

@@ -3,6 +3,7 @@ package io.kq.metadata.coordinator;
 import io.kq.metadata.coordinator.ShardOperation.Decided;
 import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.GroupChange;
+import io.kq.metadata.group.GroupMember;
 import io.kq.metadata.group.HandOver;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.shard.GroupImage;
@@ -13,8 +14,11 @@ import io.kq.metadata.shard.ShardRecordSize;
 import io.kq.metadata.shard.TransactionRecord;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
 import io.kq.runtime.Clock;
+import io.kq.runtime.Invariant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,6 +30,9 @@ import java.util.function.Consumer;
 /**
  * What a turn decides: the records of one entry, and the answers that wait for it. Loop thread
  * only, single use.
+ *
+ * <p>Invariants of a consumer group, checked before its records are written: a change raises its
+ * epoch by at most one, and leaves no partition with two owners (G1).
  */
 final class TurnBatch {
 
@@ -230,6 +237,7 @@ final class TurnBatch {
     private void decide(Pending pending) {
         try {
             ConsumerGroup after = after(pending.change);
+            checkChange(pending.change.before(), after);
             List<ShardRecord> change =
                     new ArrayList<>(
                             GroupRecords.between(pending.known.consumerGroup(), after, nowMillis));
@@ -247,6 +255,27 @@ final class TurnBatch {
                     () ->
                             pending.replies.forEach(
                                     reply -> reply.future().completeExceptionally(rejection)));
+        }
+    }
+
+    private static void checkChange(ConsumerGroup old, ConsumerGroup next) {
+        Invariant.check(
+                next.epoch() == old.epoch() || next.epoch() == old.epoch() + 1,
+                "the group epoch would move from %d to %d in %s",
+                old.epoch(),
+                next.epoch(),
+                next.id());
+        Set<TopicIdPartition> owned = new HashSet<>();
+        Consumer<TopicIdPartition> claim =
+                partition ->
+                        Invariant.check(
+                                owned.add(partition),
+                                "two members would own %s in %s",
+                                partition,
+                                next.id());
+        for (GroupMember member : next.members().values()) {
+            member.assigned().keySet().forEach(claim);
+            member.revoking().keySet().forEach(claim);
         }
     }
 

@@ -7,6 +7,7 @@ import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.PartitionState;
 import io.kq.protocol.mirror.MirroredTopic;
 import io.kq.protocol.tier.TierMode;
+import io.kq.runtime.Invariant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,13 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.PMap;
 import org.pcollections.PSortedMap;
 
-/** The topics' half of {@link ImageTransition}. Each method answers whether it had an effect. */
+/**
+ * The topics' half of {@link ImageTransition}. Each method answers whether it had an effect.
+ *
+ * <p>Invariants: no leader epoch falls (M4), and each topic has one id (M7). They hold for any
+ * records, because a record that would break them has no effect. So no log can fail them in a
+ * replay.
+ */
 final class TopicsTransition {
 
     private final MetadataImage before;
@@ -162,9 +169,21 @@ final class TopicsTransition {
                 (name, partitions) -> {
                     TopicImage topic = topics.get(name);
                     if (topic != null) {
+                        checkLeaderEpochs(topic, partitions);
                         topics = topics.plus(name, topic.withPartitions(partitions));
                     }
                 });
+        Invariant.checkEqual(topics.size(), names.size(), "topic names == topic ids", touched);
+    }
+
+    private static void checkLeaderEpochs(TopicImage topic, List<PartitionImage> next) {
+        for (int i = 0; i < topic.partitions().size(); i++) {
+            Invariant.checkOrder(
+                    topic.partitions().get(i).leaderEpoch(),
+                    next.get(i).leaderEpoch(),
+                    "old <= new leader epoch",
+                    topic.name());
+        }
     }
 
     PSortedMap<String, TopicImage> topics() {

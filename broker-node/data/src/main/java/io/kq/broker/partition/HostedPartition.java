@@ -26,6 +26,7 @@ import io.kq.protocol.TopicPartition;
 import io.kq.protocol.history.History;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
+import io.kq.runtime.Invariant;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +38,9 @@ import org.slf4j.LoggerFactory;
 /**
  * One replica that this node stores, and the role it has. Changed on the registry's loop only;
  * {@link #leader} and {@link #unavailable} are for any thread.
+ *
+ * <p>Invariants: it never leads and follows at once, and leads only in the epoch in which the image
+ * elects this node (R16). {@link #close} and {@link #remember} also run after the loop has ended.
  */
 final class HostedPartition {
 
@@ -111,6 +115,10 @@ final class HostedPartition {
         this.unavailable = notReady("is opening its log of ");
     }
 
+    private void checkOnLoop() {
+        Invariant.checkOnLoop(around.timers(), name);
+    }
+
     private RejectedException notReady(String what) {
         return new RejectedException(
                 ErrorCode.NOT_READY, "node " + around.nodeId() + " " + what + name);
@@ -126,6 +134,7 @@ final class HostedPartition {
     }
 
     void setLeaderEpoch(int epoch) {
+        checkOnLoop();
         leaderEpoch = epoch;
         preparation.setLeaderEpoch(epoch);
         alignment.setLeaderEpoch(epoch);
@@ -142,6 +151,7 @@ final class HostedPartition {
     }
 
     private void restarted(PartitionLog begun) {
+        checkOnLoop();
         log = begun;
         carried = carried.withoutLog();
     }
@@ -172,11 +182,13 @@ final class HostedPartition {
     }
 
     void filesBusyUntil(CompletableFuture<?> done) {
+        checkOnLoop();
         files = done;
     }
 
     /** Its log is open, perhaps after attempts that a full disk refused. */
     void opened(PartitionLog opened, LogConfig config) {
+        checkOnLoop();
         log = opened;
         failed = false;
         report.end();
@@ -215,6 +227,7 @@ final class HostedPartition {
 
     /** Its log cannot be had. */
     void openFailed(RejectedException reason) {
+        checkOnLoop();
         unavailable = reason;
         failed = true;
     }
@@ -288,6 +301,7 @@ final class HostedPartition {
 
     /** New settings of the topic, which hold from now on. */
     void configure(LogConfig config) {
+        checkOnLoop();
         PartitionLog opened = log().orElse(null);
         if (opened == null) {
             return;
@@ -315,6 +329,7 @@ final class HostedPartition {
             FollowerFiles roleFiles,
             RejectedException elsewhere,
             int metadataVersion) {
+        checkOnLoop();
         boolean again = true;
         while (again) {
             PartitionLog opened = log().orElse(null);
@@ -375,6 +390,9 @@ final class HostedPartition {
     }
 
     private void lead(PartitionLog opened, PartitionImage partition, IsrView isr) {
+        Invariant.check(follower == null, "a follower would lead %s", name);
+        Invariant.checkEqual(
+                partition.leader(), around.nodeId(), "elected node == this node", name);
         PartitionLeader current = leader;
         if (current == null) {
             alignment.end();
@@ -386,6 +404,8 @@ final class HostedPartition {
                     partition.leaderEpoch(),
                     opened.logEndOffset());
         }
+        Invariant.checkEqual(
+                current.leaderEpoch(), partition.leaderEpoch(), "led epoch == elected epoch", name);
         current.isrChanged(isr);
         current.makeDurable();
         leader = current;
@@ -404,6 +424,7 @@ final class HostedPartition {
     }
 
     private PartitionFollower followerOf(PartitionLog opened, FollowerFiles roleFiles) {
+        Invariant.check(leader == null, "a leader would follow %s", name);
         PartitionFollower following = follower;
         if (following == null) {
             following =

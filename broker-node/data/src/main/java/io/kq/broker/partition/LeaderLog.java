@@ -12,6 +12,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.tier.TierPointer;
+import io.kq.runtime.Invariant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  * which it publishes as much of the leader's high watermark as it knows.
  *
  * <p>Reads and lookups below the local start can miss the cache: see {@link TieredLog}.
+ *
+ * <p>Invariants, while it leads: {@code last stable offset <= high watermark <= log end}, and
+ * neither of the first two falls. Readers are told no high watermark before the start of the epoch
+ * (R5). A stand-in or a resigned leader is exempt, because its log can be truncated at any time.
  */
 public final class LeaderLog {
 
@@ -80,7 +85,7 @@ public final class LeaderLog {
         this.startMoved = startMoved;
         this.source = source;
         this.tiered = new TieredLog(partition, log, PartitionTier.none(log.partition()));
-        publishStable(highWatermark);
+        publishStable(log.transactions().lastStableOffset(highWatermark), highWatermark);
     }
 
     /** For consumers only. No offset counts as this epoch's, since its start is not known here. */
@@ -96,14 +101,37 @@ public final class LeaderLog {
 
     /** What the leader knows now, under its lock. */
     void publish(long committedEnd, boolean readable, boolean withoutController) {
+        long stable = log.transactions().lastStableOffset(committedEnd);
+        if (source == ReadSource.LEADER && over == null) {
+            checkWatermarks(stable, committedEnd, readable);
+        }
         controllerLost = withoutController;
-        publishStable(committedEnd);
+        publishStable(stable, committedEnd);
         highWatermark = committedEnd;
         readableEnd = readable ? committedEnd : -1;
     }
 
-    private void publishStable(long committedEnd) {
-        long stable = log.transactions().lastStableOffset(committedEnd);
+    private void checkWatermarks(long stable, long committedEnd, boolean readable) {
+        long previous = highWatermark;
+        if (committedEnd != previous) {
+            Invariant.checkOrder(previous, committedEnd, "old <= new high watermark", partition);
+            Invariant.checkOrder(
+                    committedEnd, log.logEndOffset(), "high watermark <= log end", partition);
+        }
+        Invariant.checkOrder(
+                Math.min(firstUnstable, previous),
+                stable,
+                "old <= new last stable offset",
+                partition);
+        Invariant.checkOrder(
+                stable, committedEnd, "last stable offset <= high watermark", partition);
+        if (readable) {
+            Invariant.checkOrder(
+                    epochStartOffset, committedEnd, "epoch start <= readable end", partition);
+        }
+    }
+
+    private void publishStable(long stable, long committedEnd) {
         long unstable = stable < committedEnd ? stable : Long.MAX_VALUE;
         if (unstable != firstUnstable) {
             firstUnstable = unstable;

@@ -4,6 +4,7 @@ import io.kq.log.PartitionLog;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.log.retention.SegmentFacts;
 import io.kq.protocol.tier.TierPointer;
+import io.kq.runtime.Invariant;
 import java.util.List;
 
 /**
@@ -44,7 +45,9 @@ public record LogTrimming(LeaderLog reads, PartitionLog log, Runnable startMoved
                 policy.countToDelete(
                         segments, start, Math.min(uploaded, reads.highWatermark()), nowMillis);
         if (count > 0 && segments.get(count - 1).endOffset() > start) {
-            deleteBefore(segments.get(count - 1).endOffset());
+            long end = segments.get(count - 1).endOffset();
+            Invariant.checkOrder(end, uploaded, "local start <= uploaded end", log.partition());
+            deleteBefore(end);
         }
     }
 }

@@ -26,8 +26,10 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import io.kq.runtime.Alarm;
+import io.kq.runtime.BrokenInvariantException;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
+import io.kq.runtime.Invariant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -42,6 +44,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Any thread. One lock guards the log's tail, the core's state and the waiting acknowledgements;
  * nobody is called back under it.
+ *
+ * <p>Invariants: a new batch has this leader epoch, and starts at or after the log end that the
+ * state knows (R4). A write is acknowledged only up to the high watermark, or with acks=1 up to the
+ * end of the leader's own copy (R1, S5). A violation takes the replica out of service.
  */
 public final class PartitionLeader implements PartitionRoute {
 
@@ -157,6 +163,9 @@ public final class PartitionLeader implements PartitionRoute {
         try {
             checkMayAppend(offers.get(0));
             done = Offer.append(offers, log, leaderEpoch, turn.nowMillis());
+            if (!done.get(0).duplicate()) {
+                checkAppended(done.get(0));
+            }
             for (int i = 0; i < done.size(); i++) {
                 offers.get(i).waitIn(acks, done.get(i), deadlineNanos);
                 followers.countAppended(done.get(i), offers.get(i).batch().sizeBytes());
@@ -178,6 +187,24 @@ public final class PartitionLeader implements PartitionRoute {
             timer.arm(deadlineNanos, turn.nowNanos());
         }
         return done.size();
+    }
+
+    /** Does not throw: the batch is written, so its producer waits for an unknown outcome. */
+    private void checkAppended(AppendOutcome first) {
+        try {
+            Invariant.checkOrder(
+                    state.logEndOffset(),
+                    first.baseOffset(),
+                    "previous log end <= appended offset",
+                    partition);
+            Invariant.checkEqual(
+                    log.lastLeaderEpoch(),
+                    leaderEpoch,
+                    "appended epoch == leader epoch",
+                    partition);
+        } catch (BrokenInvariantException broken) {
+            log.breaker().trip(broken);
+        }
     }
 
     private void checkMayAppend(Offer offer) {
@@ -215,6 +242,7 @@ public final class PartitionLeader implements PartitionRoute {
 
     /** With {@code flush=fsync}: has what is in the log written to the disk. */
     void makeDurable() {
+        Invariant.checkNotHeld(lock, partition);
         durability.onAppended();
     }
 
@@ -333,6 +361,7 @@ public final class PartitionLeader implements PartitionRoute {
     }
 
     private void propose(IsrProposal wanted) {
+        Invariant.checkNotHeld(lock, partition);
         proposals.propose(
                 new io.kq.metadata.decision.IsrProposal(
                         topicId(),
@@ -376,6 +405,7 @@ public final class PartitionLeader implements PartitionRoute {
     }
 
     private void step(LeaderInput input) {
+        Invariant.checkNotHeld(lock, partition);
         Turn turn = new Turn(clock);
         turn.begin();
         lock.lock();
@@ -390,14 +420,34 @@ public final class PartitionLeader implements PartitionRoute {
 
     /** Steps the core; collects what its effects set free, to be run without the lock. */
     private void stepLocked(LeaderInput input, Turn turn) {
+        Invariant.checkHeld(lock, partition);
         LeaderCore.Step step = core.step(state, input, turn.nowNanos());
         state = step.next();
-        List<LeaderEffect> effects = step.effects();
+        try {
+            collect(step.effects(), turn);
+            deletions.settle(state, turn);
+            reads.publish(state.highWatermark(), core.isReadable(state), state.controllerLost());
+        } catch (BrokenInvariantException broken) {
+            log.breaker().trip(broken);
+        }
+    }
+
+    private void collect(List<LeaderEffect> effects, Turn turn) {
         for (int i = 0; i < effects.size(); i++) {
             LeaderEffect effect = effects.get(i);
             if (effect instanceof AnswerLeaderAcks leaderAcks) {
+                Invariant.checkOrder(
+                        leaderAcks.endOffset(),
+                        state.ownEndOffset(),
+                        "acks=1 end <= end of the leader's copy",
+                        partition);
                 acks.releaseLeaderAcks(leaderAcks.endOffset(), turn.released());
             } else if (effect instanceof AnswerCommitted committed) {
+                Invariant.checkOrder(
+                        committed.highWatermark(),
+                        state.highWatermark(),
+                        "acks=all end <= high watermark",
+                        partition);
                 acks.releaseCommitted(committed.highWatermark(), turn.released());
                 turn.advanced(this);
             } else if (effect instanceof AbandonWaiting) {
@@ -408,12 +458,11 @@ public final class PartitionLeader implements PartitionRoute {
                 turn.then(() -> propose(propose.proposal()));
             }
         }
-        deletions.settle(state, turn);
-        reads.publish(state.highWatermark(), core.isReadable(state), state.controllerLost());
     }
 
     /** A duplicate may have been satisfied before it came: no step says so. */
     private void releaseLocked(Turn turn) {
+        Invariant.checkHeld(lock, partition);
         acks.releaseLeaderAcks(state.ownEndOffset(), turn.released());
         acks.releaseCommitted(state.highWatermark(), turn.released());
     }
@@ -448,12 +497,14 @@ public final class PartitionLeader implements PartitionRoute {
 
     /** Wakes those that wait for committed data. Not under the lock. */
     void wakeReaders() {
+        Invariant.checkNotHeld(lock, partition);
         consumers.wake();
         followers.onCommitted();
     }
 
     /** Has followers pushed what is new. Not under the lock. */
     void wakeFollowers() {
+        Invariant.checkNotHeld(lock, partition);
         followers.onAppended();
     }
 

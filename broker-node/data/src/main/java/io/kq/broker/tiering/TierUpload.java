@@ -17,6 +17,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchFilter;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.tier.TierPointer;
+import io.kq.runtime.Invariant;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -29,6 +30,9 @@ import org.slf4j.LoggerFactory;
  * One attempt to write the manifest that follows a pointer, with at most one new object unless it
  * is a {@link #rewrite}. Blocking. Nothing that it writes counts until the controller has committed
  * the result.
+ *
+ * <p>Invariants: each object contains the offset at which the previous one ends, and has only
+ * committed records.
  */
 final class TierUpload {
 
@@ -126,6 +130,11 @@ final class TierUpload {
             if (base > end) {
                 addGap(end, base);
             } else if (slice.sizeBytes() > 0) {
+                Invariant.checkOrder(
+                        slice.nextOffset(),
+                        log.highWatermark(),
+                        "uploaded end <= high watermark",
+                        log.id());
                 LogBytes batches = bytesOf(slice);
                 BatchIndex index = indexOf(slice, batches);
                 if (base < end && end > pointer.startOffset()) {
@@ -216,6 +225,13 @@ final class TierUpload {
     }
 
     private void add(LogBytes batches, ObjectFooter footer) throws ObjectStoreException {
+        Invariant.check(
+                footer.baseOffset() <= endOffset && endOffset < footer.endOffset(),
+                "an object does not continue the tier: offsets %d to %d after %d in %s",
+                footer.baseOffset(),
+                footer.endOffset(),
+                endOffset,
+                stored.keys().partition());
         draft.append(
                 stored.write(attempt.objectName(footer.baseOffset()), batches, footer, nowMillis),
                 footer.epochs());

@@ -14,6 +14,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.protocol.tier.TierPointer;
+import io.kq.runtime.Invariant;
 import io.kq.runtime.work.WorkAge;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
@@ -34,6 +35,8 @@ import org.slf4j.LoggerFactory;
  * Keeps one partition's tier in one leader epoch. Each step starts from the pointer in the image
  * and does one thing, so a commit with an unknown outcome needs no resolution: it is sent again
  * until the image shows it or something later. One thread at a time; blocking.
+ *
+ * <p>Invariants: at most one commit is pending, and retention deletes only committed records.
  */
 final class TierWriter {
 
@@ -203,6 +206,10 @@ final class TierWriter {
 
     private void send(TierCommit commit, Predicate<TierPointer> isShown, Moment now) {
         Pending earlier = pending;
+        Invariant.check(
+                earlier == null || earlier.commit().equals(commit),
+                "a second tier commit would be pending: %s",
+                commit);
         Moment first = earlier == null ? now : earlier.firstSentAt();
         pending = new Pending(commit, isShown, services.commits().apply(commit), now, first);
     }
@@ -238,6 +245,8 @@ final class TierWriter {
             RetentionPolicy policy = retention.apply(topic);
             long start = retainedFrom(policy, pointer, now);
             if (start > pointer.startOffset()) {
+                Invariant.checkOrder(
+                        start, log.highWatermark(), "retained start <= high watermark", log.id());
                 LOG.info(
                         "Retention deletes records of a tiered topic topic={} partition={} from={}"
                                 + " to={} retentionMs={} retentionBytes={}",

@@ -4,6 +4,7 @@ import io.kq.log.remote.read.CacheEntry.State;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.Clock;
+import io.kq.runtime.Invariant;
 import io.kq.runtime.heap.RequestHeap;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -27,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Memory is taken before a download starts. When there is too little, downloads wait in a queue
  * rather than evict what a reader is in the middle of, so that more readers than fit take turns and
  * download nothing twice. A slow reader keeps its downloads until another one is stuck behind them.
+ *
+ * <p>Invariant: {@code 0 <= spentBytes <= usedBytes}, and both change only under the monitor.
  */
 final class DownloadCache {
 
@@ -203,6 +206,7 @@ final class DownloadCache {
         if (entry.state == State.LOADED && entry.spent != spent) {
             entry.spent = spent;
             spentBytes += spent ? entry.heapBytes : -entry.heapBytes;
+            checkAccounting(entry);
         }
     }
 
@@ -294,6 +298,7 @@ final class DownloadCache {
             if (fits && heap.tryTake(bytes, priority)) {
                 entry.heapBytes = heap.counted(bytes);
                 usedBytes += entry.heapBytes;
+                checkAccounting(entry);
                 return true;
             }
             CacheEntry<?> victim = victim(!entry.speculative, !fits);
@@ -364,6 +369,15 @@ final class DownloadCache {
         heap.adjust(heapBytes - entry.heapBytes);
         usedBytes += heapBytes - entry.heapBytes;
         entry.heapBytes = heapBytes;
+        checkAccounting(entry);
+    }
+
+    private void checkAccounting(CacheEntry<?> changed) {
+        Download.Key key = changed.download.key();
+        Invariant.check(
+                Thread.holdsLock(this), "the caller must hold the cache's lock for %s", key);
+        Invariant.checkOrder(0, spentBytes, "0 <= evictable bytes", key);
+        Invariant.checkOrder(spentBytes, usedBytes, "evictable bytes <= used bytes", key);
     }
 
     /** Not for an entry that is loading. */
@@ -375,6 +389,7 @@ final class DownloadCache {
         }
         loaded.remove(entry);
         usedBytes -= entry.heapBytes;
+        checkAccounting(entry);
         entry.state = State.REMOVED;
         freeIfUnused(entry);
     }

@@ -9,6 +9,7 @@ import io.kq.log.remote.read.DownloadCache.Order;
 import io.kq.log.slice.EmptySlice;
 import io.kq.log.slice.LogSlice;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.Invariant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -116,6 +117,10 @@ public final class RemoteLog {
         if (batches.sizeBytes() == 0) {
             return new EmptySlice(offset);
         }
+        TierEntry object = chunk.range().object();
+        Invariant.checkOrder(
+                batches.baseOffset(), offset, "remote read start <= requested offset", object);
+        Invariant.checkOrder(batches.nextOffset(), bound, "remote read end <= upper bound", object);
         List<AbortedTransaction> aborted =
                 committed
                         ? chunk.range().aborted().stream()

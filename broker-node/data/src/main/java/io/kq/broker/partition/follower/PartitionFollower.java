@@ -31,9 +31,11 @@ import io.kq.protocol.TopicPartition;
 import io.kq.protocol.history.HistoryMark;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.runtime.BrokenInvariantException;
 import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
+import io.kq.runtime.Invariant;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +50,11 @@ import org.slf4j.LoggerFactory;
  * One replica that follows, over all its leaders until this node leads itself: appends what it is
  * pushed, says how far it has the log, cuts what its leader does not have. Any thread; nobody is
  * called back under the lock, which guards the log's tail and the core's state.
+ *
+ * <p>Invariants: it appends only what the leader of its present epoch pushes, and no batch of a
+ * later epoch (R11). While it follows, {@code acknowledged end <= log end}. Its log is truncated or
+ * replaced only in {@link Phase#CUTTING}, which excludes appends. A violation takes the replica out
+ * of service.
  */
 public final class PartitionFollower implements Follower {
 
@@ -258,8 +265,22 @@ public final class PartitionFollower implements Follower {
         FollowerInput problem = null;
         long before = log.logEndOffset();
         try {
+            Invariant.checkHeld(lock, partition);
+            checkPhase(Phase.FOLLOWING);
+            Invariant.checkEqual(
+                    leaderEpoch,
+                    state.leader().leaderEpoch(),
+                    "pushed epoch == followed epoch",
+                    partition);
             int own = PushedBatches.countOfEpoch(batches, leaderEpoch);
             log.appendAsFollower(batches.subList(0, own), clock.epochMillis());
+            if (own > 0) {
+                Invariant.checkOrder(
+                        log.lastLeaderEpoch(),
+                        leaderEpoch,
+                        "appended epoch <= followed epoch",
+                        partition);
+            }
             if (own < batches.size()) {
                 throw PushedBatches.ofLaterEpoch(batches.get(own), leaderEpoch);
             }
@@ -318,9 +339,29 @@ public final class PartitionFollower implements Follower {
     }
 
     private void stepLocked(FollowerInput input, List<FollowerEffect> effects) {
+        Invariant.checkHeld(lock, partition);
         FollowerCore.Step step = GUARDED.step(log.breaker(), state, input, clock.nanoTime());
-        state = step.next();
-        effects.addAll(step.effects());
+        try {
+            if (step.next().phase() == Phase.FOLLOWING) {
+                Invariant.checkOrder(
+                        step.next().acknowledgedEnd(),
+                        log.logEndOffset(),
+                        "acknowledged end <= log end",
+                        partition);
+            }
+            state = step.next();
+            effects.addAll(step.effects());
+        } catch (BrokenInvariantException broken) {
+            log.breaker().trip(broken);
+        }
+    }
+
+    private void checkPhase(Phase required) {
+        Invariant.check(
+                state.phase() == required,
+                "the follower must be %s to change the log of %s",
+                required,
+                partition);
     }
 
     private void run(List<FollowerEffect> effects) {
@@ -330,6 +371,7 @@ public final class PartitionFollower implements Follower {
     }
 
     private void run(FollowerEffect effect) {
+        Invariant.checkNotHeld(lock, partition);
         if (effect instanceof Acknowledge said) {
             leaders.acknowledge(this, said);
         } else if (effect instanceof Subscribe asked) {
@@ -368,6 +410,7 @@ public final class PartitionFollower implements Follower {
     private void change(String what, Runnable work) {
         files.run(
                 () -> {
+                    checkPhase(Phase.CUTTING);
                     try {
                         work.run();
                         LOG.info(
