@@ -3,6 +3,7 @@ package io.kq.deploy.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.deploy.kubernetes.Namespace.Command;
+import io.kq.deploy.kubernetes.ProcessKubelet.State;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -94,6 +95,7 @@ class HelmSuite {
         assertThat(kubelet.countReady("kq:new")).isEqualTo(3);
         assertRestartedOneByOne("kq-2", "kq-1", "kq-0");
 
+        kubelet.script((pod, image) -> image.equals("kq:hangs") ? State.RUNNING : null);
         for (String fault : List.of("image.tag=hangs", "config.no.such.setting=1")) {
             Command helm = release.startUpgrade(values, "--set=" + fault);
             interrupt(helm, "kq-2 is up to date but not ready");

@@ -29,10 +29,11 @@ final class Namespace implements AutoCloseable {
     private final ControlPlane plane;
     private final String name;
     private final Path directory;
-    private final Kubelet kubelet;
+    private final ProcessKubelet kubelet;
     private final List<Command> commands = new ArrayList<>();
 
-    Namespace(ControlPlane plane, String name, Path directory, Kubelet kubelet) throws Exception {
+    Namespace(ControlPlane plane, String name, Path directory, ProcessKubelet kubelet)
+            throws Exception {
         this.plane = plane;
         this.name = name;
         this.directory = directory;

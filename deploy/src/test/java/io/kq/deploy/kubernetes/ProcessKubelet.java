@@ -12,24 +12,43 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs every pod of a namespace as a local process, so the nodes form a real cluster and the Jobs
- * do their real work. It restarts no process and runs no {@code preStop}. One thread.
+ * The scheduler and kubelet of one namespace. It runs each pod as a local process, so the nodes
+ * form a real cluster and the Jobs do their real work, unless a test {@linkplain #script scripts}
+ * the pod's state. It restarts no process and runs no {@code preStop}. Only {@link #sync} removes a
+ * deleted pod, so no deletion goes unseen. One thread.
  */
-final class ProcessKubelet implements Kubelet, AutoCloseable {
+final class ProcessKubelet implements AutoCloseable {
 
-    /** A node with this image is reported as running, but never starts. */
-    static final String HANGING_IMAGE = "kq:hangs";
+    private static final int VOTERS = 3;
+    private static final String CRASH_LOOP = "{\"waiting\": {\"reason\": \"CrashLoopBackOff\"}}";
+
+    /** What a pod's container does. */
+    enum State {
+        READY,
+        /** Runs, and votes if it is a node, but is not ready. */
+        RUNNING,
+        CRASHING,
+        /** A Job's process has ended. */
+        EXITED
+    }
+
+    /** Chooses the nodes that get no process. */
+    interface Script {
+
+        /** The best state that this pod can reach, or null if it runs as a process. */
+        @Nullable State stateOf(String pod, String image);
+    }
 
     private static final class Started {
         final String name;
         final String image;
         final boolean isNode;
         @Nullable Process process;
-        String reported = "";
-        boolean ready;
+        @Nullable State reported;
         boolean stopping;
 
         Started(V1Pod pod) {
@@ -44,7 +63,7 @@ final class ProcessKubelet implements Kubelet, AutoCloseable {
 
         void stop() {
             stopping = true;
-            ready = false;
+            reported = null;
             if (process != null) {
                 process.descendants().forEach(ProcessHandle::destroy);
                 process.destroy();
@@ -60,7 +79,10 @@ final class ProcessKubelet implements Kubelet, AutoCloseable {
     private final Map<String, Started> byUid = new HashMap<>();
     private final List<String> stopped = new ArrayList<>();
     private final Map<String, Path> latestLogs = new HashMap<>();
+    private Script script = (pod, image) -> null;
     private int mostMissing;
+    private boolean bootstrapped;
+    private int fewestVoting = VOTERS;
 
     /**
      * Starts nothing yet.
@@ -78,6 +100,19 @@ final class ProcessKubelet implements Kubelet, AutoCloseable {
         this.path = "/api/v1/namespaces/" + namespace + "/pods";
         this.directory = directory;
         this.logs = logs;
+    }
+
+    /**
+     * Scripted nodes model a quorum of three. One becomes ready once all have run together
+     * (bootstrap) and a majority runs, and then stays ready.
+     */
+    void script(Script states) {
+        script = states;
+    }
+
+    /** The fewest scripted nodes that ran at any time after their bootstrap. */
+    int fewestVoting() {
+        return fewestVoting;
     }
 
     /** Forgets which nodes were stopped so far. */
@@ -107,16 +142,26 @@ final class ProcessKubelet implements Kubelet, AutoCloseable {
         return log == null ? "" : Files.readString(log);
     }
 
-    @Override
-    public long countReady(String image) {
-        return byUid.values().stream().filter(pod -> pod.ready && pod.image.equals(image)).count();
+    long countReady(String image) {
+        return count(State.READY, image);
     }
 
-    @Override
-    public void sync() throws IOException, InterruptedException {
+    long count(State state, String image) {
+        return byUid.values().stream()
+                .filter(pod -> pod.reported == state && pod.image.equals(image))
+                .count();
+    }
+
+    /** Starts new pods, removes deleted ones and reports changes of state. */
+    void sync() throws IOException, InterruptedException {
         List<V1Pod> pods = new ArrayList<>();
         for (JsonElement item : plane.json("GET", path, "").getAsJsonArray("items")) {
             pods.add(JSON.getGson().fromJson(item, V1Pod.class));
+        }
+        int voting = scriptedVoters(pods);
+        bootstrapped |= voting == VOTERS;
+        if (bootstrapped) {
+            fewestVoting = Math.min(fewestVoting, voting);
         }
         for (V1Pod pod : pods) {
             Started started = byUid.get(pod.getMetadata().getUid());
@@ -125,9 +170,22 @@ final class ProcessKubelet implements Kubelet, AutoCloseable {
             } else if (started == null) {
                 start(pod);
             } else {
-                report(started);
+                report(started, probe(started, bootstrapped && voting > VOTERS / 2));
             }
         }
+    }
+
+    private int scriptedVoters(List<V1Pod> pods) {
+        return (int)
+                pods.stream()
+                        .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
+                        .map(pod -> scripted(new Started(pod)))
+                        .filter(state -> state == State.READY || state == State.RUNNING)
+                        .count();
+    }
+
+    private @Nullable State scripted(Started pod) {
+        return pod.isNode ? script.stateOf(pod.name, pod.image) : null;
     }
 
     private void start(V1Pod pod) throws IOException, InterruptedException {
@@ -138,7 +196,7 @@ final class ProcessKubelet implements Kubelet, AutoCloseable {
                 path + "/" + started.name + "/binding",
                 "{\"metadata\": {\"name\": \"%s\"}, \"target\": {\"name\": \"machine\"}}"
                         .formatted(started.name));
-        if (!started.isNode || !started.image.equals(HANGING_IMAGE)) {
+        if (scripted(started) == null) {
             Path log = logs.resolve(started.name);
             started.process = new LocalContainer(plane, network, pod, directory).start(log);
             latestLogs.put(pod.getMetadata().getLabels().getOrDefault("job-name", ""), log);
@@ -171,7 +229,7 @@ final class ProcessKubelet implements Kubelet, AutoCloseable {
                 all.stream()
                         .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                         .map(pod -> byUid.get(pod.getMetadata().getUid()))
-                        .filter(pod -> pod != null && pod.ready)
+                        .filter(pod -> pod != null && pod.reported == State.READY)
                         .count();
         long nodes =
                 byUid.values().stream()
@@ -182,30 +240,53 @@ final class ProcessKubelet implements Kubelet, AutoCloseable {
         return (int) (nodes - ready);
     }
 
-    private void report(Started pod) throws IOException, InterruptedException {
-        boolean running = pod.process == null || pod.isAlive();
-        pod.ready = pod.isNode && pod.isAlive() && (pod.ready || network.isReady(pod.name));
+    private State probe(Started pod, boolean hasScriptedQuorum) {
+        boolean wasReady = pod.reported == State.READY;
+        State best = scripted(pod);
+        if (best != null) {
+            return best == State.READY && !wasReady && !hasScriptedQuorum ? State.RUNNING : best;
+        }
+        if (!pod.isAlive()) {
+            return pod.isNode ? State.CRASHING : State.EXITED;
+        }
+        return pod.isNode && (wasReady || network.isReady(pod.name)) ? State.READY : State.RUNNING;
+    }
+
+    private void report(Started pod, State state) throws IOException, InterruptedException {
+        if (pod.reported == state) {
+            return;
+        }
+        pod.reported = state;
+        Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         String phase = "Running";
-        String state = "{\"running\": {}}";
-        if (!running && pod.isNode) {
-            state = "{\"waiting\": {\"reason\": \"CrashLoopBackOff\"}}";
-        } else if (!running && pod.process != null) {
-            phase = pod.process.exitValue() == 0 ? "Succeeded" : "Failed";
-            state = "{\"terminated\": {\"exitCode\": " + pod.process.exitValue() + "}}";
+        String container = "{\"running\": {\"startedAt\": \"" + now + "\"}}";
+        if (state == State.CRASHING) {
+            container = CRASH_LOOP;
+        } else if (state == State.EXITED) {
+            int exitCode = Objects.requireNonNull(pod.process).exitValue();
+            phase = exitCode == 0 ? "Succeeded" : "Failed";
+            container = "{\"terminated\": {\"exitCode\": " + exitCode + "}}";
         }
-        if (!pod.reported.equals(state + pod.ready)) {
-            pod.reported = state + pod.ready;
-            Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-            plane.call(
-                    "PATCH",
-                    path + "/" + pod.name + "/status",
-                    """
-                    {"status": {"phase": "%s",
-                      "conditions": [{"type": "Ready", "status": "%s", "lastTransitionTime": "%s"}],
-                      "containerStatuses": [{"name": "kq", "state": %s}]}}
-                    """
-                            .formatted(phase, pod.ready ? "True" : "False", now, state));
-        }
+        plane.call(
+                "PATCH",
+                path + "/" + pod.name + "/status",
+                """
+                {"status": {"phase": "%s",
+                  "conditions": [{"type": "Ready", "status": "%s", "lastTransitionTime": "%s"}],
+                  "containerStatuses": [{"name": "kq", "state": %s}]}}
+                """
+                        .formatted(phase, state == State.READY ? "True" : "False", now, container));
+    }
+
+    /** Reports that a crashing pod's container has been restarted this often. */
+    void reportRestarts(String pod, int count) throws IOException, InterruptedException {
+        plane.json(
+                "PATCH",
+                path + "/" + pod + "/status",
+                """
+                {"status": {"containerStatuses": [{"name": "kq", "restartCount": %d, "state": %s}]}}
+                """
+                        .formatted(count, CRASH_LOOP));
     }
 
     @Override

@@ -1,14 +1,14 @@
 package io.kq.deploy.kubernetes;
 
 import static io.kq.deploy.kubernetes.ControlPlane.property;
-import static io.kq.deploy.kubernetes.SimulatedKubelet.State.CATCHING_UP;
-import static io.kq.deploy.kubernetes.SimulatedKubelet.State.CRASHING;
-import static io.kq.deploy.kubernetes.SimulatedKubelet.State.READY;
+import static io.kq.deploy.kubernetes.ProcessKubelet.State.CRASHING;
+import static io.kq.deploy.kubernetes.ProcessKubelet.State.READY;
+import static io.kq.deploy.kubernetes.ProcessKubelet.State.RUNNING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.deploy.kubernetes.Namespace.Command;
-import io.kq.deploy.kubernetes.SimulatedKubelet.State;
+import io.kq.deploy.kubernetes.ProcessKubelet.State;
 import java.nio.file.Path;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
@@ -35,7 +35,7 @@ class RollingUpdateSuite {
     private static ControlPlane plane;
 
     private Namespace cluster;
-    private SimulatedKubelet kubelet;
+    private ProcessKubelet kubelet;
 
     @BeforeAll
     static void startControlPlane(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
@@ -53,7 +53,10 @@ class RollingUpdateSuite {
     void createNamespace(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
             throws Exception {
         String name = "kq-" + UUID.randomUUID();
-        kubelet = new SimulatedKubelet(plane, name);
+        kubelet =
+                new ProcessKubelet(
+                        plane, name, new LoopbackNetwork(name, directory), directory, directory);
+        kubelet.script((pod, image) -> READY);
         cluster = new Namespace(plane, name, directory, kubelet);
     }
 
@@ -73,14 +76,14 @@ class RollingUpdateSuite {
 
     /** Puts kq-0 into a state that only the new image ends. */
     private void breakFirstPod(State state) {
-        kubelet.behave((pod, image) -> pod.equals("kq-0") && image.equals(OLD) ? state : READY);
+        kubelet.script((pod, image) -> pod.equals("kq-0") && image.equals(OLD) ? state : READY);
         cluster.awaitReady(2, OLD);
     }
 
     private void assertUpdatedSafely(Command roll, String... order) throws Exception {
         cluster.finish(roll, 0);
         assertThat(kubelet.count(READY, NEW)).isEqualTo(3);
-        assertThat(kubelet.deleted()).containsExactly(order);
+        assertThat(kubelet.stopped()).containsExactly(order);
         assertThat(kubelet.fewestVoting()).isEqualTo(2);
     }
 
@@ -92,7 +95,7 @@ class RollingUpdateSuite {
 
         cluster.apply(released("prod"), NEW);
 
-        assertThat(kubelet.deleted()).startsWith("kq-2");
+        assertThat(kubelet.stopped()).startsWith("kq-2");
         assertThat(kubelet.fewestVoting()).isEqualTo(1);
     }
 
@@ -101,11 +104,11 @@ class RollingUpdateSuite {
         install(PROD);
 
         cluster.kubectl("delete", "pods", "--all", "--wait=false");
-        cluster.await("all pods have stopped", () -> kubelet.deleted().size() == 3);
+        cluster.await("all pods have stopped", () -> kubelet.stopped().size() == 3);
 
         cluster.awaitReady(3, OLD);
         cluster.finish(cluster.roll(), 0);
-        assertThat(kubelet.deleted()).hasSize(3);
+        assertThat(kubelet.stopped()).hasSize(3);
     }
 
     @Test
@@ -114,7 +117,7 @@ class RollingUpdateSuite {
         breakFirstPod(CRASHING);
 
         cluster.apply(PROD, NEW);
-        assertThat(kubelet.deleted()).isEmpty();
+        assertThat(kubelet.stopped()).isEmpty();
 
         assertUpdatedSafely(cluster.roll(), "kq-0", "kq-2", "kq-1");
     }
@@ -122,7 +125,7 @@ class RollingUpdateSuite {
     @Test
     void unreadyPodThatTheClusterCanDoWithoutIsUpdatedFirst() throws Exception {
         install(PROD);
-        breakFirstPod(CATCHING_UP);
+        breakFirstPod(RUNNING);
         cluster.apply(PROD, NEW);
 
         assertUpdatedSafely(cluster.roll(), "kq-0", "kq-2", "kq-1");
@@ -131,13 +134,13 @@ class RollingUpdateSuite {
     @Test
     void unreadyPodThatMayBeNeededBlocksTheUpdateUntilTheOperatorDeletesIt() throws Exception {
         install(PROD);
-        breakFirstPod(CATCHING_UP);
+        breakFirstPod(RUNNING);
         cluster.reportUnhealthy("voter 1 has lost its disk");
         cluster.apply(PROD, NEW);
 
         Command roll = cluster.roll();
         cluster.awaitOutput(roll, "kq-0 is running but not ready");
-        assertThat(kubelet.deleted()).isEmpty();
+        assertThat(kubelet.stopped()).isEmpty();
         cluster.kubectl("delete", "pod", "kq-0", "--wait=false");
         cluster.reportHealthy();
 
@@ -153,7 +156,7 @@ class RollingUpdateSuite {
         Command timedOut = cluster.roll("--timeout", "1");
         cluster.finish(timedOut, 1);
         assertThat(timedOut.output()).contains("incomplete", "voter 1 has lost its disk");
-        assertThat(kubelet.deleted()).isEmpty();
+        assertThat(kubelet.stopped()).isEmpty();
         cluster.reportHealthy();
 
         assertUpdatedSafely(cluster.roll(), "kq-2", "kq-1", "kq-0");
@@ -162,12 +165,12 @@ class RollingUpdateSuite {
     @Test
     void badImageStopsOnePodAndCanBeReplaced() throws Exception {
         install(PROD);
-        kubelet.behave((pod, image) -> image.equals("kq:bad") ? CRASHING : READY);
+        kubelet.script((pod, image) -> image.equals("kq:bad") ? CRASHING : READY);
         cluster.apply(PROD, "kq:bad");
 
         Command roll = cluster.roll();
         cluster.awaitOutput(roll, "kq-2 is up to date but not ready");
-        assertThat(kubelet.deleted()).containsExactly("kq-2");
+        assertThat(kubelet.stopped()).containsExactly("kq-2");
         cluster.apply(PROD, NEW);
 
         assertUpdatedSafely(roll, "kq-2", "kq-2", "kq-1", "kq-0");
@@ -176,7 +179,7 @@ class RollingUpdateSuite {
     @Test
     void rollFailsBehindAPodThatKeepsCrashingAndARevertRepairsIt() throws Exception {
         install(PROD);
-        kubelet.behave((pod, image) -> image.equals("kq:bad") ? CRASHING : READY);
+        kubelet.script((pod, image) -> image.equals("kq:bad") ? CRASHING : READY);
         cluster.apply(PROD, "kq:bad");
         Command roll = cluster.roll();
         cluster.await("the new pod crashes", () -> kubelet.count(CRASHING, "kq:bad") == 1);
@@ -188,7 +191,7 @@ class RollingUpdateSuite {
         cluster.apply(PROD, OLD);
         cluster.finish(cluster.roll(), 0);
         assertThat(kubelet.count(READY, OLD)).isEqualTo(3);
-        assertThat(kubelet.deleted()).containsExactly("kq-2", "kq-2");
+        assertThat(kubelet.stopped()).containsExactly("kq-2", "kq-2");
     }
 
     @ParameterizedTest
@@ -199,7 +202,7 @@ class RollingUpdateSuite {
 
         cluster.apply(PROD.resolveSibling(overlay), NEW);
         cluster.apply(PROD.resolveSibling(overlay), NEW);
-        assertThat(kubelet.deleted()).isEmpty();
+        assertThat(kubelet.stopped()).isEmpty();
 
         assertUpdatedSafely(cluster.roll(), "kq-0", "kq-2", "kq-1");
     }
@@ -225,11 +228,11 @@ class RollingUpdateSuite {
     @Test
     void drainDoesNotEvictAnUnreadyPodThatTheQuorumNeeds() throws Exception {
         install(PROD);
-        kubelet.behave(
+        kubelet.script(
                 (pod, image) ->
                         switch (pod) {
                             case "kq-0" -> CRASHING;
-                            case "kq-1" -> CATCHING_UP;
+                            case "kq-1" -> RUNNING;
                             default -> READY;
                         });
         cluster.awaitReady(1, OLD);
