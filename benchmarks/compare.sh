@@ -23,6 +23,16 @@
 #   --jobs           the same, with only the queue workloads, and further ones of slow, scheduled and ordered jobs
 #   --starved        only a failover of the controller, with all nodes at nice 19 beside busy CPUs. It needs root.
 #   --profile DIR    write a flight recording of each kq node and workload to DIR
+#   --set NAME=VALUE a further setting of kq's nodes, such as replication.catchup.rate=100MiB. It can be repeated.
+#   --suite NAME     only this suite, on kq alone or beside --baseline, and without keeping memory full
+#   --size N         the suite's size. --quick divides the default by 50.
+#
+#   Suite      Nodes  Measures                                                    Default size
+#   catch-up   3      a restarted replica's rate, and latency meanwhile           5000000 missed records of 1 KiB
+#   groups     3      commits of 100 groups, and the coordinator's failover       20000 commits per second
+#   idle       1      restart time, idle CPU and memory; KQ_HEAP_OPTS applies     10000 partitions
+#   overload   1      memory with a heap of 256 MiB under tenfold overload        2000000 records per producer, 25 GB in all
+#   schemas    1      lookups by id, and the cost of id validation                100000 versions
 #
 # Needs Linux, a JDK and Maven. Each finished workload replaces its samples in benchmarks/results/compare-java-VERSION.txt and
 # updates README.md, docs/measurements/benchmarks.md and the chart. The nodes' logs are in benchmarks/jmh/target/compare-logs.
@@ -78,6 +88,10 @@ if type ip iptables python3 &> /dev/null && unshare --net true 2> /dev/null; the
   isolated=(unshare --net bash -c 'ip link set lo up && KQ_BENCHMARK_NETWORK=$(readlink /proc/self/ns/net) exec "$@"' bash)
 fi
 
-exec "${isolated[@]}" "$kq_java_home/bin/java" -Xms1g -Xmx1g -XX:+UseG1GC -XX:+AlwaysPreTouch -XX:-UsePerfData --enable-native-access=ALL-UNNAMED \
+# The producers of the overload suite buffer 1.25 GiB.
+heap=1g
+[[ " ${options[*]} " != *' --suite overload '* ]] || heap=3g
+
+exec "${isolated[@]}" "$kq_java_home/bin/java" "-Xms$heap" "-Xmx$heap" -XX:+UseG1GC -XX:+AlwaysPreTouch -XX:-UsePerfData --enable-native-access=ALL-UNNAMED \
   -Djava.io.tmpdir="${TMPDIR:-/tmp}" -cp "$driver/classes:${kafka_clients[0]}:$driver/lib/*" io.kq.benchmark.compare.Comparison \
   "$root" "$distribution" "$commit" "${options[@]}"

@@ -1,18 +1,30 @@
 package io.kq.benchmark.compare;
 
+import io.kq.benchmark.compare.cluster.NodeSetup;
 import io.kq.benchmark.compare.report.Contender;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /** The command line, which the top of {@code benchmarks/compare.sh} describes. */
 final class Options {
 
+    /** How much longer than its measured time a round may take. */
+    private static final Duration GRACE = Duration.ofSeconds(90);
+
+    /** The same in a suite, whose rounds may write many gigabytes. */
+    private static final Duration SUITE_GRACE = Duration.ofMinutes(30);
+
+    private final Optional<Suite> suite;
+    private final List<String> settings = new ArrayList<>();
+    private OptionalInt size = OptionalInt.empty();
     private Pattern rows = Pattern.compile("");
     private int minutes = 60;
     private int rounds = 3;
@@ -31,6 +43,7 @@ final class Options {
     /** Throws an {@link IllegalArgumentException} whose message is for the user. */
     Options(List<String> arguments) {
         Deque<String> rest = new ArrayDeque<>(arguments);
+        Optional<String> suiteName = Optional.empty();
         while (!rest.isEmpty()) {
             String option = rest.remove();
             switch (option) {
@@ -52,6 +65,9 @@ final class Options {
                     kqOnly = true;
                 }
                 case "--starved" -> otherWorkloads = Optional.of(Workloads.starved());
+                case "--suite" -> suiteName = Optional.of(value(option, rest));
+                case "--size" -> size = OptionalInt.of(number(option, rest, 1, 999_999_999));
+                case "--set" -> settings.add(value(option, rest));
                 case "--quick" -> {
                     quick = true;
                     minutes = 0;
@@ -61,6 +77,17 @@ final class Options {
                 default -> throw new IllegalArgumentException("Unknown option " + option + ".");
             }
         }
+        suite = suiteName.map(name -> Suite.named(name, this::size));
+        if (suite.isPresent()) {
+            otherWorkloads = suite.map(Suite::workloads);
+            kqOnly |= baseline.isEmpty();
+        } else if (size.isPresent()) {
+            throw new IllegalArgumentException("--size needs --suite.");
+        }
+    }
+
+    private int size(int full) {
+        return size.orElse(quick ? full / 50 : full);
     }
 
     private static String value(String option, Deque<String> rest) {
@@ -71,10 +98,17 @@ final class Options {
     }
 
     private static int number(String option, Deque<String> rest, int min) {
+        return number(option, rest, min, 9999);
+    }
+
+    private static int number(String option, Deque<String> rest, int min, int max) {
         String text = value(option, rest);
-        if (!text.matches("[0-9]{1,4}") || Integer.parseInt(text) < min) {
+        if (!text.matches("[0-9]{1,9}")
+                || Integer.parseInt(text) < min
+                || Integer.parseInt(text) > max) {
             throw new IllegalArgumentException(
-                    option + " must be a number from " + min + " to 9999, but is " + text + ".");
+                    "%s must be a number from %s to %s, but is %s."
+                            .formatted(option, min, max, text));
         }
         return Integer.parseInt(text);
     }
@@ -97,6 +131,7 @@ final class Options {
         return !quick
                 && !kqOnly
                 && otherWorkloads.isEmpty()
+                && settings.isEmpty()
                 && baseline.isEmpty()
                 && roundTrip.isEmpty()
                 && profiles.isEmpty();
@@ -123,6 +158,19 @@ final class Options {
 
     Duration roundLength() {
         return Duration.ofSeconds(seconds);
+    }
+
+    /** A round that takes longer fails. */
+    Duration roundMax() {
+        return roundLength().plus(suite.isPresent() ? SUITE_GRACE : GRACE);
+    }
+
+    NodeSetup nodes() {
+        return suite.map(Suite::nodes).orElse(NodeSetup.STANDARD).with(settings);
+    }
+
+    boolean keepsMemoryFull() {
+        return !quick && suite.isEmpty();
     }
 
     boolean reportOnly() {

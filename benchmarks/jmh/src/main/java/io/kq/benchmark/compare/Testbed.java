@@ -37,12 +37,15 @@ public final class Testbed {
     /** Starts the nodes, and does not wait until they are ready. */
     static Testbed start(Path root, Path distribution, Options options)
             throws IOException, InterruptedException {
-        Testbed testbed = empty(root, !options.quick());
-        KqProduct kq = new KqProduct(distribution);
+        Testbed testbed = empty(root, options.keepsMemoryFull());
+        KqProduct kq = new KqProduct(distribution, options.nodes());
         Certificates certificates = testbed.createCertificates(kq);
         if (!options.kqOnly()) {
             Product kafka = new KafkaProduct(root.resolve("benchmarks/kafka/target/lib"));
-            Product reference = options.baseline().<Product>map(KqProduct::new).orElse(kafka);
+            Product reference =
+                    options.baseline()
+                            .<Product>map(home -> new KqProduct(home, kq.setup()))
+                            .orElse(kafka);
             testbed.add("reference", reference, certificates);
         }
         testbed.add("kq", kq, certificates);

@@ -37,9 +37,6 @@ import java.util.stream.Collectors;
  */
 final class WorkloadRun {
 
-    /** How much longer than its measured time a round may take. */
-    private static final Duration GRACE = Duration.ofSeconds(90);
-
     /** For the start of the nodes, or the filling of a backlog. */
     private static final Duration PREPARATION_MAX = Duration.ofMinutes(3);
 
@@ -150,8 +147,7 @@ final class WorkloadRun {
                         contender == Contender.KQ_CLIENT,
                         number,
                         options.roundLength());
-        Map<String, Double> figures =
-                attempt(contender, GRACE.plus(round.length()), () -> measure(round));
+        Map<String, Double> figures = attempt(contender, options.roundMax(), () -> measure(round));
         if (!figures.isEmpty()) {
             String text =
                     figures.entrySet().stream()

@@ -4,6 +4,7 @@ import io.kq.benchmark.compare.Log;
 import io.kq.benchmark.compare.Testbed;
 import io.kq.benchmark.compare.cluster.Cluster;
 import io.kq.benchmark.compare.cluster.KqProduct;
+import io.kq.benchmark.compare.cluster.NodeSetup;
 import io.kq.benchmark.compare.cluster.Proc;
 import io.kq.benchmark.compare.report.Contender;
 import io.kq.benchmark.tiered.Rounds.Variant;
@@ -95,8 +96,8 @@ public final class TieredBenchmark {
         Store store = new Store();
         List<String> settings = new ArrayList<>(store.nodeSettings());
         settings.addAll(SETTINGS);
-        Testbed testbed =
-                Testbed.startAlone(root, "tiered", new KqProduct(distribution, settings), !quick);
+        KqProduct kq = new KqProduct(distribution, NodeSetup.STANDARD.with(settings));
+        Testbed testbed = Testbed.startAlone(root, "tiered", kq, !quick);
         Cluster cluster = testbed.cluster(Contender.KQ);
         cluster.topics().awaitBrokers();
         log.say("The cluster is ready.");

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record KqClient(String bootstrap, Optional<Path> ca) implements Client {
 
-    private ClientConfig config() {
+    public ClientConfig config() {
         ClientConfig plain = ClientConfig.of(bootstrap);
         return ca.map(file -> plain.withTls(new TlsFiles(file, Optional.empty()))).orElse(plain);
     }
@@ -43,6 +43,10 @@ public record KqClient(String bootstrap, Optional<Path> ca) implements Client {
                         .linger(batching.linger())
                         .compression(batching.lz4() ? Compression.LZ4 : Compression.NONE)
                         .build();
+        return writer(topic, settings, acks);
+    }
+
+    public Writer writer(String topic, ProducerConfig settings, Acks acks) {
         return new TopicWriter(KqProducer.open(config(), settings), topic, acks);
     }
 

@@ -3,6 +3,9 @@ package io.kq.benchmark.compare.cluster;
 import io.kq.benchmark.compare.cluster.Ports.Use;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,9 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Three nodes of one product, each with a plaintext and a TLS listener for clients. */
+/** The nodes of one product, each with a plaintext and a TLS listener for clients. */
 public final class Cluster {
 
+    /** The usual number of nodes, and the highest. */
     public static final int NODES = 3;
 
     private final boolean kq;
@@ -32,10 +36,10 @@ public final class Cluster {
     public Cluster(Product product, Path directory, Path logs, Certificates certificates)
             throws IOException, InterruptedException {
         this.kq = product instanceof KqProduct;
-        this.ports = Ports.free();
+        this.ports = Ports.free(product.nodeCount());
         this.ca = certificates.ca();
         List<Path> data = new ArrayList<>();
-        for (int node = 0; node < NODES; node++) {
+        for (int node = 0; node < ports.nodeCount(); node++) {
             Path home = Files.createDirectories(directory.resolve(Integer.toString(node)));
             Path log = logs.resolve(directory.getFileName() + "-" + node + ".log");
             Files.write(log, new byte[0]);
@@ -50,7 +54,7 @@ public final class Cluster {
 
     /** Starts the nodes that do not run, and does not wait for them. */
     public void startNodes() throws IOException {
-        for (int node = 0; node < NODES; node++) {
+        for (int node = 0; node < ports.nodeCount(); node++) {
             if (node == nodes.size()) {
                 nodes.add(commands.get(node).start());
             } else if (!nodes.get(node).isAlive()) {
@@ -62,6 +66,12 @@ public final class Cluster {
     /** Sends SIGKILL. */
     public void kill(int node) {
         nodes.get(node).destroyForcibly();
+    }
+
+    /** Sends SIGTERM, and waits until the process has ended. */
+    public void shutDown(int node) throws InterruptedException {
+        nodes.get(node).destroy();
+        nodes.get(node).waitFor();
     }
 
     /** Kills all nodes and waits for their end. Any thread. */
@@ -77,6 +87,14 @@ public final class Cluster {
 
     public String bootstrap(boolean tls) {
         return ports.addresses(tls ? Use.TLS : Use.PLAINTEXT);
+    }
+
+    /** A GET request to a kq node's admin port, which also serves the schema registry. */
+    public HttpURLConnection get(int node, String path) throws IOException {
+        URI uri = URI.create("http://" + ports.address(node, Use.ADMIN) + path);
+        var request = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+        request.setRequestProperty("Accept", "application/json");
+        return request;
     }
 
     /** The CA of the TLS listeners. */
@@ -126,7 +144,7 @@ public final class Cluster {
     /** Ends the recordings, and writes them to {@code NAME-NODE.jfr}. */
     public void stopRecording(String name, Path directory)
             throws IOException, InterruptedException {
-        for (int node = 0; node < NODES; node++) {
+        for (int node = 0; node < ports.nodeCount(); node++) {
             Path file = directory.resolve(name + "-" + node + ".jfr").toAbsolutePath();
             jcmd(pids().get(node), "JFR.stop", name, "filename=" + file);
         }

@@ -7,15 +7,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/**
- * kq as the launcher of its distribution starts it.
- *
- * @param extraSettings of every node, each as {@code name=value}
- */
-public record KqProduct(Path distribution, List<String> extraSettings) implements Product {
+/** kq as the launcher of its distribution starts it. */
+public record KqProduct(Path distribution, NodeSetup setup) implements Product {
 
-    public KqProduct(Path distribution) {
-        this(distribution, List.of());
+    @Override
+    public int nodeCount() {
+        return setup.count();
     }
 
     @Override
@@ -35,10 +32,12 @@ public record KqProduct(Path distribution, List<String> extraSettings) implement
                         "metadata.peers=" + ports.voters(Use.NODE),
                         "group.initial.rebalance.delay.ms=0");
         Path file = Files.write(directory.resolve("kq.properties"), settings);
-        Files.write(file, extraSettings, StandardOpenOption.APPEND);
+        Files.write(file, setup.settings(), StandardOpenOption.APPEND);
         ProcessBuilder command = command("server", "start", "--config", file.toString());
         command.environment().put("KQ_LOG_DIR", directory.toString());
-        command.environment().put("KQ_HEAP_OPTS", String.join(" ", HEAP_OPTIONS));
+        if (!setup.heapOptions().isEmpty()) {
+            command.environment().put("KQ_HEAP_OPTS", String.join(" ", setup.heapOptions()));
+        }
         return command;
     }
 

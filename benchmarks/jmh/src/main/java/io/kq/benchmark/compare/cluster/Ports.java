@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The consecutive loopback ports of one cluster. */
-public record Ports(int first) {
+public record Ports(int first, int nodeCount) {
 
     private static final int COUNT = Cluster.NODES * Use.values().length;
 
@@ -28,11 +28,11 @@ public record Ports(int first) {
     }
 
     /** Below Linux's ephemeral range, so that no client takes the port of a killed node. */
-    static Ports free() throws IOException {
+    static Ports free(int nodeCount) throws IOException {
         for (int attempt = 0; attempt < 100; attempt++) {
             int first = 10_000 + COUNT * ThreadLocalRandom.current().nextInt(600);
             if (IntStream.range(first, first + COUNT).allMatch(Ports::isFree)) {
-                return new Ports(first);
+                return new Ports(first, nodeCount);
             }
         }
         throw new IOException("There are no " + COUNT + " consecutive free ports.");
@@ -61,14 +61,14 @@ public record Ports(int first) {
 
     /** Of all nodes, as a bootstrap list. */
     String addresses(Use use) {
-        return IntStream.range(0, Cluster.NODES)
+        return IntStream.range(0, nodeCount)
                 .mapToObj(node -> address(node, use))
                 .collect(Collectors.joining(","));
     }
 
     /** Of all nodes, each as {@code id@address}. */
     String voters(Use use) {
-        return IntStream.range(0, Cluster.NODES)
+        return IntStream.range(0, nodeCount)
                 .mapToObj(node -> node + "@" + address(node, use))
                 .collect(Collectors.joining(","));
     }

@@ -80,6 +80,10 @@ public final class Proc {
         return mebibytes(Path.of("/proc", Long.toString(pid), "status"), "VmRSS");
     }
 
+    public static double peakResidentMebibytes(long pid) throws IOException {
+        return mebibytes(Path.of("/proc", Long.toString(pid), "status"), "VmHWM");
+    }
+
     /** Whether the process has mapped a file with this name. */
     public static boolean maps(long pid, String fileName) throws IOException {
         return Files.readString(Path.of("/proc", Long.toString(pid), "maps"))

@@ -7,8 +7,12 @@ import java.util.List;
 /** How the nodes of kq or Kafka are configured and started. */
 public interface Product {
 
-    /** The heap of every node. */
+    /** The heap of every node in a comparison with Kafka. */
     List<String> HEAP_OPTIONS = List.of("-Xms1g", "-Xmx1g");
+
+    default int nodeCount() {
+        return Cluster.NODES;
+    }
 
     /**
      * Prepares a node that keeps its partitions in {@code directory/data}.

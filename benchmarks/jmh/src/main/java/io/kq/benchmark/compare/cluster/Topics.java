@@ -42,6 +42,7 @@ public final class Topics {
     private static final long RETRY_MILLIS = 20;
 
     private final Admin admin;
+    private final int nodeCount;
     private final List<Path> dataDirectories;
     private final List<String> existing = new ArrayList<>();
 
@@ -54,6 +55,7 @@ public final class Topics {
         this.admin =
                 Admin.create(Map.of("bootstrap.servers", bootstrap, "request.timeout.ms", 10_000));
         this.dataDirectories = dataDirectories;
+        this.nodeCount = dataDirectories.size();
     }
 
     /** A name for a topic or group that this cluster has not seen. */
@@ -62,8 +64,8 @@ public final class Topics {
     }
 
     /**
-     * Creates a topic with three replicas and {@code min.insync.replicas=2}, and returns its name
-     * once all are in sync.
+     * Creates a topic with a replica on each node and a majority as {@code min.insync.replicas},
+     * and returns its name once all are in sync.
      *
      * @param firstLeader leads partition 0; the other partitions go to the nodes in turn
      */
@@ -80,11 +82,11 @@ public final class Topics {
             int leader = firstLeader + partition;
             replicas.put(
                     partition,
-                    IntStream.range(leader, leader + Cluster.NODES)
-                            .mapToObj(node -> node % Cluster.NODES)
+                    IntStream.range(leader, leader + nodeCount)
+                            .mapToObj(node -> node % nodeCount)
                             .toList());
         }
-        create(topic, replicas, 2, configs);
+        create(topic, replicas, nodeCount / 2 + 1, configs);
         awaitInSync(topic);
         recordCount(topic); // Every leader serves its partition.
         return topic;
@@ -155,14 +157,14 @@ public final class Topics {
 
     /** Waits until all nodes are registered as brokers. */
     public void awaitBrokers() throws InterruptedException {
-        while (call(() -> admin.describeCluster().nodes().get()).size() < Cluster.NODES) {
+        while (call(() -> admin.describeCluster().nodes().get()).size() < nodeCount) {
             Thread.sleep(RETRY_MILLIS);
         }
     }
 
     /** Waits until every node is in the ISR of every partition. */
     public void awaitInSync(String topic) throws InterruptedException {
-        while (!partitions(topic).stream().allMatch(one -> one.isr().size() == Cluster.NODES)) {
+        while (!partitions(topic).stream().allMatch(one -> one.isr().size() == nodeCount)) {
             Thread.sleep(RETRY_MILLIS);
         }
     }

@@ -1,6 +1,5 @@
 /**
- * Three-node clusters of kq and of Kafka as processes on loopback, and the Linux machine they
- * share.
+ * Clusters of kq and of Kafka as processes on loopback, and the Linux machine they share.
  *
  * <p>Entry: {@link io.kq.benchmark.compare.cluster.Cluster}. One thread at a time. May import
  * Kafka's admin client.

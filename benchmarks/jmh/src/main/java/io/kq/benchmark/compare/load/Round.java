@@ -31,6 +31,11 @@ public record Round(Cluster cluster, boolean kqClient, int number, Duration leng
         return new KafkaClient(cluster.bootstrap(false), Optional.empty());
     }
 
+    /** For a load that always uses gRPC. */
+    KqClient grpcClient() {
+        return new KqClient(cluster.bootstrap(false), Optional.empty());
+    }
+
     Topics topics() {
         return cluster.topics();
     }

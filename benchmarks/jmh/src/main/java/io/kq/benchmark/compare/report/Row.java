@@ -15,6 +15,8 @@ public record Row(String workload, String figure, String label, Unit unit, boole
         PER_SECOND("1/s", true),
         SECONDS_PER_GIGABYTE("s/GB", false),
         MILLISECONDS("ms", false),
+        MICROSECONDS("us", false),
+        PERCENT("%", false),
         SECONDS("s", false),
         RATIO("x", true),
         PER_JOB("per job", false),

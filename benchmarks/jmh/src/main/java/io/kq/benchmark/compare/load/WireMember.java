@@ -1,4 +1,4 @@
-package io.kq.benchmark.group;
+package io.kq.benchmark.compare.load;
 
 import io.grpc.Channel;
 import io.grpc.stub.StreamObserver;

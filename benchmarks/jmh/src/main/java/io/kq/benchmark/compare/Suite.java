@@ -1,0 +1,110 @@
+package io.kq.benchmark.compare;
+
+import io.kq.benchmark.compare.cluster.NodeSetup;
+import io.kq.benchmark.compare.load.CatchUpLoad;
+import io.kq.benchmark.compare.load.CoordinatorFailoverLoad;
+import io.kq.benchmark.compare.load.IdlePartitionsLoad;
+import io.kq.benchmark.compare.load.LatencyLoad;
+import io.kq.benchmark.compare.load.ManyCommitsLoad;
+import io.kq.benchmark.compare.load.OverloadLoad;
+import io.kq.benchmark.compare.load.RestartLoad;
+import io.kq.benchmark.compare.load.SchemaLookupLoad;
+import io.kq.benchmark.compare.load.ValidatedProduceLoad;
+import io.kq.benchmark.compare.report.Row.Unit;
+import java.util.List;
+import java.util.function.IntUnaryOperator;
+
+/** Workloads that only kq runs, and the nodes that they need. */
+record Suite(NodeSetup nodes, List<Workload> workloads) {
+
+    private Suite(NodeSetup nodes, Workload... workloads) {
+        this(nodes, List.of(workloads));
+    }
+
+    /** {@code size} maps the suite's default size to that of this run. */
+    static Suite named(String name, IntUnaryOperator size) {
+        return switch (name) {
+            case "catch-up" -> catchUp(size.applyAsInt(5_000_000));
+            case "groups" -> groups(size.applyAsInt(20_000));
+            case "idle" -> idle(size.applyAsInt(10_000));
+            case "overload" -> overload(size.applyAsInt(2_000_000));
+            case "schemas" -> schemas(size.applyAsInt(100_000));
+            default -> throw new IllegalArgumentException("Unknown suite " + name + ".");
+        };
+    }
+
+    private static Suite catchUp(int records) {
+        return new Suite(
+                NodeSetup.STANDARD,
+                Workload.of("latency", new LatencyLoad(false))
+                        .row("p50", "End-to-end latency, p50", Unit.MILLISECONDS)
+                        .row("p99", "End-to-end latency, p99", Unit.MILLISECONDS),
+                Workload.of("catch-up", new CatchUpLoad(records))
+                        .warmUpWeight(0)
+                        .row("p50", "Latency during a catch-up, p50", Unit.MILLISECONDS)
+                        .row("p99", "Latency during a catch-up, p99", Unit.MILLISECONDS)
+                        .row("rate", "Catch-up", Unit.MEBIBYTES_PER_SECOND));
+    }
+
+    private static Suite groups(int commitsPerSecond) {
+        return new Suite(
+                NodeSetup.STANDARD.with(List.of("coordination.shards=1")),
+                Workload.of("many-commits", new ManyCommitsLoad(commitsPerSecond))
+                        .row("commit-p50", "Commit, p50", Unit.MILLISECONDS)
+                        .row("commit-p99", "Commit, p99", Unit.MILLISECONDS)
+                        .row("mixed-commit-p99", "Commit beside creations, p99", Unit.MILLISECONDS)
+                        .row("create-p99", "Topic creation, p99", Unit.MILLISECONDS)
+                        .row("mixed-create-p99", "Creation beside commits, p99", Unit.MILLISECONDS)
+                        .row("failed", "Failed commits", Unit.PERCENT),
+                Workload.of("failover-coordinator", new CoordinatorFailoverLoad())
+                        .warmUpWeight(0)
+                        .row("gap", "Commit gap after kill -9 of the coordinator", Unit.SECONDS)
+                        .row("failed", "Failed commits around that kill", Unit.PERCENT));
+    }
+
+    private static Suite idle(int partitions) {
+        return new Suite(
+                NodeSetup.single(),
+                Workload.of("restart", new RestartLoad())
+                        .warmUpWeight(0)
+                        .row("seconds", "Empty node: restart", Unit.SECONDS)
+                        .row("rss", "Empty node: memory", Unit.MEBIBYTES),
+                Workload.of("idle-partitions", new IdlePartitionsLoad(partitions))
+                        .warmUpWeight(0)
+                        .row("cpu", partitions + " idle partitions: one CPU", Unit.PERCENT)
+                        .row("rss", partitions + " idle partitions: memory", Unit.MEBIBYTES));
+    }
+
+    private static Suite overload(int records) {
+        return new Suite(
+                NodeSetup.single("-Xms256m", "-Xmx256m"),
+                Workload.of("overload", new OverloadLoad(records))
+                        .warmUpWeight(0)
+                        .row("rate", "One producer", Unit.RECORDS_PER_SECOND)
+                        .row("rss", "One producer: memory", Unit.MEBIBYTES)
+                        .row("peak", "Ten producers: peak memory", Unit.MEBIBYTES)
+                        .row("p99", "End-to-end latency afterwards, p99", Unit.MILLISECONDS));
+    }
+
+    /** The lookups come first, because they expect consecutive ids in a growing registry. */
+    private static Suite schemas(int versions) {
+        return new Suite(
+                NodeSetup.single("-Xmx2g"),
+                lookup("lookup-small", Math.min(1_000, versions)),
+                lookup("lookup-large", versions),
+                validation(1 << 10),
+                validation(100));
+    }
+
+    private static Workload lookup(String name, int versions) {
+        return Workload.of(name, new SchemaLookupLoad(versions))
+                .row("p50", "Lookup among " + versions + " versions, p50", Unit.MICROSECONDS);
+    }
+
+    private static Workload validation(int valueBytes) {
+        String label = "Produce " + valueBytes + "-byte records with id validation";
+        return Workload.of("validation-" + valueBytes, new ValidatedProduceLoad(valueBytes))
+                .row("rate", label, Unit.RECORDS_PER_SECOND)
+                .row("ratio", label + ": ratio to none", Unit.RATIO);
+    }
+}
