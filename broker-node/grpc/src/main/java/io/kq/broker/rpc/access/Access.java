@@ -103,17 +103,6 @@ public final class Access {
         }
     }
 
-    /**
-     * The same for all resources whose names begin with {@code start}, those of tomorrow too.
-     *
-     * @throws RejectedException PERMISSION_DENIED
-     */
-    public void requireEach(ResourceType type, String start) {
-        if (!isFull()) {
-            context.requirePrefix(operation().orElseThrow(), type, start);
-        }
-    }
-
     /** Lets a stream use this resource for as long as it is allowed. */
     public Permit permit(ResourceType type, String name) {
         return context.permit(operation().orElseThrow(), new Resource(type, name));
