@@ -1,60 +1,72 @@
-package io.kq.broker.quota;
+package io.kq.runtime;
 
 import java.time.Duration;
 
 /**
- * Units of a quota that time pays for. They are taken first and paid afterwards, as nobody knows
- * before how large a message is: whoever takes some gets a place in line, and takes the next ones
- * when all up to there is paid. So several takers go round in turn, and over any time they get at
- * most what the rate gives, one burst, and what each of them takes at once. Time is passed in. Any
- * thread.
+ * A rate limiter that can go into debt, because the cost of work is often known only afterwards.
+ * Callers that wait for their debt get, over any period, at most the rate, one burst, and what each
+ * of them takes at once.
+ *
+ * <p>Time is passed in. A time before that of the last change counts as the time of that change,
+ * since threads can arrive out of order. Queries change nothing. Any thread; never blocks.
  */
-final class TokenBucket {
+public final class TokenBucket {
 
     /** Keeps the arithmetic on deadlines from overflowing. */
     private static final long WAIT_NANOS_MAX = Duration.ofDays(365).toNanos();
 
     private static final double NANOS = 1e9;
 
-    /** Unused time that counts. */
-    private final int burstSeconds;
+    private final double burstSeconds;
 
     // All guarded by this.
     private double rate;
 
-    /** Since the beginning. */
+    /** The total of all tokens taken. */
     private double taken;
 
-    /** Of what was taken, and ahead of it for at most a burst. */
+    /** The total of all tokens added. It exceeds {@link #taken} by at most one burst. */
     private double paid;
 
     private long paidAtNanos;
 
-    /** A full one. */
-    TokenBucket(double rate, int burstSeconds, long nowNanos) {
-        this.burstSeconds = burstSeconds;
+    /**
+     * Creates a full bucket.
+     *
+     * @param rate tokens per second; positive
+     * @param burst how much idle time the bucket saves up
+     */
+    public TokenBucket(double rate, Duration burst, long nowNanos) {
+        this.burstSeconds = burst.toNanos() / NANOS;
         this.rate = rate;
         this.paid = burst();
         this.paidAtNanos = nowNanos;
     }
 
-    synchronized double rate() {
+    public synchronized double rate() {
         return rate;
     }
 
-    /** Another rate from now on. What is owed stays. */
-    synchronized void change(double newRate, long nowNanos) {
+    /** Changes the rate and keeps the debt. */
+    public synchronized void change(double newRate, long nowNanos) {
         advance(nowNanos);
         rate = newRate;
         paid = Math.min(paid, taken + burst());
     }
 
+    /** Changes the rate, cancels the debt, and keeps the idle time that was saved up. */
+    public synchronized void restart(double newRate, long nowNanos) {
+        advance(nowNanos);
+        paid = taken + Math.max(0, paid - taken) / rate * newRate;
+        rate = newRate;
+    }
+
     /**
-     * Takes so many units; a negative amount gives them back.
+     * Takes tokens, even if that causes a debt. A negative amount returns tokens.
      *
-     * @return the taker's place in line
+     * @return the caller's place in line, for {@link #waitNanos}
      */
-    synchronized double take(double amount, long nowNanos) {
+    public synchronized double take(double amount, long nowNanos) {
         advance(nowNanos);
         taken += amount;
         paid = Math.min(paid, taken + burst());
@@ -62,46 +74,54 @@ final class TokenBucket {
     }
 
     /**
-     * Takes so many units unless something is owed.
+     * Takes tokens unless the bucket is in debt.
      *
-     * @return how long it takes until the debt is paid; 0: they were taken
+     * @return the time until the debt is paid; 0 if the tokens were taken
      */
-    synchronized long takeUnlessOwing(double amount, long nowNanos) {
-        long waitNanos = waitNanos(taken, nowNanos);
-        if (waitNanos == 0) {
-            taken += amount;
+    public synchronized long takeUnlessOwing(double amount, long nowNanos) {
+        long debtNanos = debtNanos(nowNanos);
+        if (debtNanos == 0) {
+            take(amount, nowNanos);
         }
-        return waitNanos;
+        return debtNanos;
     }
 
-    /** Forgives the part of the debt that exceeds one burst. */
-    synchronized void capDebt() {
+    /** Cancels the part of the debt that exceeded one burst at the last change. */
+    public synchronized void capDebt() {
         paid = Math.max(paid, taken - burst());
     }
 
-    /** How long it takes until all up to this place is paid; 0: it is. */
-    synchronized long waitNanos(double place, long nowNanos) {
-        advance(nowNanos);
-        double owed = place - paid;
+    /** The time until the whole debt is paid; 0 if there is none. */
+    public synchronized long debtNanos(long nowNanos) {
+        return waitNanos(taken, nowNanos);
+    }
+
+    /**
+     * The time until the debt up to a place in line is paid. Later callers do not extend it, so
+     * callers that wait for their own place take turns.
+     */
+    public synchronized long waitNanos(double place, long nowNanos) {
+        double owed = place - paidBy(nowNanos);
         return owed <= 0 ? 0 : Math.min(WAIT_NANOS_MAX, (long) Math.ceil(owed / rate * NANOS));
     }
 
-    /** Whether it is as good as a new one. */
-    synchronized boolean isFull(long nowNanos) {
-        advance(nowNanos);
-        return paid >= taken + burst();
+    public synchronized boolean isFull(long nowNanos) {
+        return paidBy(nowNanos) >= taken + burst();
     }
 
     private double burst() {
         return rate * burstSeconds;
     }
 
-    /** Times of different threads may come in another order: they never go back. */
+    private double paidBy(long nowNanos) {
+        long passed = Math.max(0, nowNanos - paidAtNanos);
+        return Math.min(paid + rate * (passed / NANOS), taken + burst());
+    }
+
     private void advance(long nowNanos) {
-        long passed = nowNanos - paidAtNanos;
-        if (passed > 0) {
+        if (nowNanos - paidAtNanos > 0) {
+            paid = paidBy(nowNanos);
             paidAtNanos = nowNanos;
-            paid = Math.min(paid + rate * (passed / NANOS), taken + burst());
         }
     }
 }

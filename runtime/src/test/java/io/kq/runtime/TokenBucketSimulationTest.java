@@ -1,8 +1,8 @@
-package io.kq.broker.quota;
+package io.kq.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kq.runtime.RandomSource;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -44,7 +44,7 @@ class TokenBucketSimulationTest {
         long rate = Math.max(1, (long) messageMax * (1 + random.nextInt(40)) / 4);
         int lateNanosMax = 1 + random.nextInt(100_000_000);
         long endNanos = 60 * SECOND;
-        TokenBucket bucket = new TokenBucket((double) rate, 1, 0);
+        TokenBucket bucket = new TokenBucket((double) rate, Duration.ofSeconds(1), 0);
         PriorityQueue<Look> looks =
                 new PriorityQueue<>((a, b) -> Long.compare(a.atNanos(), b.atNanos()));
         for (int stream = 0; stream < streams; stream++) {

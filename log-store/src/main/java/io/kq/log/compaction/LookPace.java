@@ -2,6 +2,9 @@ package io.kq.log.compaction;
 
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.TokenBucket;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Bounds how much a node unpacks on threads that serve others: 64 MiB take a quarter of a second,
@@ -13,10 +16,15 @@ public final class LookPace {
     static final int FREE_BYTES = 1 << 20;
 
     /** A tenth of one thread's time, about. */
-    static final int BYTES_PER_MILLI = (32 << 20) / 1_000;
+    private static final int BYTES_PER_SECOND = 32 << 20;
+
+    /** Keeps a jump of the wall clock from overflowing. */
+    private static final long STEP_MILLIS_MAX = 3_600_000;
+
+    private final TokenBucket bucket = new TokenBucket(BYTES_PER_SECOND, Duration.ZERO, 0);
 
     /** Guarded by this. */
-    private long owedBytes;
+    private long elapsedNanos;
 
     /** Guarded by this. */
     private long asOfMillis;
@@ -27,8 +35,7 @@ public final class LookPace {
      * @throws RejectedException OVERLOADED
      */
     synchronized void require(long nowMillis) {
-        pass(nowMillis);
-        if (owedBytes > 0) {
+        if (bucket.debtNanos(monotonicNanos(nowMillis)) > 0) {
             throw new RejectedException(
                     ErrorCode.OVERLOADED,
                     "too many large batches that the broker has to decompress or recompress");
@@ -36,14 +43,14 @@ public final class LookPace {
     }
 
     synchronized void took(int bytes, long nowMillis) {
-        pass(nowMillis);
-        owedBytes += bytes;
+        bucket.take(bytes, monotonicNanos(nowMillis));
     }
 
-    /** A clock that was set back begins anew. */
-    private void pass(long nowMillis) {
-        long passed = Math.max(0, nowMillis - asOfMillis);
-        owedBytes = passed > 3_600_000 ? 0 : Math.max(0, owedBytes - passed * BYTES_PER_MILLI);
+    /** Counts only forward steps, so that setting the wall clock back does not prolong a debt. */
+    private long monotonicNanos(long nowMillis) {
+        long stepMillis = Math.min(Math.max(0, nowMillis - asOfMillis), STEP_MILLIS_MAX);
+        elapsedNanos += TimeUnit.MILLISECONDS.toNanos(stepMillis);
         asOfMillis = nowMillis;
+        return elapsedNanos;
     }
 }

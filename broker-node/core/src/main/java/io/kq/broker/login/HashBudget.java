@@ -2,6 +2,7 @@ package io.kq.broker.login;
 
 import io.kq.broker.access.LoginPauses;
 import io.kq.protocol.scram.ScramCredential;
+import io.kq.runtime.TokenBucket;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,19 +17,20 @@ final class HashBudget {
     /** With the default number of iterations. */
     static final int HASHES_PER_SECOND = 50;
 
-    private static final long BURST_NANOS = Duration.ofSeconds(1).toNanos();
-    private static final long NANOS_PER_ITERATION =
-            BURST_NANOS / HASHES_PER_SECOND / ScramCredential.ITERATIONS_MIN;
     private static final int ADDRESSES_MAX = 1_024;
 
     /** Addresses whose last attempt failed, least recently used first. Guarded by this. */
     private final Map<String, LoginPauses> failing = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** When all hashes taken so far are paid for. Guarded by this. */
-    private long paidAtNanos;
+    /** One token per iteration. */
+    private final TokenBucket bucket;
 
     HashBudget(long nowNanos) {
-        this.paidAtNanos = nowNanos;
+        this.bucket =
+                new TokenBucket(
+                        HASHES_PER_SECOND * ScramCredential.ITERATIONS_MIN,
+                        Duration.ofSeconds(1),
+                        nowNanos);
     }
 
     /**
@@ -43,13 +45,11 @@ final class HashBudget {
             throw ClientAuthenticator.retryAfter(
                     "Too many wrong passwords from this address", pause);
         }
-        long owedNanos = Math.max(0, paidAtNanos - nowNanos);
-        if (owedNanos > BURST_NANOS) {
+        long owedNanos = bucket.takeUnlessOwing(iterations, nowNanos);
+        if (owedNanos > 0) {
             throw ClientAuthenticator.retryAfter(
-                    "The node has too many passwords to check",
-                    Duration.ofNanos(owedNanos - BURST_NANOS));
+                    "The node has too many passwords to check", Duration.ofNanos(owedNanos));
         }
-        paidAtNanos = nowNanos + owedNanos + iterations * NANOS_PER_ITERATION;
     }
 
     synchronized void failed(String address, long nowNanos) {

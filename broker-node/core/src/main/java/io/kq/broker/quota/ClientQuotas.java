@@ -5,6 +5,8 @@ import io.kq.metadata.image.QuotasImage.Limit;
 import io.kq.protocol.quota.QuotaEntity;
 import io.kq.protocol.quota.QuotaKind;
 import io.kq.runtime.Clock;
+import io.kq.runtime.TokenBucket;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -77,9 +79,7 @@ public final class ClientQuotas {
                                             ? new Account(
                                                     key,
                                                     new TokenBucket(
-                                                            limit.rate(),
-                                                            burstSeconds(kind),
-                                                            nowNanos()))
+                                                            limit.rate(), burst(kind), nowNanos()))
                                             : known;
                             account.spenders++;
                             return account;
@@ -89,11 +89,11 @@ public final class ClientQuotas {
     }
 
     /** For how long an idle client saves up. Those of requests and mutations are Kafka's. */
-    private static int burstSeconds(QuotaKind kind) {
+    private static Duration burst(QuotaKind kind) {
         return switch (kind) {
-            case PRODUCER_BYTE_RATE, CONSUMER_BYTE_RATE -> 1;
-            case REQUEST_PERCENTAGE -> 10;
-            case CONTROLLER_MUTATION_RATE -> 11;
+            case PRODUCER_BYTE_RATE, CONSUMER_BYTE_RATE -> Duration.ofSeconds(1);
+            case REQUEST_PERCENTAGE -> Duration.ofSeconds(10);
+            case CONTROLLER_MUTATION_RATE -> Duration.ofSeconds(11);
         };
     }
 

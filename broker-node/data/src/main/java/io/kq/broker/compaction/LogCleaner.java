@@ -10,6 +10,8 @@ import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.EventLoop.Cancellable;
 import io.kq.runtime.FaultHandler;
+import io.kq.runtime.TokenBucket;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +30,9 @@ public final class LogCleaner implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogCleaner.class);
 
+    /** A shorter pause would cost more than the work between two pauses. */
+    private static final long PAUSE_NANOS_MIN = Duration.ofMillis(100).toNanos();
+
     private final Supplier<List<CompactedPartition>> partitions;
     private final Clock clock;
     private final EventLoop loop;
@@ -38,7 +43,7 @@ public final class LogCleaner implements AutoCloseable {
     private Cancellable next = () -> {};
 
     /** Guarded by this. */
-    private Pace pace;
+    private TokenBucket pace;
 
     /** Set when the node stops; whoever waits for the pace is woken. Guarded by this. */
     private boolean closed;
@@ -60,7 +65,7 @@ public final class LogCleaner implements AutoCloseable {
         this.partitions = partitions;
         this.settings = settings;
         this.clock = clock;
-        this.pace = new Pace(settings.bytesPerSecond());
+        this.pace = throttle(settings.bytesPerSecond(), clock.nanoTime());
         this.loop = EventLoop.start("kq-log-cleaner", faults);
         loop.submit(this::rest);
     }
@@ -70,7 +75,7 @@ public final class LogCleaner implements AutoCloseable {
         CleanerSettings former = settings;
         settings = changed;
         if (changed.bytesPerSecond() != former.bytesPerSecond()) {
-            pace = new Pace(changed.bytesPerSecond());
+            pace = throttle(changed.bytesPerSecond(), clock.nanoTime());
             notifyAll();
         }
         if (!changed.backoff().equals(former.backoff())) {
@@ -145,11 +150,22 @@ public final class LogCleaner implements AutoCloseable {
         }
     }
 
+    static TokenBucket throttle(long bytesPerSecond, long nowNanos) {
+        return new TokenBucket((double) bytesPerSecond, Duration.ZERO, nowNanos);
+    }
+
+    /** Charges the bytes, and returns how long to pause. */
+    static long pauseNanos(TokenBucket throttle, long bytes, long nowNanos) {
+        throttle.take((double) bytes, nowNanos);
+        long debtNanos = throttle.debtNanos(nowNanos);
+        return debtNanos > PAUSE_NANOS_MIN ? debtNanos : 0;
+    }
+
     /** Holds the pass back, and breaks it off when the node stops. Another pace begins anew. */
     private synchronized void took(long bytes) {
-        Pace its = pace;
+        TokenBucket its = pace;
         long until = clock.nanoTime();
-        until += its.waitNanos(bytes, until);
+        until += pauseNanos(its, bytes, until);
         try {
             while (!closed && pace == its && until - clock.nanoTime() > 0) {
                 TimeUnit.NANOSECONDS.timedWait(this, until - clock.nanoTime());

@@ -3,6 +3,7 @@ package io.kq.broker.replication;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.EventLoop.Cancellable;
+import io.kq.runtime.TokenBucket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -17,7 +18,7 @@ import java.util.Set;
 final class CatchUpPace {
 
     /** Unused time that counts: pauses between reads are no loss. */
-    private static final long BURST_NANOS = Duration.ofMillis(100).toNanos();
+    private static final Duration BURST = Duration.ofMillis(100);
 
     /** 0: unlimited. */
     private volatile long bytesPerSecond;
@@ -28,8 +29,8 @@ final class CatchUpPace {
     /** Oldest first. Guarded by this. */
     private final Set<Permit> waiting = new LinkedHashSet<>();
 
-    /** No permit is granted before this. Guarded by this. */
-    private long paidUntilNanos;
+    /** Nothing is taken from it while the rate is unlimited. */
+    private final TokenBucket bucket;
 
     /** Grants the next permit. Guarded by this. */
     private Cancellable timer = () -> {};
@@ -42,6 +43,9 @@ final class CatchUpPace {
 
         /** The rate at which it was reserved; 0 if nothing was. Guarded by the pace. */
         private long reservedAtRate;
+
+        /** The whole read is charged as of this time. Guarded by the pace. */
+        private long reservedAtNanos;
 
         private Permit(long reservedBytes, Runnable onGranted) {
             this.reservedBytes = reservedBytes;
@@ -58,7 +62,7 @@ final class CatchUpPace {
                 waiting.remove(this);
                 // A change of the rate has cancelled all debts already.
                 if (reservedAtRate > 0 && reservedAtRate == bytesPerSecond) {
-                    paidUntilNanos += nanosFor(readBytes) - nanosFor(reservedBytes);
+                    bucket.take((double) (readBytes - reservedBytes), reservedAtNanos);
                 }
             }
             grantDue();
@@ -69,7 +73,7 @@ final class CatchUpPace {
     CatchUpPace(EventLoop timers, Clock clock) {
         this.timers = timers;
         this.clock = clock;
-        this.paidUntilNanos = clock.nanoTime() - BURST_NANOS;
+        this.bucket = new TokenBucket(1, BURST, clock.nanoTime());
     }
 
     boolean isLimited() {
@@ -83,7 +87,7 @@ final class CatchUpPace {
                 return;
             }
             bytesPerSecond = newBytesPerSecond;
-            paidUntilNanos = Math.min(paidUntilNanos, clock.nanoTime());
+            bucket.restart(isLimited() ? (double) bytesPerSecond : bucket.rate(), clock.nanoTime());
         }
         grantDue();
     }
@@ -110,12 +114,12 @@ final class CatchUpPace {
         long now = clock.nanoTime();
         List<Permit> due = new ArrayList<>();
         Iterator<Permit> queue = waiting.iterator();
-        while (queue.hasNext() && (!isLimited() || paidUntilNanos <= now)) {
+        while (queue.hasNext() && (!isLimited() || bucket.debtNanos(now) == 0)) {
             Permit next = queue.next();
             queue.remove();
             if (isLimited()) {
-                paidUntilNanos =
-                        Math.max(paidUntilNanos, now - BURST_NANOS) + nanosFor(next.reservedBytes);
+                bucket.take((double) next.reservedBytes, now);
+                next.reservedAtNanos = now;
                 next.reservedAtRate = bytesPerSecond;
             }
             next.granted = true;
@@ -123,12 +127,8 @@ final class CatchUpPace {
         }
         timer.cancel();
         if (!waiting.isEmpty()) {
-            timer = timers.schedule(Duration.ofNanos(paidUntilNanos - now), this::grantDue);
+            timer = timers.schedule(Duration.ofNanos(bucket.debtNanos(now)), this::grantDue);
         }
         return due;
-    }
-
-    private long nanosFor(long bytes) {
-        return (long) (bytes * 1e9 / bytesPerSecond);
     }
 }

@@ -1,5 +1,9 @@
 package io.kq.mirror.fetch;
 
+import io.kq.runtime.TokenBucket;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Limits how fast one node copies a mirror's backlog. Partitions that have caught up are exempt.
  * Any thread.
@@ -8,33 +12,31 @@ final class BacklogRate {
 
     private static final int FETCH_BYTES_MIN = 1024;
 
-    /** 0: unlimited. */
-    private final long bytesPerSecond;
+    private final @Nullable TokenBucket bucket;
 
-    private long paidAtNanos;
-
+    /** A rate of 0 is unlimited. */
     BacklogRate(long bytesPerSecond, long nowNanos) {
-        this.bytesPerSecond = bytesPerSecond;
-        this.paidAtNanos = nowNanos;
+        bucket =
+                bytesPerSecond == 0
+                        ? null
+                        : new TokenBucket((double) bytesPerSecond, Duration.ZERO, nowNanos);
     }
 
-    synchronized boolean allows(long nowNanos) {
-        return bytesPerSecond == 0 || nowNanos - paidAtNanos >= 0;
+    boolean allows(long nowNanos) {
+        return bucket == null || bucket.debtNanos(nowNanos) == 0;
     }
 
     /** Charges the bytes of a fetch that was sent at {@code askedNanos}. */
-    synchronized void spend(long bytes, long askedNanos) {
-        if (bytesPerSecond > 0) {
-            paidAtNanos =
-                    (allows(askedNanos) ? askedNanos : paidAtNanos)
-                            + bytes * 1_000_000_000 / bytesPerSecond;
+    void spend(long bytes, long askedNanos) {
+        if (bucket != null) {
+            bucket.take((double) bytes, askedNanos);
         }
     }
 
     /** At most a second's worth. */
     int limit(int fetchBytes) {
-        return bytesPerSecond == 0
+        return bucket == null
                 ? fetchBytes
-                : (int) Math.min(fetchBytes, Math.max(FETCH_BYTES_MIN, bytesPerSecond));
+                : (int) Math.min(fetchBytes, Math.max(FETCH_BYTES_MIN, bucket.rate()));
     }
 }
