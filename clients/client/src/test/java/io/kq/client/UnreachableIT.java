@@ -5,15 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.kq.client.fake.FakeCluster;
-import io.kq.client.fake.Relay;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.FreePorts;
+import io.kq.runtime.TcpProxy;
 import io.kq.runtime.Threads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -202,12 +203,12 @@ class UnreachableIT {
     @Test
     void connectsAnewAfterAConnectionThatNoAnswerCameOver() throws Exception {
         try (FakeCluster cluster = FakeCluster.start(1);
-                Relay relay = new Relay(cluster.address(0));
+                TcpProxy proxy = new TcpProxy(URI.create("//" + cluster.address(0)).getPort());
                 KqAdmin admin =
-                        KqAdmin.open(config(List.of(relay.address()), Duration.ofSeconds(2)))) {
+                        KqAdmin.open(config(List.of(proxy.address()), Duration.ofSeconds(2)))) {
             cluster.createTopic("t", 1);
             assertThat(admin.listTopics().join()).hasSize(1);
-            relay.loseConnections();
+            proxy.forgetAll();
             CompletionException failed =
                     catchThrowableOfType(
                             CompletionException.class, () -> admin.listTopics().join());

@@ -9,6 +9,7 @@ import io.kq.metadata.record.MetadataBatch;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.metadata.record.VoterSet.Voter;
 import io.kq.runtime.FreePorts;
+import io.kq.runtime.TcpProxy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
@@ -42,7 +43,7 @@ class LostAcknowledgementIT {
     @TempDir private Path directory;
 
     private final List<Integer> ports = List.of(FreePorts.next(), FreePorts.next());
-    private final List<VoterProxy> proxies = new ArrayList<>();
+    private final List<TcpProxy> proxies = new ArrayList<>();
     private final List<Voter> addresses = new ArrayList<>();
     private final List<RatisQuorum> voters = new ArrayList<>();
     private final List<Throwable> faults = new CopyOnWriteArrayList<>();
@@ -50,14 +51,14 @@ class LostAcknowledgementIT {
     @BeforeEach
     void openNetwork() throws IOException {
         for (int id = 0; id < 2; id++) {
-            proxies.add(new VoterProxy(ports.get(id)));
+            proxies.add(new TcpProxy(ports.get(id)));
             addresses.add(new Voter(id, new UUID(1, id), "127.0.0.1", proxies.get(id).port()));
         }
     }
 
     @AfterEach
     void stop() throws IOException {
-        for (VoterProxy proxy : proxies) {
+        for (TcpProxy proxy : proxies) {
             proxy.close();
         }
         voters.forEach(RatisQuorum::abandon);

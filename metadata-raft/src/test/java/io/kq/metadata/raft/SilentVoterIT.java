@@ -6,6 +6,7 @@ import io.kq.metadata.record.MetadataBatch;
 import io.kq.metadata.record.MetadataRecord.ProducerIdsAllocated;
 import io.kq.metadata.record.VoterSet.Voter;
 import io.kq.runtime.FreePorts;
+import io.kq.runtime.TcpProxy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ class SilentVoterIT {
     void voterWhoseConnectionsWereForgottenHearsTheLeaderAgain() throws Exception {
         List<Integer> ports = List.of(FreePorts.next(), FreePorts.next(), FreePorts.next());
         List<RatisQuorum> voters = new ArrayList<>();
-        try (VoterProxy network = new VoterProxy(ports.get(LAST))) {
+        try (TcpProxy network = new TcpProxy(ports.get(LAST))) {
             List<Voter> addresses = new ArrayList<>();
             for (int id = 0; id <= LAST; id++) {
                 int port = id == LAST ? network.port() : ports.get(id);

@@ -5,6 +5,7 @@ import static io.kq.runtime.Eventually.eventually;
 import io.kq.metadata.record.VoterSet.Voter;
 import io.kq.metadata.shard.ShardImage;
 import io.kq.runtime.FreePorts;
+import io.kq.runtime.TcpProxy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,14 +27,14 @@ class SlowElectionIT {
 
     @TempDir Path temporary;
 
-    private final List<VoterProxy> proxies = new ArrayList<>();
+    private final List<TcpProxy> proxies = new ArrayList<>();
     private final List<RatisQuorum> voters = new ArrayList<>();
     private final List<RatisGroup> shards = new ArrayList<>();
 
     @AfterEach
     void stop() throws IOException {
         voters.forEach(RatisQuorum::abandon);
-        for (VoterProxy proxy : proxies) {
+        for (TcpProxy proxy : proxies) {
             proxy.close();
         }
     }
@@ -78,7 +79,7 @@ class SlowElectionIT {
         List<Integer> ports = List.of(FreePorts.next(), FreePorts.next(), FreePorts.next());
         List<Voter> addresses = new ArrayList<>();
         for (int id = 0; id < ports.size(); id++) {
-            proxies.add(new VoterProxy(ports.get(id)));
+            proxies.add(new TcpProxy(ports.get(id)));
             proxies.get(id).delay(ONE_WAY);
             addresses.add(new Voter(id, new UUID(1, id), "127.0.0.1", proxies.get(id).port()));
         }

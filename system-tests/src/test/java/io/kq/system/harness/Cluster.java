@@ -1,6 +1,7 @@
 package io.kq.system.harness;
 
 import io.kq.runtime.FreePorts;
+import io.kq.runtime.TcpProxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

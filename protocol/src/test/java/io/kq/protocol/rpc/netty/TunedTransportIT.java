@@ -14,6 +14,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.Collector;
 import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.runtime.TcpProxy;
 import io.kq.v1.FetchData;
 import io.kq.v1.FetchRequest;
 import io.kq.v1.FetchResponse;
@@ -63,18 +64,21 @@ class TunedTransportIT {
     @Test
     void bothEndsAskForLargeFramesAndSendThem() throws IOException {
         Server server = startServer();
-        try (RecordingProxy proxy = new RecordingProxy(server.getPort())) {
+        try (TcpProxy proxy = new TcpProxy(server.getPort())) {
+            TcpProxy.Recording recording = proxy.startRecording();
             ManagedChannel channel =
                     opened(TunedTransport.channel("127.0.0.1", proxy.port(), loops));
             echo(channel);
             echo(channel);
 
-            for (List<RecordingProxy.Frame> frames :
-                    List.of(proxy.clientFrames(), proxy.serverFrames())) {
+            for (List<RecordedFrame> frames :
+                    List.of(
+                            RecordedFrame.fromClient(recording),
+                            RecordedFrame.fromServer(recording))) {
                 assertThat(frames).anyMatch(f -> f.setting(SETTINGS_MAX_FRAME_SIZE) == FRAME_BYTES);
                 assertThat(
                                 frames.stream()
-                                        .filter(f -> f.type() == RecordingProxy.DATA)
+                                        .filter(f -> f.type() == RecordedFrame.DATA)
                                         .mapToInt(f -> f.payload().remaining())
                                         .max())
                         .hasValue(FRAME_BYTES);
@@ -82,7 +86,7 @@ class TunedTransportIT {
                         .as("cut by the buffer's bound")
                         .noneMatch(
                                 f ->
-                                        f.type() == RecordingProxy.DATA
+                                        f.type() == RecordedFrame.DATA
                                                 && f.payload().remaining() == 1);
             }
         }

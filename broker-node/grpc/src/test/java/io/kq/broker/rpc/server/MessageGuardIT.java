@@ -18,7 +18,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.runtime.Clock;
 import io.kq.runtime.ManualClock;
-import io.kq.runtime.Threads;
+import io.kq.runtime.TcpProxy;
 import io.kq.runtime.heap.MemoryPlan;
 import io.kq.v1.GetTopicRequest;
 import io.kq.v1.GetTopicResponse;
@@ -26,13 +26,8 @@ import io.kq.v1.LogServiceGrpc;
 import io.kq.v1.ProduceRequest;
 import io.kq.v1.ProduceResponse;
 import io.kq.v1.TopicServiceGrpc;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -111,36 +106,11 @@ class MessageGuardIT {
     }
 
     /** A channel of whose bytes only the first reach the server. */
-    private ManagedChannel connectTruncated(int port, long bytes) throws IOException {
-        try (ServerSocket proxy = new ServerSocket(0, 1, LOOPBACK)) {
-            ManagedChannel channel = connect(proxy.getLocalPort());
-            var unused = channel.getState(true);
-            Socket client = proxy.accept();
-            resources.push(client);
-            Socket server = new Socket(LOOPBACK, port);
-            resources.push(server);
-            forward(client.getInputStream(), server.getOutputStream(), bytes);
-            forward(server.getInputStream(), client.getOutputStream(), Long.MAX_VALUE);
-            return channel;
-        }
-    }
-
-    private static void forward(InputStream from, OutputStream to, long bytesMax) {
-        Runnable copy =
-                () -> {
-                    byte[] buffer = new byte[64 << 10];
-                    try (to) {
-                        long left = bytesMax;
-                        for (int n = from.read(buffer); n >= 0; n = from.read(buffer)) {
-                            int passed = (int) Math.min(n, left);
-                            to.write(buffer, 0, passed);
-                            left -= passed;
-                        }
-                    } catch (IOException closed) {
-                        // The other side sees its connection end.
-                    }
-                };
-        Threads.named("test-proxy").newThread(copy).start();
+    private ManagedChannel connectTruncated(int port, long bytes) {
+        TcpProxy proxy = new TcpProxy(port);
+        resources.push(proxy);
+        proxy.truncateRequests(bytes);
+        return connect(proxy.port());
     }
 
     private static Outcome<ProduceResponse> produce(ManagedChannel channel, int bytes) {
