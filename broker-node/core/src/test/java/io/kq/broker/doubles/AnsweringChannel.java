@@ -16,10 +16,13 @@ import org.jspecify.annotations.Nullable;
 /** A channel without a transport: unary calls are answered at once by a function. */
 public final class AnsweringChannel extends Channel {
 
+    public static final Object NO_RESPONSE = new Object();
+
     private final Function<Object, Object> answers;
 
     /**
-     * @param answers from request to response; a {@link RejectedException} fails the call
+     * @param answers from request to response; a {@link RejectedException} fails the call, and
+     *     {@link #NO_RESPONSE} leaves it open
      */
     public AnsweringChannel(Function<Object, Object> answers) {
         this.answers = answers;
@@ -50,6 +53,9 @@ public final class AnsweringChannel extends Channel {
             Listener<A> caller = Objects.requireNonNull(listener);
             try {
                 A answer = (A) answers.apply(request);
+                if (answer == NO_RESPONSE) {
+                    return;
+                }
                 caller.onMessage(answer);
                 caller.onClose(Status.OK, new Metadata());
             } catch (RejectedException refusal) {

@@ -2,10 +2,13 @@ package io.kq.broker.rpc;
 
 import io.grpc.Channel;
 import io.grpc.Context;
+import io.grpc.MethodDescriptor;
 import io.kq.broker.request.admin.ActiveController;
+import io.kq.broker.request.route.OutcomeDoubt;
 import io.kq.broker.request.route.Router;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.MetadataSource;
+import io.kq.metadata.decision.MetadataOperation;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import java.time.Duration;
@@ -16,8 +19,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The {@link ActiveController} for calls that exist only in gRPC: ISR proposals, producer id blocks
- * and voter changes. Any thread; never blocks.
+ * The {@link ActiveController} for calls that bypass the request layer: this node's own operations,
+ * and client requests that exist only in gRPC. Any thread; never blocks.
  */
 public final class ControllerCalls {
 
@@ -46,26 +49,54 @@ public final class ControllerCalls {
     }
 
     /**
-     * One thing to be done.
-     *
-     * @param local asks this node's voter
-     * @param remote asks the controller over its channel, within the given time
+     * Serves the current gRPC call here if this node is the active controller, and otherwise
+     * forwards its request unchanged.
      */
-    public record Work<A>(
+    public <Q, A> CompletableFuture<A> forCaller(
+            MethodDescriptor<Q, A> method,
+            Q request,
             Function<MetadataQuorum, CompletableFuture<A>> local,
-            BiFunction<Channel, Duration, CompletableFuture<A>> remote) {}
-
-    /** Does it for a client; {@link CallContext} says how much time there is. */
-    public <A> CompletableFuture<A> forCaller(Work<A> work, Duration bound) {
-        return router.forClient(CallContext.isForwarded(), CallContext.timeLeft(bound), call(work));
+            Duration timeoutMax) {
+        return router.forClient(
+                CallContext.isForwarded(),
+                CallContext.timeLeft(timeoutMax),
+                call(
+                        local,
+                        (channel, left) ->
+                                UnaryCall.forward(channel, method, request, left, nodeId)));
     }
 
-    /** Does it for this node itself. */
-    public <A> CompletableFuture<A> within(Duration time, Work<A> work) {
-        return router.within(time, call(work));
+    /**
+     * Submits an operation of this node. It has no request id, so a retry can apply it again.
+     *
+     * @param request the operation as another node receives it
+     */
+    public <R, Q, A> CompletableFuture<R> submit(
+            MetadataOperation<R> operation,
+            MethodDescriptor<Q, A> method,
+            Q request,
+            Function<A, R> decode,
+            Duration timeout) {
+        return submit(operation, method, request, decode, timeout, new OutcomeDoubt());
     }
 
-    /** This node's id, for the header of what is forwarded. */
+    /** The same, and records each attempt in {@code doubt}. */
+    public <R, Q, A> CompletableFuture<R> submit(
+            MetadataOperation<R> operation,
+            MethodDescriptor<Q, A> method,
+            Q request,
+            Function<A, R> decode,
+            Duration timeout,
+            OutcomeDoubt doubt) {
+        return router.within(
+                timeout,
+                call(
+                        voter -> doubt.watch(voter.submit(Optional.empty(), operation)),
+                        (channel, left) ->
+                                doubt.watch(UnaryCall.ask(channel, method, request, left))
+                                        .thenApply(decode)));
+    }
+
     public int nodeId() {
         return nodeId;
     }
@@ -75,16 +106,18 @@ public final class ControllerCalls {
         return router;
     }
 
-    private <A> Router.Call<MetadataQuorum, A> call(Work<A> work) {
+    private <A> Router.Call<MetadataQuorum, A> call(
+            Function<MetadataQuorum, CompletableFuture<A>> local,
+            BiFunction<Channel, Duration, CompletableFuture<A>> remote) {
         // Retries run on another thread, and must still carry the caller's trace headers.
         Context caller = Context.current();
         return new Router.Call<>(
-                work.local(),
+                local,
                 (controllerId, timeout) -> {
                     Context previous = caller.attach();
                     try {
                         return channels.toNode(controllerId)
-                                .map(channel -> work.remote().apply(channel, timeout))
+                                .map(channel -> remote.apply(channel, timeout))
                                 .orElseGet(
                                         () ->
                                                 CompletableFuture.failedFuture(

@@ -2,17 +2,18 @@ package io.kq.broker.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grpc.CallOptions;
-import io.grpc.Channel;
-import io.grpc.ClientCall;
 import io.grpc.Context;
-import io.grpc.MethodDescriptor;
+import io.kq.broker.doubles.AnsweringChannel;
 import io.kq.metadata.MetadataSource;
+import io.kq.metadata.decision.MetadataOperation.ResumeBroker;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.ManualClock;
 import io.kq.runtime.ManualEventLoop;
+import io.kq.v1.ClusterServiceGrpc;
+import io.kq.v1.ResumeBrokerRequest;
+import io.kq.v1.ResumeBrokerResponse;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -34,6 +35,8 @@ class ControllerCallsTest {
     /** What the controller answers, one after the other; then it succeeds. */
     private final Queue<RejectedException> refusals = new ArrayDeque<>();
 
+    private int frozenNode = -1;
+
     private final ControllerCalls calls = calls(true);
 
     private ControllerCalls calls(boolean forwards) {
@@ -43,23 +46,11 @@ class ControllerCallsTest {
                 Optional::empty,
                 nodeId -> {
                     asked.add(nodeId);
-                    return Optional.of(new NoChannel());
+                    return Optional.of(new AnsweringChannel(request -> respond(nodeId)));
                 },
                 forwards,
                 loop,
                 clock);
-    }
-
-    private static final class NoChannel extends Channel {
-        @Override
-        public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> m, CallOptions o) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public String authority() {
-            return "none";
-        }
     }
 
     private static final class SimulatedSource implements MetadataSource {
@@ -86,19 +77,32 @@ class ControllerCallsTest {
         }
     }
 
-    private ControllerCalls.Work<String> work() {
-        return new ControllerCalls.Work<>(
-                voter -> CompletableFuture.failedFuture(new AssertionError("no voter here")),
-                (channel, time) -> {
-                    RejectedException refusal = refusals.poll();
-                    return refusal == null
-                            ? CompletableFuture.completedFuture("done")
-                            : CompletableFuture.failedFuture(refusal);
-                });
+    private Object respond(int nodeId) {
+        RejectedException refusal = refusals.poll();
+        if (refusal != null) {
+            throw refusal;
+        }
+        return nodeId == frozenNode
+                ? AnsweringChannel.NO_RESPONSE
+                : ResumeBrokerResponse.newBuilder().setVersion(nodeId).build();
     }
 
-    private CompletableFuture<String> within(Duration time) {
-        return calls.within(time, work());
+    /** Returns the id of the node that responded. */
+    private CompletableFuture<Integer> within(Duration time) {
+        return calls.submit(
+                new ResumeBroker(0),
+                ClusterServiceGrpc.getResumeBrokerMethod(),
+                ResumeBrokerRequest.getDefaultInstance(),
+                response -> (int) response.getVersion(),
+                time);
+    }
+
+    private static CompletableFuture<?> forCaller(ControllerCalls calls) {
+        return calls.forCaller(
+                ClusterServiceGrpc.getResumeBrokerMethod(),
+                ResumeBrokerRequest.getDefaultInstance(),
+                voter -> CompletableFuture.failedFuture(new AssertionError("no voter here")),
+                Duration.ofSeconds(1));
     }
 
     private void pass(Duration time) {
@@ -121,28 +125,21 @@ class ControllerCallsTest {
     void followsTheControllerWhereverItGoes() {
         refusals.add(refusal(ErrorCode.NOT_CONTROLLER, true));
         refusals.add(refusal(ErrorCode.UNREACHABLE, true));
-        CompletableFuture<String> result = within(Duration.ofSeconds(1));
+        CompletableFuture<Integer> result = within(Duration.ofSeconds(1));
         metadata.controller = new MetadataSource.Controller(2, 2);
         pass(Duration.ofMillis(50));
         metadata.controller = MetadataSource.Controller.NONE;
         pass(Duration.ofMillis(100));
         metadata.controller = new MetadataSource.Controller(0, 3);
         pass(Duration.ofMillis(50));
-        assertThat(result).isCompletedWithValue("done");
+        assertThat(result).isCompletedWithValue(0);
         assertThat(asked).containsExactly(1, 2, 0);
     }
 
     @Test
     void whoWaitsForAControllerThatHangsIsBroughtToTheNextOne() {
-        ControllerCalls.Work<Integer> work =
-                new ControllerCalls.Work<>(
-                        voter ->
-                                CompletableFuture.failedFuture(new AssertionError("no voter here")),
-                        (channel, time) ->
-                                asked.size() == 1
-                                        ? new CompletableFuture<>()
-                                        : CompletableFuture.completedFuture(asked.size()));
-        CompletableFuture<Integer> result = calls.within(Duration.ofSeconds(10), work);
+        frozenNode = 1;
+        CompletableFuture<Integer> result = within(Duration.ofSeconds(10));
         pass(Duration.ofSeconds(1));
         assertThat(result).as("it may only be slow").isNotDone();
         metadata.controller = new MetadataSource.Controller(2, 2);
@@ -155,7 +152,7 @@ class ControllerCallsTest {
     void decidedRefusalIsNotTriedAgain() {
         refusals.add(refusal(ErrorCode.UNREACHABLE, false));
         refusals.add(refusal(ErrorCode.TOPIC_ALREADY_EXISTS, true));
-        CompletableFuture<String> result = within(Duration.ofSeconds(1));
+        CompletableFuture<Integer> result = within(Duration.ofSeconds(1));
         pass(Duration.ofMillis(50));
         assertThat(rejection(result).code()).isEqualTo(ErrorCode.TOPIC_ALREADY_EXISTS);
         assertThat(rejection(result).definite()).isTrue();
@@ -164,7 +161,7 @@ class ControllerCallsTest {
     @Test
     void givesUpInTimeToSayWhy() {
         metadata.controller = MetadataSource.Controller.NONE;
-        CompletableFuture<String> result = within(Duration.ofSeconds(1));
+        CompletableFuture<Integer> result = within(Duration.ofSeconds(1));
         pass(Duration.ofMillis(800));
         assertThat(result).isNotDone();
         pass(Duration.ofMillis(150));
@@ -175,7 +172,7 @@ class ControllerCallsTest {
     @Test
     void outcomeIsUnknownIfOneTryMayHaveHadAnEffect() {
         refusals.add(refusal(ErrorCode.UNREACHABLE, false));
-        CompletableFuture<String> result = within(Duration.ofSeconds(1));
+        CompletableFuture<Integer> result = within(Duration.ofSeconds(1));
         metadata.controller = MetadataSource.Controller.NONE;
         pass(Duration.ofSeconds(1));
         assertThat(rejection(result).definite()).isFalse();
@@ -183,10 +180,10 @@ class ControllerCallsTest {
 
     @Test
     void forwardedCallIsNotForwardedAgain() throws Exception {
-        CompletableFuture<String> result =
+        CompletableFuture<?> result =
                 Context.current()
                         .withValue(CallContext.FORWARDED, "3")
-                        .call(() -> calls.forCaller(work(), Duration.ofSeconds(1)));
+                        .call(() -> forCaller(calls));
         assertThat(rejection(result).code()).isEqualTo(ErrorCode.NOT_CONTROLLER);
         assertThat(rejection(result).metadata()).containsEntry("leader_id", "1");
         assertThat(asked).isEmpty();
@@ -194,7 +191,7 @@ class ControllerCallsTest {
 
     @Test
     void nothingIsForwardedWhereThatIsSwitchedOff() {
-        CompletableFuture<String> result = calls(false).forCaller(work(), Duration.ofSeconds(1));
+        CompletableFuture<?> result = forCaller(calls(false));
         assertThat(rejection(result).code()).isEqualTo(ErrorCode.NOT_CONTROLLER);
         assertThat(asked).isEmpty();
     }

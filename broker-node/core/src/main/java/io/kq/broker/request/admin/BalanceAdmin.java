@@ -48,7 +48,7 @@ public final class BalanceAdmin {
                         context,
                         MetadataChanges.TIMEOUT,
                         voter -> balancer.describe(movesMax),
-                        (controller, attempt) -> controller.describeBalance(attempt, movesMax),
+                        new ControllerRequest.DescribeBalance(movesMax),
                         status -> image -> true)
                 .thenApply(
                         status ->

@@ -55,7 +55,7 @@ public final class ClusterAdmin {
                 context,
                 ELECTION_TIMEOUT,
                 voter -> completedFuture(host.quorum().describe(voter)),
-                RemoteController::describeQuorum,
+                new ControllerRequest.DescribeQuorum(),
                 quorum -> image -> true);
     }
 
@@ -90,8 +90,7 @@ public final class ClusterAdmin {
                                 context,
                                 MetadataChanges.TIMEOUT,
                                 voter -> upgrade(voter, validateOnly),
-                                (controller, attempt) ->
-                                        controller.upgradeMetadata(attempt, validateOnly),
+                                new ControllerRequest.Upgrade(validateOnly),
                                 upgrade ->
                                         image ->
                                                 validateOnly

@@ -66,7 +66,7 @@ public final class DeletedTopicAdmin {
                 context,
                 MetadataChanges.TIMEOUT,
                 voter -> voter.submit(Optional.of(requestId), operation),
-                (controller, attempt) -> controller.restoreTopic(attempt, requestId, operation),
+                new ControllerRequest.TopicRestore(requestId, operation),
                 id -> image -> image.topic(id).isPresent());
     }
 
@@ -99,7 +99,7 @@ public final class DeletedTopicAdmin {
                 context,
                 MetadataChanges.TIMEOUT,
                 voter -> voter.submit(Optional.of(requestId), operation),
-                (controller, attempt) -> controller.purgeTopic(attempt, requestId, operation),
+                new ControllerRequest.TopicPurge(requestId, operation),
                 count -> shown);
     }
 }

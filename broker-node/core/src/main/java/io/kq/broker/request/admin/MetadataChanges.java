@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -62,7 +61,7 @@ public final class MetadataChanges {
                 voter ->
                         voter.submit(Optional.of(requestId), operation)
                                 .thenApply(reply -> new Applied<>(reply, voter.image().index())),
-                (controller, attempt) -> controller.submit(attempt, requestId, operation),
+                new ControllerRequest.Submit<>(requestId, operation),
                 applied -> image -> image.index() >= applied.version());
     }
 
@@ -83,16 +82,16 @@ public final class MetadataChanges {
             RequestContext context,
             Duration timeoutMax,
             Function<MetadataQuorum, CompletableFuture<A>> local,
-            BiFunction<RemoteController, RemoteController.Attempt, CompletableFuture<A>> forwarded,
+            ControllerRequest<A> forwarded,
             Function<A, Predicate<MetadataImage>> visible) {
         Call<MetadataQuorum, A> call =
                 new Call<>(
                         local,
                         (controllerId, timeout) ->
-                                forwarded.apply(
-                                        remote,
+                                remote.send(
                                         new RemoteController.Attempt(
-                                                controllerId, timeout, context)));
+                                                controllerId, timeout, context),
+                                        forwarded));
         return active.forClient(context, timeoutMax, call)
                 .thenCompose(
                         result ->

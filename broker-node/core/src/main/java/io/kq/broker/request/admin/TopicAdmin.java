@@ -83,7 +83,7 @@ public final class TopicAdmin {
                 context,
                 MetadataChanges.TIMEOUT,
                 voter -> voter.submit(Optional.of(requestId), operation),
-                (controller, attempt) -> controller.deleteTopic(attempt, requestId, operation),
+                new ControllerRequest.TopicDeletion(requestId, operation),
                 id -> image -> operation.validateOnly() || image.topic(id).isEmpty());
     }
 
@@ -133,7 +133,7 @@ public final class TopicAdmin {
                 voter ->
                         voter.submit(Optional.of(requestId), operation)
                                 .thenApply(reply -> grown(reply, voter.image())),
-                (controller, attempt) -> controller.addPartitions(attempt, requestId, operation),
+                new ControllerRequest.NewPartitions(requestId, operation),
                 grown -> image -> operation.validateOnly() || hasPartitionsOf(grown, image));
     }
 

@@ -149,7 +149,7 @@ public final class TopicCatalog {
                                 .map(CompletableFuture::completedFuture)
                                 .orElseGet(
                                         () -> failedFuture(notFound(context, name, voter.image()))),
-                (controller, attempt) -> controller.describeTopic(attempt, name),
+                new ControllerRequest.DescribeTopic(name),
                 topic -> image -> image.topic(name).isPresent());
     }
 

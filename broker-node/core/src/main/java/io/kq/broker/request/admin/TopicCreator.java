@@ -79,7 +79,7 @@ public final class TopicCreator {
                 voter ->
                         voter.submit(Optional.of(request.id()), operation)
                                 .thenApply(reply -> created(operation, reply, voter.image())),
-                (controller, attempt) -> controller.createTopic(attempt, request.id(), operation),
+                new ControllerRequest.NewTopic(request.id(), operation),
                 result -> image -> !result.created() || image.topic(operation.name()).isPresent());
     }
 
@@ -182,7 +182,7 @@ public final class TopicCreator {
                         context,
                         MetadataChanges.TIMEOUT,
                         voter -> decideAll(byId, voter),
-                        (controller, attempt) -> controller.createTopics(attempt, byId),
+                        new ControllerRequest.NewTopics(byId),
                         result -> image -> image.index() >= result.version());
         return applied.thenApply(
                 result -> {

@@ -1,4 +1,4 @@
-package io.kq.broker.request.transaction;
+package io.kq.broker.request.route;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
@@ -8,15 +8,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Remembers whether any attempt of one request had an unknown outcome. Any thread. */
-final class OutcomeDoubt {
+public final class OutcomeDoubt {
 
     /**
      * Attempts that have not failed definitely. They count from their start, because the router
-     * abandons an attempt at a frozen coordinator without waiting for its end.
+     * abandons an attempt at a frozen node without waiting for its end.
      */
     private final AtomicInteger inDoubt = new AtomicInteger();
 
-    <A> CompletableFuture<A> watch(CompletableFuture<A> attempt) {
+    public <A> CompletableFuture<A> watch(CompletableFuture<A> attempt) {
         inDoubt.incrementAndGet();
         return attempt.whenComplete(
                 (response, failure) -> {
@@ -29,8 +29,13 @@ final class OutcomeDoubt {
                 });
     }
 
+    /** After an attempt has succeeded: whether an earlier one may also have taken effect. */
+    public boolean mayHaveRepeated() {
+        return inDoubt.get() > 1;
+    }
+
     /** The request's result, with an indefinite error if an attempt was in doubt. */
-    <A> CompletableFuture<A> applyTo(CompletableFuture<A> result) {
+    public <A> CompletableFuture<A> applyTo(CompletableFuture<A> result) {
         return result.exceptionallyCompose(
                 failure ->
                         failedFuture(

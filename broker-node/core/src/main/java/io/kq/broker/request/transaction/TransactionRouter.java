@@ -7,6 +7,7 @@ import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.Retries;
 import io.kq.broker.request.group.Coordinators;
 import io.kq.broker.request.log.TransactionEnlister;
+import io.kq.broker.request.route.OutcomeDoubt;
 import io.kq.metadata.completion.CutStep;
 import io.kq.metadata.coordinator.CommitOutcome;
 import io.kq.metadata.coordinator.CoordinatorLoop;

@@ -36,7 +36,7 @@ class AdminOperationsTest {
 
         assertThat(node.admin.topics().delete(root, new UUID(1, 1), id)).isNotDone();
 
-        assertThat(node.calls.get(0).operation())
+        assertThat(((ControllerRequest.TopicDeletion) node.calls.get(0).request()).operation())
                 .isEqualTo(new DeleteTopic("t", Optional.of(id), false));
     }
 

@@ -34,8 +34,8 @@ class AutoCreationTest {
     }
 
     private static List<String> requested(ScriptedNode.Call call) {
-        return ((Map<?, ?>) call.operation())
-                .values().stream().map(operation -> ((CreateTopic) operation).name()).toList();
+        return ((ControllerRequest.NewTopics) call.request())
+                .byRequestId().values().stream().map(CreateTopic::name).toList();
     }
 
     /** Has the controller create what the call asks for, led by node 0. */

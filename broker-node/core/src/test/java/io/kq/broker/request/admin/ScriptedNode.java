@@ -18,7 +18,6 @@ import io.kq.runtime.Clock;
 import io.kq.runtime.ManualClock;
 import io.kq.runtime.ManualEventLoop;
 import io.kq.runtime.RandomSource;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -58,12 +57,12 @@ public final class ScriptedNode implements MetadataSource {
     private final ManualEventLoop timers = new ManualEventLoop(clock);
     private volatile Consumer<Call> responder = call -> {};
 
-    /** A call of a method of {@link RemoteController}. */
-    public record Call(String method, List<Object> arguments, CompletableFuture<Object> response) {
+    /** A request that reached the controller. */
+    public record Call(ControllerRequest<?> request, CompletableFuture<Object> response) {
 
-        /** The last argument. */
+        /** The operation of a {@link ControllerRequest.Submit}. */
         public Object operation() {
-            return arguments.get(arguments.size() - 1);
+            return ((ControllerRequest.Submit<?>) request).operation();
         }
     }
 
@@ -84,28 +83,19 @@ public final class ScriptedNode implements MetadataSource {
                                 new Replicas(),
                                 timers,
                                 new Scans(Runnable::run)),
-                        new MetadataChanges(
-                                router, controllerProxy(), waits, RandomSource.seeded(1)),
+                        new MetadataChanges(router, this::receive, waits, RandomSource.seeded(1)),
                         waits,
                         new Brokers(),
                         new LeaderOffsets((leader, partitions) -> completedFuture(Map.of())));
     }
 
-    private RemoteController controllerProxy() {
-        return (RemoteController)
-                Proxy.newProxyInstance(
-                        getClass().getClassLoader(),
-                        new Class<?>[] {RemoteController.class},
-                        (proxy, method, arguments) -> {
-                            Call call =
-                                    new Call(
-                                            method.getName(),
-                                            List.of(arguments),
-                                            new CompletableFuture<>());
-                            calls.add(call);
-                            responder.accept(call);
-                            return call.response();
-                        });
+    @SuppressWarnings("unchecked") // the test responds with the type that the request declares
+    private <R> CompletableFuture<R> receive(
+            RemoteController.Attempt unused, ControllerRequest<R> request) {
+        Call call = new Call(request, new CompletableFuture<>());
+        calls.add(call);
+        responder.accept(call);
+        return (CompletableFuture<R>) call.response();
     }
 
     /** Sees each call to the controller when it is made. */

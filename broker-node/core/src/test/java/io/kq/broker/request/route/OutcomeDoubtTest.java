@@ -1,4 +1,4 @@
-package io.kq.broker.request.transaction;
+package io.kq.broker.request.route;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;

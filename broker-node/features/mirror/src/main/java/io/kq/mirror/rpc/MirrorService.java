@@ -8,7 +8,6 @@ import io.kq.broker.request.Resource;
 import io.kq.broker.rpc.Answers;
 import io.kq.broker.rpc.ControllerCalls;
 import io.kq.broker.rpc.GrpcServices;
-import io.kq.broker.rpc.UnaryCall;
 import io.kq.broker.rpc.access.Access;
 import io.kq.mirror.control.MirrorControl;
 import io.kq.protocol.ErrorCode;
@@ -149,17 +148,15 @@ public final class MirrorService extends MirrorServiceGrpc.MirrorServiceImplBase
     private <Q, A> CompletableFuture<A> atController(
             MethodDescriptor<Q, A> method, Q request, Supplier<CompletableFuture<A>> local) {
         return controller.forCaller(
-                new ControllerCalls.Work<>(
-                        voter ->
-                                voter.isActiveController()
-                                        ? local.get()
-                                        : CompletableFuture.failedFuture(
-                                                new RejectedException(
-                                                        ErrorCode.NOT_CONTROLLER,
-                                                        "This node is not the active controller.")),
-                        (channel, timeout) ->
-                                UnaryCall.forward(
-                                        channel, method, request, timeout, controller.nodeId())),
+                method,
+                request,
+                voter ->
+                        voter.isActiveController()
+                                ? local.get()
+                                : CompletableFuture.failedFuture(
+                                        new RejectedException(
+                                                ErrorCode.NOT_CONTROLLER,
+                                                "This node is not the active controller.")),
                 TIMEOUT);
     }
 }

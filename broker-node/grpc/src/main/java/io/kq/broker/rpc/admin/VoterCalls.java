@@ -7,8 +7,6 @@ import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.admin.ClusterAdmin;
 import io.kq.broker.request.admin.ImageWaits;
 import io.kq.broker.rpc.ControllerCalls;
-import io.kq.broker.rpc.ControllerCalls.Work;
-import io.kq.broker.rpc.UnaryCall;
 import io.kq.broker.rpc.forward.QuorumCodec;
 import io.kq.broker.rpc.survey.DiskSurvey;
 import io.kq.metadata.MetadataQuorum;
@@ -82,66 +80,57 @@ public final class VoterCalls {
 
     CompletableFuture<AddVoterResponse> add(AddVoterRequest request) {
         return seen(
-                work(
-                        voter ->
-                                changes.add(request.getNodeId())
-                                        .thenApply(done -> change(done, voter))
-                                        .thenApply(
-                                                change ->
-                                                        AddVoterResponse.newBuilder()
-                                                                .setChange(change)
-                                                                .build()),
-                        ClusterServiceGrpc.getAddVoterMethod(),
-                        request),
+                ClusterServiceGrpc.getAddVoterMethod(),
+                request,
+                voter ->
+                        changes.add(request.getNodeId())
+                                .thenApply(done -> change(done, voter))
+                                .thenApply(
+                                        change ->
+                                                AddVoterResponse.newBuilder()
+                                                        .setChange(change)
+                                                        .build()),
                 answer -> answer.getChange().getVersion());
     }
 
     CompletableFuture<RemoveVoterResponse> remove(RemoveVoterRequest request) {
         return seen(
-                work(
-                        voter ->
-                                changes.remove(request.getNodeId())
-                                        .thenApply(done -> change(done, voter))
-                                        .thenApply(
-                                                change ->
-                                                        RemoveVoterResponse.newBuilder()
-                                                                .setChange(change)
-                                                                .build()),
-                        ClusterServiceGrpc.getRemoveVoterMethod(),
-                        request),
+                ClusterServiceGrpc.getRemoveVoterMethod(),
+                request,
+                voter ->
+                        changes.remove(request.getNodeId())
+                                .thenApply(done -> change(done, voter))
+                                .thenApply(
+                                        change ->
+                                                RemoveVoterResponse.newBuilder()
+                                                        .setChange(change)
+                                                        .build()),
                 answer -> answer.getChange().getVersion());
     }
 
     CompletableFuture<ReplaceVoterResponse> replace(ReplaceVoterRequest request) {
         return seen(
-                work(
-                        voter ->
-                                changes.replace(request.getNodeId())
-                                        .thenApply(done -> change(done, voter))
-                                        .thenApply(
-                                                change ->
-                                                        ReplaceVoterResponse.newBuilder()
-                                                                .setChange(change)
-                                                                .build()),
-                        ClusterServiceGrpc.getReplaceVoterMethod(),
-                        request),
+                ClusterServiceGrpc.getReplaceVoterMethod(),
+                request,
+                voter ->
+                        changes.replace(request.getNodeId())
+                                .thenApply(done -> change(done, voter))
+                                .thenApply(
+                                        change ->
+                                                ReplaceVoterResponse.newBuilder()
+                                                        .setChange(change)
+                                                        .build()),
                 answer -> answer.getChange().getVersion());
     }
 
-    private <Q, A> Work<A> work(
-            Function<MetadataQuorum, CompletableFuture<A>> local,
-            MethodDescriptor<Q, A> method,
-            Q request) {
-        return new Work<>(
-                local,
-                (channel, time) ->
-                        UnaryCall.forward(channel, method, request, time, controller.nodeId()));
-    }
-
     /** A caller reads its own change through this node. */
-    private <A> CompletableFuture<A> seen(Work<A> work, ToLongFunction<A> version) {
+    private <Q, A> CompletableFuture<A> seen(
+            MethodDescriptor<Q, A> method,
+            Q request,
+            Function<MetadataQuorum, CompletableFuture<A>> local,
+            ToLongFunction<A> version) {
         return controller
-                .forCaller(work, BOUND)
+                .forCaller(method, request, local, BOUND)
                 .thenCompose(
                         answer ->
                                 waits.until(

@@ -4,30 +4,25 @@ import io.kq.broker.request.admin.Applied;
 import io.kq.metadata.decision.MetadataOperation.AlterQuotas;
 import io.kq.metadata.decision.MetadataOperation.CreateAcls;
 import io.kq.metadata.decision.MetadataOperation.DeleteAcls;
-import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.rpc.AclCodec;
 import io.kq.protocol.rpc.QuotaCodec;
 import io.kq.v1.AclServiceGrpc;
 import io.kq.v1.AlterQuotasRequest;
-import io.kq.v1.AlterQuotasResponse;
 import io.kq.v1.CreateAclsRequest;
-import io.kq.v1.CreateAclsResponse;
 import io.kq.v1.DeleteAclsRequest;
-import io.kq.v1.DeleteAclsResponse;
 import io.kq.v1.QuotaServiceGrpc;
 import java.util.List;
 
 /** How changes of ACLs and quotas are forwarded. */
 final class AccessOperations {
 
-    static final List<OperationCodec<?, ?, ?, ?>> ALL =
+    static final List<OperationCodec<?, ?>> ALL =
             List.of(createAcls(), deleteAcls(), alterQuotas());
 
     private AccessOperations() {}
 
-    private static OperationCodec<CreateAcls, Integer, CreateAclsRequest, CreateAclsResponse>
-            createAcls() {
-        return new OperationCodec<>(
+    private static OperationCodec<?, ?> createAcls() {
+        return OperationCodec.ofChange(
                 CreateAcls.class,
                 AclServiceGrpc.getCreateAclsMethod(),
                 (id, operation) ->
@@ -43,10 +38,8 @@ final class AccessOperations {
                         new Applied<>(response.getCreatedCount(), response.getVersion()));
     }
 
-    private static OperationCodec<
-                    DeleteAcls, List<AclBinding>, DeleteAclsRequest, DeleteAclsResponse>
-            deleteAcls() {
-        return new OperationCodec<>(
+    private static OperationCodec<?, ?> deleteAcls() {
+        return OperationCodec.ofChange(
                 DeleteAcls.class,
                 AclServiceGrpc.getDeleteAclsMethod(),
                 (id, operation) ->
@@ -67,9 +60,8 @@ final class AccessOperations {
     }
 
     /** The response does not say how many quotas changed, so the reply is how many were named. */
-    private static OperationCodec<AlterQuotas, Integer, AlterQuotasRequest, AlterQuotasResponse>
-            alterQuotas() {
-        return new OperationCodec<>(
+    private static OperationCodec<?, ?> alterQuotas() {
+        return OperationCodec.ofChange(
                 AlterQuotas.class,
                 QuotaServiceGrpc.getAlterQuotasMethod(),
                 AccessOperations::request,

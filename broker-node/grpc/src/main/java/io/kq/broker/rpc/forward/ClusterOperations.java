@@ -1,6 +1,7 @@
 package io.kq.broker.rpc.forward;
 
 import io.kq.broker.request.admin.Applied;
+import io.kq.broker.request.admin.ControllerRequest;
 import io.kq.metadata.decision.BalanceOperation;
 import io.kq.metadata.decision.ElectionResult;
 import io.kq.metadata.decision.MetadataOperation.AlterReplicas;
@@ -12,39 +13,43 @@ import io.kq.metadata.decision.MetadataOperation.UnregisterBroker;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.rpc.BalanceCodec;
 import io.kq.protocol.rpc.RejectionCodec;
-import io.kq.v1.AlterBalanceRequest;
-import io.kq.v1.AlterBalanceResponse;
 import io.kq.v1.AlterReplicaAssignmentsRequest;
-import io.kq.v1.AlterReplicaAssignmentsResponse;
 import io.kq.v1.BalanceServiceGrpc;
 import io.kq.v1.ClusterServiceGrpc;
+import io.kq.v1.DescribeQuorumRequest;
 import io.kq.v1.DrainBrokerRequest;
-import io.kq.v1.DrainBrokerResponse;
 import io.kq.v1.ElectLeadersRequest;
-import io.kq.v1.ElectLeadersResponse;
 import io.kq.v1.ElectionType;
+import io.kq.v1.GetBalanceRequest;
 import io.kq.v1.PartitionRef;
 import io.kq.v1.PartitionServiceGrpc;
 import io.kq.v1.ReplicaReassignment;
 import io.kq.v1.ResumeBrokerRequest;
-import io.kq.v1.ResumeBrokerResponse;
 import io.kq.v1.UnregisterBrokerRequest;
-import io.kq.v1.UnregisterBrokerResponse;
+import io.kq.v1.UpgradeMetadataRequest;
+import io.kq.v1.UpgradeServiceGrpc;
 import java.util.List;
 import java.util.Optional;
 
-/** How elections, reassignments and changes of a broker's state are forwarded. */
+/** How requests about leaders, replicas, brokers and the quorum are forwarded. */
 final class ClusterOperations {
 
-    static final List<OperationCodec<?, ?, ?, ?>> ALL =
-            List.of(elect(), reassign(), balance(), drain(), resume(), unregister());
+    static final List<OperationCodec<?, ?>> ALL =
+            List.of(
+                    elect(),
+                    reassign(),
+                    balance(),
+                    drain(),
+                    resume(),
+                    unregister(),
+                    describeQuorum(),
+                    describeBalance(),
+                    upgrade());
 
     private ClusterOperations() {}
 
-    private static OperationCodec<
-                    ElectLeaders, List<ElectionResult>, ElectLeadersRequest, ElectLeadersResponse>
-            elect() {
-        return new OperationCodec<>(
+    private static OperationCodec<?, ?> elect() {
+        return OperationCodec.ofChange(
                 ElectLeaders.class,
                 PartitionServiceGrpc.getElectLeadersMethod(),
                 (id, operation) ->
@@ -88,13 +93,8 @@ final class ClusterOperations {
                         .toList());
     }
 
-    private static OperationCodec<
-                    AlterReplicas,
-                    Integer,
-                    AlterReplicaAssignmentsRequest,
-                    AlterReplicaAssignmentsResponse>
-            reassign() {
-        return new OperationCodec<>(
+    private static OperationCodec<?, ?> reassign() {
+        return OperationCodec.ofChange(
                 AlterReplicas.class,
                 PartitionServiceGrpc.getAlterReplicaAssignmentsMethod(),
                 (id, operation) ->
@@ -119,10 +119,8 @@ final class ClusterOperations {
                 .build();
     }
 
-    private static OperationCodec<
-                    BalanceOperation.Control, Integer, AlterBalanceRequest, AlterBalanceResponse>
-            balance() {
-        return new OperationCodec<>(
+    private static OperationCodec<?, ?> balance() {
+        return OperationCodec.ofChange(
                 BalanceOperation.Control.class,
                 BalanceServiceGrpc.getAlterBalanceMethod(),
                 (id, operation) -> BalanceCodec.toProto(operation.command(), id),
@@ -137,9 +135,8 @@ final class ClusterOperations {
                 .build();
     }
 
-    private static OperationCodec<DrainBroker, Integer, DrainBrokerRequest, DrainBrokerResponse>
-            drain() {
-        return new OperationCodec<>(
+    private static OperationCodec<?, ?> drain() {
+        return OperationCodec.ofChange(
                 DrainBroker.class,
                 ClusterServiceGrpc.getDrainBrokerMethod(),
                 (id, operation) ->
@@ -152,9 +149,8 @@ final class ClusterOperations {
                         new Applied<>(response.getRemainingLeaderCount(), response.getVersion()));
     }
 
-    private static OperationCodec<ResumeBroker, Integer, ResumeBrokerRequest, ResumeBrokerResponse>
-            resume() {
-        return new OperationCodec<>(
+    private static OperationCodec<?, ?> resume() {
+        return OperationCodec.ofChange(
                 ResumeBroker.class,
                 ClusterServiceGrpc.getResumeBrokerMethod(),
                 (id, operation) ->
@@ -166,10 +162,8 @@ final class ClusterOperations {
                         new Applied<>(operation.brokerId(), response.getVersion()));
     }
 
-    private static OperationCodec<
-                    UnregisterBroker, Integer, UnregisterBrokerRequest, UnregisterBrokerResponse>
-            unregister() {
-        return new OperationCodec<>(
+    private static OperationCodec<?, ?> unregister() {
+        return OperationCodec.ofChange(
                 UnregisterBroker.class,
                 ClusterServiceGrpc.getUnregisterBrokerMethod(),
                 (id, operation) ->
@@ -179,5 +173,32 @@ final class ClusterOperations {
                                 .build(),
                 (operation, response) ->
                         new Applied<>(operation.brokerId(), response.getVersion()));
+    }
+
+    private static OperationCodec<?, ?> describeQuorum() {
+        return OperationCodec.of(
+                ControllerRequest.DescribeQuorum.class,
+                ClusterServiceGrpc.getDescribeQuorumMethod(),
+                request -> DescribeQuorumRequest.getDefaultInstance(),
+                response -> QuorumCodec.fromProto(response.getQuorum()));
+    }
+
+    private static OperationCodec<?, ?> describeBalance() {
+        return OperationCodec.of(
+                ControllerRequest.DescribeBalance.class,
+                BalanceServiceGrpc.getGetBalanceMethod(),
+                request -> GetBalanceRequest.newBuilder().setMaxMoves(request.movesMax()).build(),
+                BalanceCodec::fromProto);
+    }
+
+    private static OperationCodec<?, ?> upgrade() {
+        return OperationCodec.of(
+                ControllerRequest.Upgrade.class,
+                UpgradeServiceGrpc.getUpgradeMetadataMethod(),
+                request ->
+                        UpgradeMetadataRequest.newBuilder()
+                                .setValidateOnly(request.validateOnly())
+                                .build(),
+                QuorumCodec::fromProto);
     }
 }

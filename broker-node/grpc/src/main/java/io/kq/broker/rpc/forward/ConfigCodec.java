@@ -12,7 +12,6 @@ import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.v1.AlterConfigsRequest;
-import io.kq.v1.AlterConfigsResponse;
 import io.kq.v1.ConfigChange;
 import io.kq.v1.ConfigResourceType;
 import io.kq.v1.ConfigServiceGrpc;
@@ -25,7 +24,7 @@ import java.util.UUID;
 /** Configs to and from protobuf, and how their changes are forwarded. */
 public final class ConfigCodec {
 
-    static final List<OperationCodec<?, ?, ?, ?>> OPERATIONS =
+    static final List<OperationCodec<?, ?>> OPERATIONS =
             List.of(alterTopic(), alterBroker(), alterGroup());
 
     private static final String SOURCE_PREFIX = "CONFIG_SOURCE_";
@@ -115,10 +114,8 @@ public final class ConfigCodec {
         return io.kq.v1.ConfigResource.newBuilder().setType(type).setName(name).build();
     }
 
-    private static OperationCodec<
-                    AlterTopicConfigs, UUID, AlterConfigsRequest, AlterConfigsResponse>
-            alterTopic() {
-        return new OperationCodec<>(
+    private static OperationCodec<?, ?> alterTopic() {
+        return OperationCodec.ofChange(
                 AlterTopicConfigs.class,
                 ConfigServiceGrpc.getAlterConfigsMethod(),
                 (id, operation) ->
@@ -132,10 +129,8 @@ public final class ConfigCodec {
                 (operation, response) -> new Applied<>(UNKNOWN_TOPIC_ID, response.getVersion()));
     }
 
-    private static OperationCodec<
-                    AlterBrokerConfigs, Integer, AlterConfigsRequest, AlterConfigsResponse>
-            alterBroker() {
-        return new OperationCodec<>(
+    private static OperationCodec<?, ?> alterBroker() {
+        return OperationCodec.ofChange(
                 AlterBrokerConfigs.class,
                 ConfigServiceGrpc.getAlterConfigsMethod(),
                 (id, operation) ->
@@ -148,10 +143,8 @@ public final class ConfigCodec {
                         new Applied<>(operation.brokerId(), response.getVersion()));
     }
 
-    private static OperationCodec<
-                    AlterGroupConfigs, Integer, AlterConfigsRequest, AlterConfigsResponse>
-            alterGroup() {
-        return new OperationCodec<>(
+    private static OperationCodec<?, ?> alterGroup() {
+        return OperationCodec.ofChange(
                 AlterGroupConfigs.class,
                 ConfigServiceGrpc.getAlterConfigsMethod(),
                 (id, operation) ->

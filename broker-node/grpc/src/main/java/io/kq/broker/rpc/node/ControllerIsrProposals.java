@@ -1,22 +1,19 @@
 package io.kq.broker.rpc.node;
 
 import io.kq.broker.partition.isr.IsrProposals;
+import io.kq.broker.request.route.OutcomeDoubt;
 import io.kq.broker.rpc.ControllerCalls;
-import io.kq.broker.rpc.UnaryCall;
 import io.kq.internal.v1.ControllerServiceGrpc;
 import io.kq.metadata.decision.IsrProposal;
 import io.kq.metadata.decision.MetadataOperation.AlterIsr;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
-import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.runtime.work.PendingWork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 
 /** Proposals of this node's leaders, to its own voter or over the node port. */
 public final class ControllerIsrProposals implements IsrProposals {
@@ -57,44 +54,17 @@ public final class ControllerIsrProposals implements IsrProposals {
     }
 
     private CompletableFuture<List<Optional<RejectedException>>> propose(AlterIsr part) {
-        AtomicBoolean doubtful = new AtomicBoolean();
-        return controller
-                .within(
+        OutcomeDoubt doubt = new OutcomeDoubt();
+        CompletableFuture<List<Optional<RejectedException>>> results =
+                controller.submit(
+                        part,
+                        ControllerServiceGrpc.getAlterPartitionsMethod(),
+                        IsrCodec.toProto(part),
+                        response -> IsrCodec.answersFromProto(response, part.proposals().size()),
                         TIMEOUT,
-                        new ControllerCalls.Work<>(
-                                voter ->
-                                        tried(doubtful, () -> voter.submit(Optional.empty(), part)),
-                                (channel, time) ->
-                                        tried(
-                                                doubtful,
-                                                () ->
-                                                        UnaryCall.ask(
-                                                                        channel,
-                                                                        ControllerServiceGrpc
-                                                                                .getAlterPartitionsMethod(),
-                                                                        IsrCodec.toProto(part),
-                                                                        time)
-                                                                .thenApply(
-                                                                        said ->
-                                                                                IsrCodec
-                                                                                        .answersFromProto(
-                                                                                                said,
-                                                                                                part.proposals()
-                                                                                                        .size())))))
-                .thenApply(answers -> doubtful.get() ? doubted(answers) : answers);
-    }
-
-    /** Notes when it may have been taken although nobody says so. */
-    private static <A> CompletableFuture<A> tried(
-            AtomicBoolean doubtful, Supplier<CompletableFuture<A>> attempt) {
-        return attempt.get()
-                .whenComplete(
-                        (answer, failure) -> {
-                            if (failure != null
-                                    && !RejectionCodec.fromThrowable(failure).definite()) {
-                                doubtful.set(true);
-                            }
-                        });
+                        doubt);
+        return doubt.applyTo(results)
+                .thenApply(answers -> doubt.mayHaveRepeated() ? doubted(answers) : answers);
     }
 
     /**

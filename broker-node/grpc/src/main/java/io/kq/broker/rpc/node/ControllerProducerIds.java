@@ -2,7 +2,6 @@ package io.kq.broker.rpc.node;
 
 import io.kq.broker.request.log.ProducerIds;
 import io.kq.broker.rpc.ControllerCalls;
-import io.kq.broker.rpc.UnaryCall;
 import io.kq.internal.v1.AllocateProducerIdsRequest;
 import io.kq.internal.v1.ControllerServiceGrpc;
 import io.kq.metadata.decision.MetadataOperation.AllocateProducerIds;
@@ -13,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -89,25 +87,12 @@ public final class ControllerProducerIds implements ProducerIds {
                         .build();
         var unused =
                 controller
-                        .within(
-                                TIMEOUT,
-                                new ControllerCalls.Work<>(
-                                        voter ->
-                                                voter.submit(
-                                                        Optional.empty(),
-                                                        new AllocateProducerIds(nodeId, epoch)),
-                                        (channel, time) ->
-                                                UnaryCall.ask(
-                                                                channel,
-                                                                ControllerServiceGrpc
-                                                                        .getAllocateProducerIdsMethod(),
-                                                                request,
-                                                                time)
-                                                        .thenApply(
-                                                                said ->
-                                                                        new ProducerIdBlock(
-                                                                                said.getFirstId(),
-                                                                                said.getCount()))))
+                        .submit(
+                                new AllocateProducerIds(nodeId, epoch),
+                                ControllerServiceGrpc.getAllocateProducerIdsMethod(),
+                                request,
+                                block -> new ProducerIdBlock(block.getFirstId(), block.getCount()),
+                                TIMEOUT)
                         .whenComplete(this::onBlock);
     }
 

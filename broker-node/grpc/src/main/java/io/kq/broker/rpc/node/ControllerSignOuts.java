@@ -1,10 +1,8 @@
 package io.kq.broker.rpc.node;
 
-import io.grpc.Channel;
 import io.kq.broker.access.SignOuts;
 import io.kq.broker.access.VerifiedToken;
 import io.kq.broker.rpc.ControllerCalls;
-import io.kq.broker.rpc.UnaryCall;
 import io.kq.internal.v1.ControllerServiceGrpc;
 import io.kq.internal.v1.StoreSignOutRequest;
 import io.kq.metadata.MetadataSource;
@@ -13,7 +11,6 @@ import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.SignOut;
 import io.kq.protocol.RejectedException;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -37,27 +34,25 @@ public record ControllerSignOuts(ControllerCalls controller, MetadataSource meta
                 "Revoking an ID token");
         SignOut signOut =
                 new SignOut(token.principal().name(), token.issuedAtMillis(), token.endsAtMillis());
-        ControllerCalls.Work<Boolean> store =
-                new ControllerCalls.Work<>(
-                        voter -> voter.submit(Optional.empty(), new StoreSignOut(signOut)),
-                        (channel, timeout) -> forward(signOut, channel, timeout));
         try {
-            var unused = controller.within(TIMEOUT, store).join();
+            var unused = store(signOut).join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof RejectedException rejection ? rejection : e;
         }
     }
 
-    private static CompletableFuture<Boolean> forward(
-            SignOut signOut, Channel channel, Duration timeout) {
+    private CompletableFuture<Boolean> store(SignOut signOut) {
         StoreSignOutRequest request =
                 StoreSignOutRequest.newBuilder()
                         .setUser(signOut.user())
                         .setIssuedAtMillis(signOut.issuedAtMillis())
                         .setExpiresAtMillis(signOut.expiresAtMillis())
                         .build();
-        return UnaryCall.ask(
-                        channel, ControllerServiceGrpc.getStoreSignOutMethod(), request, timeout)
-                .thenApply(response -> true);
+        return controller.submit(
+                new StoreSignOut(signOut),
+                ControllerServiceGrpc.getStoreSignOutMethod(),
+                request,
+                response -> true,
+                TIMEOUT);
     }
 }

@@ -1,6 +1,5 @@
 package io.kq.broker.rpc.node;
 
-import io.grpc.Channel;
 import io.kq.broker.request.admin.ImageWaits;
 import io.kq.broker.rpc.ControllerCalls;
 import io.kq.broker.rpc.NodeChannels;
@@ -37,24 +36,14 @@ public record GrpcTierPeers(
     public CompletableFuture<List<Optional<RejectedException>>> commit(CommitTiers commits) {
         return pending.attempt(
                 this,
-                controller.within(
-                        TIMEOUT,
-                        new ControllerCalls.Work<>(
-                                voter -> voter.submit(Optional.empty(), commits),
-                                (channel, time) -> ask(channel, commits, time))));
-    }
-
-    private static CompletableFuture<List<Optional<RejectedException>>> ask(
-            Channel channel, CommitTiers commits, Duration time) {
-        return UnaryCall.ask(
-                        channel,
+                controller.submit(
+                        commits,
                         ControllerServiceGrpc.getCommitTiersMethod(),
                         TierCommitCodec.toProto(commits),
-                        time)
-                .thenApply(
                         response ->
                                 IsrCodec.resultsFromProto(
-                                        response.getResultsList(), commits.commits().size()));
+                                        response.getResultsList(), commits.commits().size()),
+                        TIMEOUT));
     }
 
     @Override

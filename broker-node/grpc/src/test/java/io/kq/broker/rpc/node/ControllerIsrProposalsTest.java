@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kq.broker.doubles.AnsweringChannel;
 import io.kq.broker.rpc.ControllerCalls;
 import io.kq.internal.v1.AlterPartitionsRequest;
-import io.kq.internal.v1.AlterPartitionsResponse;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.decision.IsrProposal;
 import io.kq.metadata.decision.IsrProposal.Member;
@@ -40,12 +39,15 @@ class ControllerIsrProposalsTest {
     /** What every proposal is answered. */
     private Optional<RejectedException> answer = Optional.empty();
 
+    private int controllerId = 1;
+    private boolean frozen;
+
     private final PendingWork pending = new PendingWork(clock);
     private final ControllerIsrProposals proposals =
             new ControllerIsrProposals(
                     new ControllerCalls(
                             3,
-                            new ControlledByNode1(),
+                            new SimulatedSource(),
                             Optional::empty,
                             nodeId -> Optional.of(new AnsweringChannel(this::serve)),
                             true,
@@ -53,7 +55,7 @@ class ControllerIsrProposalsTest {
                             clock),
                     pending);
 
-    private record ControlledByNode1() implements MetadataSource {
+    private final class SimulatedSource implements MetadataSource {
         @Override
         public MetadataImage image() {
             return MetadataImage.EMPTY;
@@ -61,7 +63,7 @@ class ControllerIsrProposalsTest {
 
         @Override
         public Controller controller() {
-            return new Controller(1, 1);
+            return new Controller(controllerId, 1);
         }
 
         @Override
@@ -75,9 +77,12 @@ class ControllerIsrProposalsTest {
         }
     }
 
-    private AlterPartitionsResponse serve(Object request) {
+    private Object serve(Object request) {
         AlterIsr operation = IsrCodec.fromProto((AlterPartitionsRequest) request);
         asked.add(operation);
+        if (frozen) {
+            return AnsweringChannel.NO_RESPONSE;
+        }
         RejectedException failure = failures.poll();
         if (failure != null) {
             throw failure;
@@ -130,6 +135,34 @@ class ControllerIsrProposalsTest {
         RejectedException refusal = propose(List.of(proposal(0))).get(0).orElseThrow();
         assertThat(refusal.code()).isEqualTo(ErrorCode.STALE_PARTITION_EPOCH);
         assertThat(refusal.definite()).isFalse();
+    }
+
+    @Test
+    void rejectionIsIndefiniteAfterAnAttemptAtAFrozenController() {
+        frozen = true;
+        var results = proposals.propose(77, List.of(proposal(0)));
+
+        frozen = false;
+        controllerId = 2;
+        answer = Optional.of(new RejectedException(ErrorCode.STALE_PARTITION_EPOCH, "is 10"));
+        pass();
+
+        assertThat(asked).hasSize(2);
+        assertThat(results.join().get(0).orElseThrow().definite()).isFalse();
+    }
+
+    @Test
+    void failureOfTheWholeIsIndefiniteAfterAnAttemptWithAnUnknownOutcome() {
+        failures.add(new RejectedException(ErrorCode.NOT_CONTROLLER, "lost").indefinite());
+        failures.add(new RejectedException(ErrorCode.FENCED_BROKER_EPOCH, "who is this"));
+
+        var results = proposals.propose(77, List.of(proposal(0)));
+        pass();
+
+        assertThat(results.handle((a, failure) -> failure).join())
+                .cause()
+                .isInstanceOfSatisfying(
+                        RejectedException.class, e -> assertThat(e.definite()).isFalse());
     }
 
     @Test

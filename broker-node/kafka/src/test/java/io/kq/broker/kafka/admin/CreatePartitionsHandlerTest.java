@@ -3,13 +3,13 @@ package io.kq.broker.kafka.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.broker.request.TestPolicy;
+import io.kq.broker.request.admin.ControllerRequest;
 import io.kq.broker.request.admin.ScriptedNode.Call;
 import io.kq.kafka.shaded.common.message.CreatePartitionsRequestData;
 import io.kq.kafka.shaded.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
 import io.kq.kafka.shaded.common.message.CreatePartitionsResponseData;
 import io.kq.kafka.shaded.common.message.CreatePartitionsResponseData.CreatePartitionsTopicResult;
 import io.kq.kafka.shaded.common.protocol.Errors;
-import io.kq.metadata.decision.MetadataOperation.AddPartitions;
 import io.kq.metadata.image.TopicImage;
 import io.kq.runtime.Eventually;
 import java.lang.ref.WeakReference;
@@ -42,7 +42,7 @@ class CreatePartitionsHandlerTest {
     }
 
     private static String topicOf(Call call) {
-        return ((AddPartitions) call.operation()).name();
+        return ((ControllerRequest.NewPartitions) call.request()).operation().name();
     }
 
     private static TopicImage respond(Call call) {
