@@ -104,10 +104,13 @@ class LostAcknowledgementIT {
 
         CompletableFuture<AppliedEntry> entry = append(leader);
 
-        eventually("the leader gives up", entry::isCompletedExceptionally);
+        eventually("the follower has the entry", () -> followerLogContains(CONTENT));
+        eventually("the wait is reported", () -> leader.oldestCommit().isPresent());
+        assertThat(entry).isNotDone();
+        // Both are due at about the same time, and either can come first.
+        eventually("the leader reconnects or steps down", entry::isDone);
         eventually(
-                "the next term commits it",
-                () -> leader.image().cluster().lastBatchSequence() == 1);
+                "the entry is committed", () -> leader.image().cluster().lastBatchSequence() == 1);
     }
 
     @Test
