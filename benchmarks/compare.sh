@@ -85,7 +85,7 @@ git -C "$root" diff --quiet HEAD -- '*/src/main/*' || commit+=" with changes"
 isolated=()
 if type ip iptables python3 &> /dev/null && unshare --net true 2> /dev/null; then
   # shellcheck disable=SC2016 # The inner shell expands it.
-  isolated=(unshare --net bash -c 'ip link set lo up && KQ_BENCHMARK_NETWORK=$(readlink /proc/self/ns/net) exec "$@"' bash)
+  isolated=(unshare --net bash -c 'ip link set lo up && KQ_PRIVATE_NETWORK=$(readlink /proc/self/ns/net) exec "$@"' bash)
 fi
 
 # The producers of the overload suite buffer 1.25 GiB.

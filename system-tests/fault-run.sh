@@ -45,7 +45,9 @@ java=("${KQ_JAVA_HOME:+$KQ_JAVA_HOME/bin/}java" "${jvm[@]}" -cp "$path")
 if [[ "$* " =~ --schedule=tier|[=,](s3[,\ ]|store-|total-loss) ]]; then
   java=("$root/broker-node/features/remote-s3/with-seaweedfs.sh" "${java[@]}")
 elif ((EUID == 0)) && hash ip ss nft setpriv mkfs.ext4 python3 2> /dev/null && unshare --net --mount true 2> /dev/null; then
-  java=(unshare --net --mount sh -c 'ip link set lo up && exec "$@"' sh "${java[@]}" "-Dkq.outer.network=$(readlink /proc/self/ns/net)")
+  # shellcheck disable=SC2016 # The inner shell expands it.
+  java=(unshare --net --mount bash -c 'ip link set lo up && KQ_PRIVATE_NETWORK=$(readlink /proc/self/ns/net) exec "$@"' bash
+    "${java[@]}" "-Dkq.outer.network=$(readlink /proc/self/ns/net)")
 else
   echo "No network and disk faults: they need root, unshare, iproute2, nftables, e2fsprogs and python3."
 fi

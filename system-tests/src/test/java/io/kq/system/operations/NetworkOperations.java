@@ -22,6 +22,10 @@ import java.util.stream.Collectors;
 /** Lost, late and slow packets, and reset connections. */
 record NetworkOperations(ClusterUnderLoad load, Shell shell) {
     private static final Path DELAY = Path.of("faults/delay.py").toAbsolutePath();
+
+    /** Set by fault-run.sh. The script refuses to run in any other network namespace. */
+    private static final String NAMESPACE = "KQ_PRIVATE_NETWORK";
+
     private static final int RESETS = 30;
     private static final Duration RESET_INTERVAL = Duration.ofMillis(300);
     private static final int FLAPS = 10;
@@ -132,12 +136,14 @@ record NetworkOperations(ClusterUnderLoad load, Shell shell) {
 
     void delay() {
         load.begin("delayed packets");
-        String ports = String.join(" ", ports(load.cluster().nodes(), RAFT, NODE));
+        String ports = String.join(",", ports(load.cluster().nodes(), RAFT, NODE));
+        Shell confined = shell.with(NAMESPACE, System.getenv().getOrDefault(NAMESPACE, ""));
+        String line = "sleep " + HOLD.toSeconds() + " | python3 \"$script\" 100:200 " + ports;
         String count =
-                Host.output(
-                                shell.with("script", DELAY.toString()),
-                                "python3 \"$script\" " + HOLD.toSeconds() + " " + ports)
-                        .strip();
+                Host.output(confined.with("script", DELAY.toString()), line)
+                        .lines()
+                        .toList()
+                        .get(1);
         assertThat(Long.parseLong(count)).as("delayed packets").isPositive();
         load.tookEffect(count + " packets were delayed");
     }

@@ -36,13 +36,13 @@ public final class Network {
      * @param root of the checkout
      */
     public Network(Path root, List<Cluster> clusters) {
-        this.script = root.resolve("benchmarks/delay.py");
+        this.script = root.resolve("system-tests/faults/delay.py");
         this.clusters = clusters;
     }
 
     /** Whether compare.sh has given this process a network namespace. */
     public static boolean canDelay() {
-        return System.getenv("KQ_BENCHMARK_NETWORK") != null;
+        return System.getenv("KQ_PRIVATE_NETWORK") != null;
     }
 
     public Duration roundTrip() {
