@@ -19,11 +19,12 @@ choose_release() {
     0.1.0) release_commit=8bd07945 without_tests=-DskipTests ;; # its modules need the test jar
     0.2.0) release_commit=69bc52e2 ;;
     0.3.0) release_commit=183cc229 ;;
-    *) refuse "'$1' is not a release" "name 0.1.0, 0.2.0 or 0.3.0" ;;
+    0.4.0) release_commit=fd154c69 ;;
+    *) refuse "'$1' is not a release" "name 0.1.0, 0.2.0, 0.3.0 or 0.4.0" ;;
   esac
 }
 
-# build_release MODULE: packages MODULE of the release and what it depends on, once. Prints the source tree.
+# build_release NAME: packages the artifact kq-NAME of the release and what it depends on, once. Prints the source tree.
 build_release() {
   local tree=$cache/release-$release_commit
   mkdir -p "$tree"
@@ -35,7 +36,7 @@ build_release() {
         "git fetch --unshallow, or set KQ_RELEASE_HOME to an unpacked distribution of the release"
     echo "building $1 of release $release_commit in $tree" >&2
     git -C "$root" archive "$release_commit" | tar -x -C "$tree"
-    (cd "$tree" && mvn -B -ntp -Dfast "$without_tests" -pl "$1" -am package) >"$tree/build.log" 2>&1 ||
+    (cd "$tree" && mvn -B -ntp -Dfast "$without_tests" -pl ":kq-$1" -am package) >"$tree/build.log" 2>&1 ||
       refuse "release $release_commit does not build" "read $tree/build.log"
     touch "$tree/$1.built"
   ) 9>"$tree.lock" || return

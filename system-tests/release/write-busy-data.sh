@@ -26,22 +26,9 @@ echo '{"id":7,"note":"first"}' | kq produce --topic orders --value-subject order
 
 kq configs --alter --user carol --add-config 'SCRAM-SHA-256=[password=carol-secret],SCRAM-SHA-512=[password=carol-secret]'
 
-cat >second.properties <<PROPERTIES
-node.id=1
-data.dirs=data-1
-listeners=127.0.0.1:$((port + 3))
-metadata.listener=127.0.0.1:$((port + 4))
-node.listener=127.0.0.1:$((port + 5))
-admin.listener=127.0.0.1:0
-metadata.peers=0@127.0.0.1:$((port + 2))
-PROPERTIES
-KQ_JVM_OPTS=-Dkq.boot.id=released "$home/bin/kq" server start --config second.properties >second.out 2>second.log &
-second=$!
-await grep -q ' ready ' second.out
+start_second node.id=1 data.dirs=data-1 "metadata.peers=0@127.0.0.1:$((port + 2))"
 # The move cannot finish while its target is down.
-kill -9 "$second"
-wait "$second" || true
-second=
+stop_second KILL
 kq reassign --execute --topic moving --partition 0 --replicas 1
 
 {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Has a release write the archive that ReleasedDataIT opens. Needs jq and a built checkout; for the environment see common.sh.
+# Has a release write the archive that ReleasedDataIT opens. Needs jq, libfaketime and a built checkout; for the environment see common.sh.
 #
 #   system-tests/release/write-data.sh VERSION [PORT]      the nodes listen on 127.0.0.1, PORT to PORT+5 (default: 14092)
 #
@@ -9,6 +9,8 @@
 #   killed/kq.backup              what `kq cluster backup` wrote just before the kill
 #   busy/data, busy/data-1        from 0.2.0: two killed nodes with work in progress (write-busy-data.sh)
 #   tiered/data, tiered/bucket    from 0.3.0: a killed node with tiers and a queue, and its bucket (write-tiered-data.sh)
+#   backed-up/data, .../bucket    from 0.4.0: the same with restore points, jobs, user groups and mirrors (write-backed-up-data.sh)
+#   deleted/data, .../bucket      from 0.4.0: the same with a deleted topic that does not expire (write-deleted-data.sh)
 set -euo pipefail
 # shellcheck source=system-tests/release/common.sh
 . "$(dirname "${BASH_SOURCE[0]}")/common.sh"
@@ -38,6 +40,23 @@ start() {
   KQ_JVM_OPTS=-Dkq.boot.id=released "$home/bin/kq" server start --config kq.properties >node.out 2>node.log &
   node=$!
   await grep -q ' ready ' node.out
+}
+
+# start_second SETTING...: another node, on the next three ports.
+start_second() {
+  printf '%s\n' "$@" "listeners=127.0.0.1:$((port + 3))" "metadata.listener=127.0.0.1:$((port + 4))" \
+    "node.listener=127.0.0.1:$((port + 5))" admin.listener=127.0.0.1:0 >second.properties
+  : >second.out
+  KQ_JVM_OPTS=-Dkq.boot.id=released "$home/bin/kq" server start --config second.properties >second.out 2>second.log &
+  second=$!
+  await grep -q ' ready ' second.out
+}
+
+# stop_second SIGNAL
+stop_second() {
+  kill "-$1" "$second"
+  wait "$second" || true
+  second=
 }
 
 # stop SIGNAL STATE: ends the node and keeps its data directory.
@@ -145,6 +164,13 @@ if [[ $1 != 0.[12].0 ]]; then
   # shellcheck source=system-tests/release/write-tiered-data.sh
   . "$root/system-tests/release/write-tiered-data.sh"
   states+=(tiered)
+fi
+if [[ $1 != 0.[123].0 ]]; then
+  # shellcheck source=system-tests/release/write-backed-up-data.sh
+  . "$root/system-tests/release/write-backed-up-data.sh"
+  # shellcheck source=system-tests/release/write-deleted-data.sh
+  . "$root/system-tests/release/write-deleted-data.sh"
+  states+=(backed-up deleted)
 fi
 
 if grep -rlF "$work" "${states[@]}"; then refuse "these files name the directory $work" "leave them out of the archive"; fi

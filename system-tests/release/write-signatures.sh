@@ -11,8 +11,8 @@ choose_release "${1-}"
 resources=$root/system-tests/src/test/resources/release
 
 tree=$(build_release deploy)
-if [[ -d $tree/embedded ]]; then build_release embedded >/dev/null; fi
-jars=("$tree"/deploy/target/kq-[0-9]*/lib/*.jar "$tree"/embedded/target/kq-*.jar)
+if [[ $1 != 0.1.0 ]]; then build_release embedded >/dev/null; fi
+jars=("$tree"/deploy/target/kq-[0-9]*/lib/*.jar "$tree"/{,broker-node/}embedded/target/kq-*.jar)
 own=()
 for jar in "${jars[@]}"; do
   if [[ ${jar##*/} == kq-* ]]; then own+=("$jar"); fi

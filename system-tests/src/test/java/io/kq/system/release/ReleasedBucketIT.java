@@ -14,12 +14,13 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A node of version 0.3.0 with tiered topics and a queue was killed, and this version takes over,
- * with or without its disk. {@code system-tests/release/write-tiered-data.sh} describes the state.
+ * A node of a release with tiered topics and a queue was killed, and this version takes over, with
+ * or without its disk. {@code system-tests/release/write-tiered-data.sh} describes the state.
  */
 @Tag("slow")
 class ReleasedBucketIT {
@@ -31,14 +32,11 @@ class ReleasedBucketIT {
     private Cluster cluster;
     private NodeProcess node;
     private EmbeddedCli kq;
-    private ReleasedState released;
 
     @BeforeEach
-    void prepare() throws IOException {
-        released = ReleasedState.unpack("183cc229", "tiered", directory);
+    void prepare() {
         cluster = Cluster.prepare(directory.resolve("cluster"), 1);
         node = cluster.node(0);
-        node.set("remote.storage.url", released.directory().resolve("bucket").toUri().toString());
         node.set("remote.upload.interval", "200ms");
         kq = EmbeddedCli.against(cluster);
     }
@@ -48,8 +46,10 @@ class ReleasedBucketIT {
         cluster.close();
     }
 
-    @Test
-    void tiersAndQueuesContinueWhereTheReleaseStopped() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"183cc229", "fd154c69"})
+    void tiersAndQueuesContinueWhereTheReleaseStopped(String release) throws IOException {
+        ReleasedState released = unpack(release);
         released.copyData("data", node);
         startAndAwaitHealthy();
         released.assertOutputs(kq, command -> true);
@@ -65,8 +65,10 @@ class ReleasedBucketIT {
         assertTierGrows();
     }
 
-    @Test
-    void clusterIsRestoredFromTheBucketOfTheRelease() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"183cc229", "fd154c69"})
+    void clusterIsRestoredFromTheBucketOfTheRelease(String release) throws IOException {
+        ReleasedState released = unpack(release);
         node.writeConfigFile();
         String restore = "kq server restore --from-bucket --execute --config " + node.configFile();
         Ran restored = Shell.in(directory).run(restore);
@@ -82,6 +84,12 @@ class ReleasedBucketIT {
         assertThat(lines(ledger + "read_committed")).containsExactly("committed-1", "committed-2");
         assertThat(lines(ledger + "read_uncommitted")).endsWith("aborted");
         assertTierGrows();
+    }
+
+    private ReleasedState unpack(String release) throws IOException {
+        ReleasedState released = ReleasedState.unpack(release, "tiered", directory);
+        node.set("remote.storage.url", released.directory().resolve("bucket").toUri().toString());
+        return released;
     }
 
     private void assertTierGrows() {

@@ -48,7 +48,7 @@ class ReleasedDataIT {
     private EmbeddedCli kq;
 
     static Stream<String> releases() {
-        return Stream.of("8bd07945", "69bc52e2", "183cc229");
+        return Stream.of("8bd07945", "69bc52e2", "183cc229", "fd154c69");
     }
 
     static Stream<Arguments> states() {
