@@ -22,6 +22,8 @@ await_ready() { # await_ready LOG: of the process $dev, for a minute at most
   done
 }
 
+check "pages show the values of a later version as unknown" node "$here/newer-nodes.mjs"
+
 base=$(free_base 30)
 export KQ_BOOTSTRAP_SERVER=127.0.0.1:$base
 "$KQ" dev --brokers 3 --fresh --data "$home/data" --port-base "$base" > "$home/dev.log" 2>&1 &

@@ -11,6 +11,7 @@ import { action, badge, muted, toast, warning } from "./ui.js";
 /** @type {Record<string, string>} */
 const SOURCES = {
   CONFIG_SOURCE_TOPIC: "Topic override",
+  CONFIG_SOURCE_GROUP: "Group override",
   CONFIG_SOURCE_BROKER: "Broker override",
   CONFIG_SOURCE_ALL_BROKERS: "All brokers",
   CONFIG_SOURCE_NODE: "Start-up setting",
@@ -63,7 +64,7 @@ export function configTable(app, route, entries, { state, empty }) {
   const columns = [
     { name: "Name", of: (entry) => entry.name, show: (entry) => h("span", { class: "mono", title: entry.documentation }, entry.name) },
     { name: "Value", class: "mono long", show: (entry) => (entry.sensitive ? muted("hidden") : entry.value || muted("–")) },
-    { name: "Source", of: (entry) => entry.source, show: (entry) => (SOURCES[entry.source] ? badge(SOURCES[entry.source]) : muted("Default")) },
+    { name: "Source", of: (entry) => entry.source, show: (entry) => (entry.source === "CONFIG_SOURCE_DEFAULT" ? muted("Default") : badge(SOURCES[entry.source] ?? "Unknown")) },
     { name: "", class: "end", show: (entry) => !entry.readOnly && action(app, "Change…", () => change(route, entry), "quiet") },
   ];
   return table({ caption: "Configs", columns, rows: entries, key: (/** @type {Entry} */ entry) => entry.name, state, draw: app.draw, empty });

@@ -1,7 +1,6 @@
 // The cluster's health in one sentence. The node's health model decides; this only shows its findings.
 import { h } from "./dom.js";
 
-const LEVELS = { HEALTH_SEVERITY_CRITICAL: "bad", HEALTH_SEVERITY_WARNING: "warn" };
 const STALE = "This node has no contact with an active controller, so what it shows may be stale.";
 
 /**
@@ -10,11 +9,11 @@ const STALE = "This node has no contact with an active controller, so what it sh
  */
 export function headline(health, refusal) {
   if (!health) return { level: "", text: refusal ?? "Loading…", more: [], findings: [] };
-  const findings = health.findings.filter((finding) => finding.severity in LEVELS);
+  const findings = health.findings.filter((finding) => finding.severity !== "HEALTH_SEVERITY_NOTE");
   if (findings.length === 0) return { level: "good", text: "The cluster is healthy.", more: [], findings };
   const [worst, ...others] = findings;
   const more = [...(health.stale ? [STALE] : []), ...others.map((finding) => finding.problem)];
-  return { level: LEVELS[worst.severity], text: worst.problem, more, findings };
+  return { level: worst.severity === "HEALTH_SEVERITY_CRITICAL" ? "bad" : "warn", text: worst.problem, more, findings };
 }
 
 export function banner({ level, text, more }) {

@@ -90,10 +90,11 @@ export function searchBox(label, initial, changed) {
 
 /**
  * "ACL_OPERATION_ALTER_CONFIGS" as "Alter configs".
- * @param {string} constant
+ * @param {string | number} constant a number if it is of a later version than the node that serves the console
  * @param {string} prefix
  */
 export function words(constant, prefix) {
+  if (typeof constant === "number") return "Unknown";
   const text = constant.slice(prefix.length).replaceAll("_", " ");
   return text.charAt(0) + text.slice(1).toLowerCase();
 }

@@ -16,22 +16,28 @@ import { action, badge, header, muted, refusal, toast, warning, words } from "..
 
 const CLUSTER = "ACL_RESOURCE_TYPE_CLUSTER";
 const LITERAL = "ACL_PATTERN_TYPE_LITERAL";
+const PREFIXED = "ACL_PATTERN_TYPE_PREFIXED";
 const DENY = "ACL_PERMISSION_DENY";
+
+/** @type {Record<string, string>} */
+const LEVELS = { ACL_PERMISSION_ALLOW: "good", [DENY]: "bad" };
 
 const typeName = (/** @type {string} */ constant) => words(constant, "ACL_RESOURCE_TYPE_");
 const operationName = (/** @type {string} */ constant) => words(constant, "ACL_OPERATION_");
+const permissionName = (/** @type {string} */ constant) => words(constant, "ACL_PERMISSION_");
 const hostOf = (/** @type {Acl} */ acl) => acl.host || "*";
 
 /** @param {Acl} acl */
 function resource({ resourceType, resourceName, patternType }) {
   if (resourceType === CLUSTER) return "the cluster";
   const type = typeName(resourceType).toLowerCase();
-  if (patternType !== LITERAL) return `every ${type} that starts with '${resourceName}'`;
+  if (patternType === PREFIXED) return `every ${type} that starts with '${resourceName}'`;
+  if (patternType !== LITERAL) return `every ${type} that matches '${resourceName}' by an unknown rule`;
   return resourceName === "*" ? `every ${type}` : `${type} '${resourceName}'`;
 }
 
 /** @param {Acl} acl */
-const sentence = (acl) => `${acl.permission === DENY ? "Deny" : "Allow"} ${acl.principal} ${operationName(acl.operation)} on ${resource(acl)}`
+const sentence = (acl) => `${permissionName(acl.permission)} ${acl.principal} ${operationName(acl.operation)} on ${resource(acl)}`
   + `${hostOf(acl) === "*" ? "" : ` from ${acl.host}`}.`;
 
 /**
@@ -64,7 +70,7 @@ function add(app, hostsSupported) {
       fields("what",
         field("Resource type", select("resourceType", types, { value: "ACL_RESOURCE_TYPE_TOPIC" })),
         values.resourceType !== CLUSTER && [
-          field("Pattern", select("patternType", [[LITERAL, "Literal"], ["ACL_PATTERN_TYPE_PREFIXED", "Prefixed"]])),
+          field("Pattern", select("patternType", [[LITERAL, "Literal"], [PREFIXED, "Prefixed"]])),
           field("Resource name", input("resourceName", { required: true, placeholder: "a name, or * for all" })),
         ]),
       h("fieldset", { key: "operations" }, h("legend", {}, "Operations"),
@@ -88,6 +94,7 @@ function add(app, hostsSupported) {
  */
 async function remove(acl, hostsSupported) {
   const { patternType, ...rest } = acl;
+  if (typeof patternType === "number") throw new Error("Deleting this ACL needs the console of a newer node.");
   // A filter without a host would also delete the same ACL for other hosts.
   const filters = [{ ...rest, nameFilter: patternType.replace("PATTERN_TYPE", "NAME_FILTER"), host: hostsSupported ? hostOf(acl) : undefined }];
   /** @type {{deleted: Acl[]}} */
@@ -112,7 +119,7 @@ export default function acls(app) {
   /** @type {{name: string, class?: string, of?: (acl: Acl) => string, show: (acl: Acl) => unknown}[]} */
   const columns = [
     { name: "Principal", class: "mono long", of: (acl) => acl.principal, show: (acl) => acl.principal },
-    { name: "Permission", of: (acl) => acl.permission, show: (acl) => (acl.permission === DENY ? badge("Deny", "bad") : badge("Allow", "good")) },
+    { name: "Permission", of: (acl) => acl.permission, show: (acl) => badge(permissionName(acl.permission), LEVELS[acl.permission] ?? "warn") },
     { name: "Operation", of: (acl) => acl.operation, show: (acl) => operationName(acl.operation) },
     { name: "Resource type", of: (acl) => acl.resourceType, show: (acl) => typeName(acl.resourceType) },
     { name: "Resource", class: "mono long", of: (acl) => acl.resourceName, show: (acl) => acl.resourceName },

@@ -65,7 +65,7 @@ export default function brokers(app) {
     return row.directories.map((one) => {
       const total = Number(one.totalBytes);
       const free = Number(one.freeBytes);
-      const problem = DIRECTORIES[one.state] || (one.quarantinedCount ? `${one.quarantinedCount} damaged` : "");
+      const problem = (DIRECTORIES[one.state] ?? "Unknown") || (one.quarantinedCount ? `${one.quarantinedCount} damaged` : "");
       return h("div", { class: "disk", title: one.path },
         total > 0 && h("span", { class: "bar", "aria-hidden": "true" }, h("i", { "width%": 100 * (1 - free / total) })),
         h("span", {}, total > 0 ? `${bytes(free)} free of ${bytes(total)}` : one.path),

@@ -24,7 +24,8 @@ export const stateBadge = (summary) => badge(stateOf(summary), { GROUP_STATE_STA
  */
 export function typeOf(summary) {
   if (summary.type === "share") return "Share";
-  if (summary.type !== "classic") return "Consumer";
+  if (!summary.type || summary.type === "consumer") return "Consumer";
+  if (summary.type !== "classic") return summary.type;
   return summary.protocolType && summary.protocolType !== "consumer" ? `Classic (${summary.protocolType})` : "Classic";
 }
 

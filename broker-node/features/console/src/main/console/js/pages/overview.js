@@ -40,7 +40,7 @@ export default function overview(app) {
           command(line(["cluster", "status"], app.address()))),
         details(state),
         health && h("dl", { class: "facts" },
-          fact("Brokers", `${hosts.filter((one) => one.broker.state !== "BROKER_STATE_FENCED").length} of ${hosts.length} up`),
+          fact("Brokers", `${hosts.filter((one) => up(one) || one.broker.state === "BROKER_STATE_DRAINING").length} of ${hosts.length} up`),
           fact("Partitions", count(health.partitionCount)),
           fact("Under-replicated", count(health.underReplicatedPartitionCount), health.underReplicatedPartitionCount > 0),
           fact("Offline", count(health.offlinePartitionCount), health.offlinePartitionCount > 0)),

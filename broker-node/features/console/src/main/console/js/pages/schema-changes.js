@@ -14,7 +14,7 @@ const FORMATS = [["SCHEMA_FORMAT_AVRO", "Avro"], ["SCHEMA_FORMAT_PROTOBUF", "Pro
 const LEVELS = ["BACKWARD", "BACKWARD_TRANSITIVE", "FORWARD", "FORWARD_TRANSITIVE", "FULL", "FULL_TRANSITIVE", "NONE"];
 
 /** @param {Definition} definition */
-const formatted = ({ type, text }) => (type === "SCHEMA_FORMAT_PROTOBUF" ? text : pretty(text)).trimEnd();
+const formatted = ({ type, text }) => (type === "SCHEMA_FORMAT_AVRO" || type === "SCHEMA_FORMAT_JSON" ? pretty(text) : text).trimEnd();
 
 /**
  * A schema, with what it adds to and removes from another.
@@ -93,7 +93,8 @@ export function register(subject, current) {
  */
 export function changeCompatibility(subject, own) {
   const options = [["", "The global level"], ...LEVELS.map((level) => [`SCHEMA_COMPATIBILITY_${level}`, level])];
-  const value = own.compatibility.endsWith("UNSPECIFIED") ? "" : own.compatibility;
+  const value = own.compatibility === "SCHEMA_COMPATIBILITY_UNSPECIFIED" ? "" : String(own.compatibility);
+  if (!options.some(([level]) => level === value)) options.push([value, "UNKNOWN"]);
   return ask({
     title: `Compatibility of ${subject}`,
     body: [field("Level", select("level", options, { value }), "It applies to versions that are registered from now on.")],

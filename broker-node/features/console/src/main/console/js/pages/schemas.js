@@ -14,8 +14,11 @@ import { changeCompatibility, changesView, register, removeVersions } from "./sc
 
 const PAGE = 1000;
 
-/** @param {string} constant */
-const word = (constant) => constant.replace(/^SCHEMA_[A-Z]+_/, "");
+/** @param {string | number} constant */
+const word = (constant) => (typeof constant === "number" ? "UNKNOWN" : constant.replace(/^SCHEMA_[A-Z]+_/, ""));
+
+/** @type {Record<string, string>} */
+const STATES = { SCHEMA_VERSION_STATE_LIVE: "", SCHEMA_VERSION_STATE_SOFT_DELETED: " (deleted)" };
 
 /** @param {App} app */
 export function subjects(app) {
@@ -68,7 +71,7 @@ export function subject(app, name) {
   /** @type {(label: string, field: "shown" | "base", value?: number) => object} */
   const choice = (label, field, value) => h("label", { class: "field" }, h("span", {}, label),
     h("select", { value, onchange: (/** @type {Input} */ event) => { chosen[field] = Number(event.target.value); app.watch(); } },
-      versions().map((one) => h("option", { value: one.version }, `${one.version}${one.state.endsWith("LIVE") ? "" : " (deleted)"}`))));
+      versions().map((one) => h("option", { value: one.version }, `${one.version}${STATES[one.state] ?? " (unknown state)"}`))));
 
   return {
     title: name,

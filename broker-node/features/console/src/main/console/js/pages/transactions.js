@@ -21,7 +21,7 @@ const isOngoing = (/** @type {Summary} */ summary) => summary.state === `${PREFI
 
 /** @param {Summary} summary */
 function stateBadge(summary) {
-  const level = isOngoing(summary) ? "warn" : summary.state.endsWith("COMMIT") ? "good" : "";
+  const level = isOngoing(summary) ? "warn" : String(summary.state).endsWith("COMMIT") ? "good" : "";
   return badge(words(summary.state, PREFIX), level);
 }
 

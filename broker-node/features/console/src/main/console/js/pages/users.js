@@ -15,7 +15,7 @@ import { action, badge, header, refusal, toast, warning } from "../ui.js";
 const MECHANISMS = ["SCRAM_MECHANISM_SHA_256", "SCRAM_MECHANISM_SHA_512"];
 
 const bitsOf = (/** @type {string} */ mechanism) => Number(mechanism.slice(-3));
-const nameOf = (/** @type {string} */ mechanism) => `SCRAM-SHA-${bitsOf(mechanism)}`;
+const nameOf = (/** @type {string} */ mechanism) => (MECHANISMS.includes(mechanism) ? `SCRAM-SHA-${bitsOf(mechanism)}` : "Unknown");
 
 /**
  * @param {Credential[]} credentials
@@ -46,6 +46,7 @@ const passwordFields = () => [
  */
 async function setPassword({ name, mechanisms }, { password, repeated }) {
   if (password !== repeated) throw new Error("The passwords differ.");
+  if (!mechanisms.every((one) => MECHANISMS.includes(one))) throw new Error("Changing this password needs the console of a newer node.");
   const changes = await Promise.all(mechanisms.map(async (mechanism) =>
     ({ mechanism, credential: await scramCredential(password, bitsOf(mechanism)) })));
   await post("users", { user: name, changes });
