@@ -70,6 +70,10 @@ public final class SchemaParser {
                             case AVRO -> AvroSchema.parse(sources, budget);
                             case PROTOBUF -> ProtobufSchema.parse(sources, budget);
                             case JSON -> JsonSchema.parse(sources, budget);
+                            case UNKNOWN ->
+                                    throw RegistryError.INVALID_SCHEMA.because(
+                                            "The format of the schema needs a newer version of"
+                                                    + " kq.");
                         });
     }
 

@@ -112,7 +112,7 @@ class SchemaParserTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "UNKNOWN", mode = EnumSource.Mode.EXCLUDE)
     void rejectsOversizedSchemas(SchemaType type) {
         assertRejected(
                 ErrorCode.INVALID_SCHEMA,
@@ -121,7 +121,7 @@ class SchemaParserTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "UNKNOWN", mode = EnumSource.Mode.EXCLUDE)
     void aDamagedSchemaIsRejectedOrHasAStableCanonicalText(SchemaType type) {
         int accepted = 0;
         for (int seed = 0; seed < Seeds.count(1_000); seed++) {
@@ -152,7 +152,7 @@ class SchemaParserTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "UNKNOWN", mode = EnumSource.Mode.EXCLUDE)
     void aDamagedPayloadIsRejectedOrDecodes(SchemaType type) {
         ParsedSchema schema = Schemas.parse(type, SAMPLES.getOrDefault(type, ""));
         byte[] valid =

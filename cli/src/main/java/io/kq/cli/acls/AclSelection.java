@@ -141,7 +141,7 @@ final class AclSelection {
             case TOPIC -> Set.of(WRITE, DESCRIBE, CREATE);
             case TRANSACTIONAL_ID -> Set.of(WRITE, DESCRIBE);
             case SUBJECT -> Set.of(READ, WRITE);
-            case GROUP, CLUSTER, DELEGATION_TOKEN, USER -> Set.of();
+            case GROUP, CLUSTER, DELEGATION_TOKEN, USER, UNKNOWN -> Set.of();
         };
     }
 
@@ -150,7 +150,7 @@ final class AclSelection {
             case TOPIC -> Set.of(READ, DESCRIBE);
             case GROUP -> Set.of(READ);
             case SUBJECT -> Set.of(READ);
-            case TRANSACTIONAL_ID, CLUSTER, DELEGATION_TOKEN, USER -> Set.of();
+            case TRANSACTIONAL_ID, CLUSTER, DELEGATION_TOKEN, USER, UNKNOWN -> Set.of();
         };
     }
 
@@ -180,7 +180,7 @@ final class AclSelection {
                             case DELEGATION_TOKEN, USER ->
                                     "--delegation-token and --user-principal cannot be combined"
                                             + " with --producer or --consumer";
-                            case CLUSTER, TOPIC, SUBJECT ->
+                            case CLUSTER, TOPIC, SUBJECT, UNKNOWN ->
                                     "--cluster cannot be combined with --producer or --consumer;"
                                         + " use --idempotent for a producer's cluster permission";
                         });

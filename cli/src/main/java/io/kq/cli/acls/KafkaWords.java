@@ -1,5 +1,6 @@
 package io.kq.cli.acls;
 
+import io.kq.protocol.KnownValues;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.AclOperation;
 import java.util.Arrays;
@@ -45,13 +46,13 @@ final class KafkaWords {
     }
 
     static List<String> operationNames() {
-        return Arrays.stream(AclOperation.values()).map(KafkaWords::name).toList();
+        return KnownValues.of(AclOperation.class).stream().map(KafkaWords::name).toList();
     }
 
     /** Reads {@code DescribeConfigs}, and {@code DESCRIBE_CONFIGS} too. */
     static Optional<AclOperation> operation(String typed) {
         String plain = typed.replaceAll("[_-]", "");
-        return Arrays.stream(AclOperation.values())
+        return KnownValues.of(AclOperation.class).stream()
                 .filter(operation -> name(operation).equalsIgnoreCase(plain))
                 .findFirst();
     }

@@ -30,7 +30,7 @@ record Leftovers(
         return new Leftovers(
                 others,
                 acls.stream()
-                        .filter(acl -> !acl.principal().isGroup())
+                        .filter(acl -> !acl.principal().isGroup() && !acl.hasUnknownPart())
                         .filter(
                                 acl ->
                                         acl.type() != ResourceType.SUBJECT

@@ -5,6 +5,7 @@ import io.kq.cli.shell.GlobalOptions;
 import io.kq.cli.shell.OutputFormat;
 import io.kq.cli.shell.Session;
 import io.kq.cli.shell.Shell;
+import io.kq.protocol.KnownValues;
 import io.kq.protocol.schema.SubjectVersion;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +29,7 @@ final class Arguments {
     }
 
     static <E extends Enum<E>> E constant(String option, Class<E> type, String value) {
-        List<E> all = List.of(type.getEnumConstants());
+        List<E> all = KnownValues.of(type);
         return all.stream()
                 .filter(one -> one.name().equalsIgnoreCase(value))
                 .findFirst()

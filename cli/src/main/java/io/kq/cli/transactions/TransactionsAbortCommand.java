@@ -105,8 +105,9 @@ public final class TransactionsAbortCommand implements Callable<Integer> {
     }
 
     private static void abort(Session session, String id) {
-        if (TransactionLookup.require(session, id).listing().state()
-                == TransactionListing.State.ONGOING) {
+        TransactionListing.State state = TransactionLookup.require(session, id).listing().state();
+        if (state == TransactionListing.State.ONGOING
+                || state == TransactionListing.State.UNKNOWN) {
             confirm(session, "the open transaction of '" + id + "'");
         }
         try {

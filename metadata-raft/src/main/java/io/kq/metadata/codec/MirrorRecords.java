@@ -5,6 +5,7 @@ import io.kq.internal.v1.MirrorLinkRecord;
 import io.kq.internal.v1.MirrorNoteRecord;
 import io.kq.internal.v1.MirroredTopicRecord;
 import io.kq.metadata.record.MetadataRecord.MirrorChanged;
+import io.kq.protocol.KnownValues;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.mirror.MirrorFact;
 import io.kq.protocol.mirror.MirrorLink;
@@ -68,7 +69,7 @@ final class MirrorRecords {
                     link.getSourceClusterId(),
                     link.getSalt(),
                     MirrorCodec.fromProto(FromProto.known(link.getSelection())),
-                    MirrorLink.State.valueOf(link.getState()),
+                    KnownValues.parse(MirrorLink.State.class, link.getState()),
                     link.getGeneration());
         }
         if (record.hasMirroredTopic()) {

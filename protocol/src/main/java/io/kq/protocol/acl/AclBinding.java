@@ -1,5 +1,6 @@
 package io.kq.protocol.acl;
 
+import io.kq.protocol.KnownValues;
 import io.kq.protocol.TopicName;
 import java.util.Comparator;
 import java.util.Optional;
@@ -59,6 +60,14 @@ public record AclBinding(
         return host.equals(ANY_HOST);
     }
 
+    /** Whether it has a value of a later version. Such an ACL can only be displayed. */
+    public boolean hasUnknownPart() {
+        return type == ResourceType.UNKNOWN
+                || pattern == PatternType.UNKNOWN
+                || operation == AclOperation.UNKNOWN
+                || permission == AclPermission.UNKNOWN;
+    }
+
     /** Whether it has a part that versions before 0.3.0 cannot read, or would overlook. */
     public boolean isExtended() {
         return !isForAllHosts()
@@ -72,6 +81,9 @@ public record AclBinding(
      * ones too: this is asked before a binding is made.
      */
     public Optional<String> problem() {
+        if (hasUnknownPart()) {
+            return Optional.of("an ACL must not contain UNKNOWN");
+        }
         if (type == ResourceType.CLUSTER && !name.equals(ResourceType.CLUSTER_NAME)) {
             return Optional.of("the only resource of type CLUSTER is " + ResourceType.CLUSTER_NAME);
         }
@@ -172,12 +184,12 @@ public record AclBinding(
             throw new IllegalArgumentException("malformed ACL line");
         }
         return new AclBinding(
-                ResourceType.valueOf(parts[0]),
+                KnownValues.parse(ResourceType.class, parts[0]),
                 parts[1],
-                PatternType.valueOf(parts[2]),
+                KnownValues.parse(PatternType.class, parts[2]),
                 new Principal(parts[3], extended ? parts[6] : Principal.USER),
-                AclOperation.valueOf(parts[4]),
-                AclPermission.valueOf(parts[5]),
+                KnownValues.parse(AclOperation.class, parts[4]),
+                KnownValues.parse(AclPermission.class, parts[5]),
                 extended ? parts[7] : ANY_HOST);
     }
 

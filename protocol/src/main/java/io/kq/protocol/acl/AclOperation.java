@@ -24,7 +24,9 @@ public enum AclOperation {
     /** Kafka's, for delegation tokens. No request of kq needs it. */
     DESCRIBE_TOKENS,
     /** Kafka's, for two-phase commits. No request of kq needs it. */
-    TWO_PHASE_COMMIT;
+    TWO_PHASE_COMMIT,
+    /** Only in responses: a value of a later version. */
+    UNKNOWN;
 
     /**
      * What whoever is allowed this one may do besides. Being denied it implies this for {@link
@@ -34,7 +36,7 @@ public enum AclOperation {
         return switch (this) {
             case READ, WRITE, DELETE, ALTER -> EnumSet.of(DESCRIBE);
             case ALTER_CONFIGS -> EnumSet.of(DESCRIBE_CONFIGS);
-            case ALL -> EnumSet.complementOf(EnumSet.of(ALL));
+            case ALL -> EnumSet.complementOf(EnumSet.of(ALL, UNKNOWN));
             case CREATE,
                     DESCRIBE,
                     CLUSTER_ACTION,
@@ -42,7 +44,8 @@ public enum AclOperation {
                     IDEMPOTENT_WRITE,
                     CREATE_TOKENS,
                     DESCRIBE_TOKENS,
-                    TWO_PHASE_COMMIT ->
+                    TWO_PHASE_COMMIT,
+                    UNKNOWN ->
                     EnumSet.noneOf(AclOperation.class);
         };
     }

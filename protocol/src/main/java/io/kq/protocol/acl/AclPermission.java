@@ -4,5 +4,7 @@ package io.kq.protocol.acl;
 public enum AclPermission {
     ALLOW,
     /** Stronger than any {@link #ALLOW}. */
-    DENY
+    DENY,
+    /** Only in responses: a value of a later version. */
+    UNKNOWN
 }

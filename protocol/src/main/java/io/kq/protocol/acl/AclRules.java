@@ -57,6 +57,9 @@ public final class AclRules {
      * the work for the principals that are named.
      */
     public AclRules with(Collection<AclBinding> added, Collection<AclBinding> removed) {
+        if (added.stream().anyMatch(AclBinding::hasUnknownPart)) {
+            throw new IllegalArgumentException("An ACL that contains UNKNOWN cannot be evaluated.");
+        }
         NavigableSet<AclBinding> changed = new TreeSet<>(bindings);
         removed.forEach(changed::remove);
         changed.addAll(added);

@@ -29,6 +29,8 @@ public enum NameFilter {
             case LITERAL ->
                     binding.name().equals(name) || binding.name().equals(AclBinding.ANY_NAME);
             case PREFIXED -> name.startsWith(binding.name());
+            // It may apply.
+            case UNKNOWN -> true;
         };
     }
 }

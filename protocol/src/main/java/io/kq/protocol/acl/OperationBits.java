@@ -1,5 +1,7 @@
 package io.kq.protocol.acl;
 
+import io.kq.protocol.KnownValues;
+
 /**
  * What bindings say about all operations, in one int: the lower half has a bit for each one that is
  * allowed, the upper half for each that is denied. What two places say together is their {@code |}.
@@ -8,7 +10,7 @@ final class OperationBits {
 
     private static final int DENIED_SHIFT = 16;
 
-    private static final int OPERATION_COUNT = AclOperation.values().length;
+    private static final int OPERATION_COUNT = KnownValues.of(AclOperation.class).size();
 
     private OperationBits() {}
 

@@ -5,5 +5,7 @@ public enum PatternType {
     /** The one with this name; {@link AclBinding#ANY_NAME} stands for all. */
     LITERAL,
     /** All whose names begin so. */
-    PREFIXED
+    PREFIXED,
+    /** Only in responses: a value of a later version. */
+    UNKNOWN
 }

@@ -33,7 +33,9 @@ public enum ResourceType {
     DELEGATION_TOKEN,
 
     /** Kafka's type for the owners of delegation tokens. Its ACLs are only stored too. */
-    USER;
+    USER,
+    /** Only in responses: a value of a later version. */
+    UNKNOWN;
 
     /** The name of the only resource of type {@link #CLUSTER}, Kafka's. */
     public static final String CLUSTER_NAME = "kafka-cluster";
@@ -68,7 +70,7 @@ public enum ResourceType {
             case TRANSACTIONAL_ID -> EnumSet.of(ALL, WRITE, DESCRIBE);
             case SUBJECT ->
                     EnumSet.of(ALL, READ, WRITE, DELETE, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS);
-            case DELEGATION_TOKEN, USER -> EnumSet.of(ALL);
+            case DELEGATION_TOKEN, USER, UNKNOWN -> EnumSet.of(ALL);
         };
     }
 

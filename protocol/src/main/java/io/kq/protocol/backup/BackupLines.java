@@ -2,6 +2,7 @@ package io.kq.protocol.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kq.protocol.KnownValues;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.AclOperation;
@@ -243,12 +244,12 @@ final class BackupLines {
 
     private static AclBinding acl(List<String> field, String principalType) {
         return new AclBinding(
-                ResourceType.valueOf(field.get(0)),
+                KnownValues.parse(ResourceType.class, field.get(0)),
                 field.get(1),
-                PatternType.valueOf(field.get(2)),
+                KnownValues.parse(PatternType.class, field.get(2)),
                 new Principal(field.get(3), principalType),
-                AclOperation.valueOf(field.get(4)),
-                AclPermission.valueOf(field.get(5)));
+                KnownValues.parse(AclOperation.class, field.get(4)),
+                KnownValues.parse(AclPermission.class, field.get(5)));
     }
 
     private static Quota quota(List<String> field) {

@@ -1,5 +1,6 @@
 package io.kq.protocol.backup;
 
+import io.kq.protocol.KnownValues;
 import io.kq.protocol.mirror.MirrorFact;
 import io.kq.protocol.mirror.MirrorLink;
 import io.kq.protocol.mirror.MirrorNote;
@@ -72,7 +73,7 @@ final class MirrorLines {
                                 field.next(),
                                 Long.parseLong(field.next()),
                                 selection(field),
-                                MirrorLink.State.valueOf(field.next()),
+                                KnownValues.parse(MirrorLink.State.class, field.next()),
                                 Integer.parseInt(field.next()));
                 case "topic" ->
                         new MirroredTopic(

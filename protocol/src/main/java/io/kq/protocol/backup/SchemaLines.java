@@ -1,5 +1,6 @@
 package io.kq.protocol.backup;
 
+import io.kq.protocol.KnownValues;
 import io.kq.protocol.schema.Compatibility;
 import io.kq.protocol.schema.RegistryMode;
 import io.kq.protocol.schema.RegistryRecord;
@@ -70,14 +71,22 @@ final class SchemaLines {
                             field.get(1),
                             Integer.parseInt(field.get(2)),
                             Integer.parseInt(field.get(3)),
-                            VersionState.valueOf(field.get(4)));
+                            KnownValues.parse(VersionState.class, field.get(4)));
             case "config" ->
                     new ConfigRecord(
                             field.get(1),
                             new SubjectConfig(
-                                    optional(field.get(2)).map(Compatibility::valueOf),
+                                    optional(field.get(2))
+                                            .map(
+                                                    name ->
+                                                            KnownValues.parse(
+                                                                    Compatibility.class, name)),
                                     optional(field.get(3)).map(Boolean::valueOf),
-                                    optional(field.get(4)).map(RegistryMode::valueOf)));
+                                    optional(field.get(4))
+                                            .map(
+                                                    name ->
+                                                            KnownValues.parse(
+                                                                    RegistryMode.class, name))));
             case "id" ->
                     new IdRecord(
                             Integer.parseInt(field.get(1)),
@@ -95,7 +104,7 @@ final class SchemaLines {
                             field.get(i), field.get(i + 1), Integer.parseInt(field.get(i + 2))));
         }
         return new SchemaDefinition(
-                SchemaType.valueOf(field.get(3)),
+                KnownValues.parse(SchemaType.class, field.get(3)),
                 field.get(4),
                 references,
                 field.get(5),

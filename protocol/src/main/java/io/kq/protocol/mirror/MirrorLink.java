@@ -29,7 +29,9 @@ public record MirrorLink(
         /** All topics are writable, and the source is no longer contacted. */
         FAILED_OVER,
         /** Removes the mirror from the metadata. */
-        DELETED
+        DELETED,
+        /** Only in responses: a value of a later version. */
+        UNKNOWN
     }
 
     /** A positive salt above every producer id that a cluster issues. */

@@ -32,7 +32,7 @@ public record MirrorPartition(
         SEALED,
         PROMOTED,
         FAILED_OVER,
-        /** No leader has reported. */
+        /** No leader has reported a state that this version knows. */
         UNAVAILABLE
     }
 

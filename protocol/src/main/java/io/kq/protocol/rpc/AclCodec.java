@@ -1,6 +1,9 @@
 package io.kq.protocol.rpc;
 
+import static io.kq.protocol.KnownValues.requireKnown;
+
 import io.kq.protocol.ErrorCode;
+import io.kq.protocol.KnownValues;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.AclFilter;
@@ -18,8 +21,8 @@ import java.util.Optional;
 
 /**
  * Bindings and filters as messages and back. The words of both sides are the same but for the
- * enum's name that protobuf wants before them. What this version has no word for is refused, and
- * never taken for "any". Any thread.
+ * enum's name that protobuf wants before them. What this version has no word for is refused or, in
+ * a response, UNKNOWN, and never taken for "any". Any thread.
  */
 public final class AclCodec {
 
@@ -34,12 +37,16 @@ public final class AclCodec {
 
     public static io.kq.v1.AclBinding toProto(AclBinding binding) {
         return io.kq.v1.AclBinding.newBuilder()
-                .setResourceType(AclResourceType.valueOf(TYPE + binding.type()))
+                .setResourceType(AclResourceType.valueOf(TYPE + requireKnown(binding.type())))
                 .setResourceName(binding.name())
-                .setPatternType(AclPatternType.valueOf(PATTERN + binding.pattern()))
+                .setPatternType(AclPatternType.valueOf(PATTERN + requireKnown(binding.pattern())))
                 .setPrincipal(binding.principal().toString())
-                .setOperation(io.kq.v1.AclOperation.valueOf(OPERATION + binding.operation()))
-                .setPermission(io.kq.v1.AclPermission.valueOf(PERMISSION + binding.permission()))
+                .setOperation(
+                        io.kq.v1.AclOperation.valueOf(
+                                OPERATION + requireKnown(binding.operation())))
+                .setPermission(
+                        io.kq.v1.AclPermission.valueOf(
+                                PERMISSION + requireKnown(binding.permission())))
                 // Nodes before 0.3.0 stop at a stored ACL that has the field.
                 .setHost(binding.isForAllHosts() ? "" : binding.host())
                 .build();
@@ -61,19 +68,46 @@ public final class AclCodec {
                 optional(binding.getHost()).orElse(AclBinding.ANY_HOST));
     }
 
+    /** The binding in a response. A part that this version does not know is UNKNOWN. */
+    public static AclBinding fromResponse(io.kq.v1.AclBinding binding) {
+        return new AclBinding(
+                find(ResourceType.class, TYPE, binding.getResourceType())
+                        .orElse(ResourceType.UNKNOWN),
+                binding.getResourceName(),
+                find(PatternType.class, PATTERN, binding.getPatternType())
+                        .orElse(PatternType.UNKNOWN),
+                principal(binding.getPrincipal()),
+                find(AclOperation.class, OPERATION, binding.getOperation())
+                        .orElse(AclOperation.UNKNOWN),
+                find(AclPermission.class, PERMISSION, binding.getPermission())
+                        .orElse(AclPermission.UNKNOWN),
+                optional(binding.getHost()).orElse(AclBinding.ANY_HOST));
+    }
+
     public static io.kq.v1.AclFilter toProto(AclFilter filter) {
         io.kq.v1.AclFilter.Builder proto = io.kq.v1.AclFilter.newBuilder();
-        filter.type().ifPresent(t -> proto.setResourceType(AclResourceType.valueOf(TYPE + t)));
+        filter.type()
+                .ifPresent(
+                        t ->
+                                proto.setResourceType(
+                                        AclResourceType.valueOf(TYPE + requireKnown(t))));
         filter.name().ifPresent(proto::setResourceName);
         if (filter.names() != NameFilter.ANY) {
             proto.setNameFilter(AclNameFilter.valueOf(NAMES + filter.names()));
         }
         filter.principal().ifPresent(principal -> proto.setPrincipal(principal.toString()));
         filter.operation()
-                .ifPresent(o -> proto.setOperation(io.kq.v1.AclOperation.valueOf(OPERATION + o)));
+                .ifPresent(
+                        o ->
+                                proto.setOperation(
+                                        io.kq.v1.AclOperation.valueOf(
+                                                OPERATION + requireKnown(o))));
         filter.permission()
                 .ifPresent(
-                        p -> proto.setPermission(io.kq.v1.AclPermission.valueOf(PERMISSION + p)));
+                        p ->
+                                proto.setPermission(
+                                        io.kq.v1.AclPermission.valueOf(
+                                                PERMISSION + requireKnown(p))));
         filter.host().ifPresent(proto::setHost);
         return proto.build();
     }
@@ -106,16 +140,20 @@ public final class AclCodec {
                 : Optional.of(required(words, prefix, proto));
     }
 
+    private static <E extends Enum<E>> Optional<E> find(
+            Class<E> words, String prefix, Enum<?> proto) {
+        return KnownValues.find(words, proto.name().replace(prefix, ""));
+    }
+
     private static <E extends Enum<E>> E required(Class<E> words, String prefix, Enum<?> proto) {
-        for (E word : words.getEnumConstants()) {
-            if (proto.name().equals(prefix + word.name())) {
-                return word;
-            }
-        }
+        return find(words, prefix, proto).orElseThrow(() -> missingOrUnknown(prefix, proto));
+    }
+
+    private static RejectedException missingOrUnknown(String prefix, Enum<?> proto) {
         String field =
                 prefix.substring("ACL_".length(), prefix.length() - 1).toLowerCase(Locale.ROOT);
         String missing = proto.name().equals(prefix + UNSPECIFIED) ? "is missing" : "is not known";
-        throw refusal(field, "the " + field.replace('_', ' ') + " of an ACL " + missing);
+        return refusal(field, "the " + field.replace('_', ' ') + " of an ACL " + missing);
     }
 
     private static Principal principal(String text) {

@@ -1,6 +1,7 @@
 package io.kq.protocol.rpc;
 
 import io.kq.protocol.ErrorCode;
+import io.kq.protocol.KnownValues;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.mirror.MirrorCommand;
@@ -15,6 +16,7 @@ import io.kq.v1.StartMirrorTaskRequest;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -56,7 +58,7 @@ public final class MirrorCodec {
         return Mirror.newBuilder()
                 .setName(mirror.name())
                 .setSourceClusterId(mirror.sourceClusterId())
-                .setState(mirror.state().name())
+                .setState(KnownValues.requireKnown(mirror.state()).name())
                 .setSelection(toProto(mirror.selection()))
                 .addAllPartitions(mirror.partitions().stream().map(MirrorCodec::toProto).toList())
                 .addAllProblems(mirror.problems())
@@ -125,23 +127,36 @@ public final class MirrorCodec {
                 selection.getBytesPerSecond());
     }
 
+    /**
+     * A state of a later version becomes UNAVAILABLE, which blocks a cutover. The controller
+     * forwards its leaders' states, and a client of 0.4.0 fails on a new one.
+     */
     public static MirrorPartition fromProto(io.kq.v1.MirrorPartition one) {
+        Optional<MirrorPartition.State> state =
+                KnownValues.find(MirrorPartition.State.class, one.getState());
+        String detail =
+                state.isPresent()
+                        ? one.getDetail()
+                        : "This version of kq does not know the state %s. %s"
+                                .formatted(one.getState(), one.getDetail())
+                                .strip();
         return new MirrorPartition(
                 new TopicPartition(one.getTopic(), one.getPartition()),
-                named(MirrorPartition.State.class, one.getState()),
+                state.orElse(MirrorPartition.State.UNAVAILABLE),
                 one.getEndOffset(),
                 one.getStableOffset(),
                 one.getSourceEndOffset(),
                 one.getLagMs(),
-                one.getDetail());
+                detail);
     }
 
     public static MirrorDescription fromProto(Mirror mirror) {
         return new MirrorDescription(
                 mirror.getName(),
                 mirror.getSourceClusterId(),
-                named(MirrorLink.State.class, mirror.getState()),
-                fromProto(mirror.getSelection()),
+                KnownValues.find(MirrorLink.State.class, mirror.getState())
+                        .orElse(MirrorLink.State.UNKNOWN),
+                fromProto(withKnownParts(mirror.getSelection())),
                 mirror.getPartitionsList().stream().map(MirrorCodec::fromProto).toList(),
                 mirror.getProblemsList(),
                 mirror.getGroupsAgeMs());
@@ -173,6 +188,17 @@ public final class MirrorCodec {
             }
         }
         return command;
+    }
+
+    private static io.kq.v1.MirrorSelection withKnownParts(io.kq.v1.MirrorSelection selection) {
+        List<String> known =
+                selection.getSkippedList().stream()
+                        .filter(
+                                name ->
+                                        KnownValues.find(MirrorSelection.Part.class, name)
+                                                .isPresent())
+                        .toList();
+        return selection.toBuilder().clearSkipped().addAllSkipped(known).build();
     }
 
     private static MirrorCommand command(StartMirrorTaskRequest request) {

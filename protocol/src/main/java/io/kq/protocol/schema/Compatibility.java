@@ -14,7 +14,9 @@ public enum Compatibility {
     /** Backward and forward. */
     FULL,
     /** Backward and forward, with every existing version. */
-    FULL_TRANSITIVE;
+    FULL_TRANSITIVE,
+    /** Only in responses: a value of a later version. */
+    UNKNOWN;
 
     /** Whether the new version must read old data. */
     public boolean isBackward() {

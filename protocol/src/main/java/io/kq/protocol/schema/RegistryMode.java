@@ -7,5 +7,7 @@ public enum RegistryMode {
     /** As the global mode: read-only, even for subjects that have a mode of their own. */
     READONLY_OVERRIDE,
     /** Registrations state their id, and compatibility is not checked. */
-    IMPORT
+    IMPORT,
+    /** Only in responses: a value of a later version. */
+    UNKNOWN
 }

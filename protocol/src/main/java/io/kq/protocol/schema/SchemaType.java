@@ -5,5 +5,7 @@ public enum SchemaType {
     AVRO,
     PROTOBUF,
     /** JSON Schema. */
-    JSON
+    JSON,
+    /** Only in responses: a value of a later version. */
+    UNKNOWN
 }

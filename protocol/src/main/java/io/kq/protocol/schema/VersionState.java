@@ -6,5 +6,7 @@ public enum VersionState {
     /** Hidden from its subject, but its schema is still readable by id. */
     SOFT_DELETED,
     /** Permanently deleted. */
-    PURGED
+    PURGED,
+    /** Only in responses: a value of a later version. */
+    UNKNOWN
 }

@@ -11,6 +11,7 @@ import static io.kq.protocol.acl.ResourceType.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kq.protocol.KnownValues;
 import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -79,12 +80,12 @@ class AclBindingTest {
 
     @ParameterizedTest
     @EnumSource(
-            names = {"DELEGATION_TOKEN", "USER"},
+            names = {"DELEGATION_TOKEN", "USER", "UNKNOWN"},
             mode = EnumSource.Mode.EXCLUDE)
     void operationsThatATypeDoesNotHaveGetAWarning(ResourceType type) {
         String name = type == CLUSTER ? CLUSTER_NAME : "x";
         EnumSet<AclOperation> possible = EnumSet.noneOf(AclOperation.class);
-        for (AclOperation operation : AclOperation.values()) {
+        for (AclOperation operation : KnownValues.of(AclOperation.class)) {
             AclBinding acl = new AclBinding(type, name, LITERAL, ALICE, operation, DENY);
             assertThat(acl.problem()).isEmpty();
             if (acl.warning().isEmpty()) {
@@ -104,8 +105,8 @@ class AclBindingTest {
     @Test
     void lineIsReadAsItWasWritten() {
         Principal subject = new Principal("CN=Alice B,O=C:D");
-        for (ResourceType type : ResourceType.values()) {
-            for (AclOperation operation : AclOperation.values()) {
+        for (ResourceType type : KnownValues.of(ResourceType.class)) {
+            for (AclOperation operation : KnownValues.of(AclOperation.class)) {
                 AclBinding binding =
                         new AclBinding(type, "a b", PREFIXED, subject, operation, DENY);
 

@@ -2,6 +2,7 @@ package io.kq.protocol.acl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.protocol.KnownValues;
 import io.kq.runtime.RandomSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -71,7 +72,7 @@ class AclRulesSimulationTest {
             AclClient who = new AclClient(principal, address, open);
             for (ResourceType type : TYPES) {
                 Grants grants = rules.grants(rules.generalize(who), type);
-                for (AclOperation operation : AclOperation.values()) {
+                for (AclOperation operation : KnownValues.of(AclOperation.class)) {
                     List<String> expected =
                             NAMES.stream()
                                     .filter(name -> reads(bindings, who, operation, type, name))
@@ -148,9 +149,9 @@ class AclRulesSimulationTest {
                     new AclBinding(
                             one(TYPES, random),
                             one(names, random),
-                            one(List.of(PatternType.values()), random),
+                            one(KnownValues.of(PatternType.class), random),
                             one(PRINCIPALS, random),
-                            one(List.of(AclOperation.values()), random),
+                            one(KnownValues.of(AclOperation.class), random),
                             random.nextInt(3) == 0 ? AclPermission.DENY : AclPermission.ALLOW,
                             one(HOSTS, random)));
         }

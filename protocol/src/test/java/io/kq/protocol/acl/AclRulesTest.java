@@ -18,6 +18,7 @@ import static io.kq.protocol.acl.ResourceType.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kq.protocol.KnownValues;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -77,7 +78,8 @@ class AclRulesTest {
         assertThat(grantedBy(ALTER_CONFIGS))
                 .containsExactlyInAnyOrder(ALTER_CONFIGS, DESCRIBE_CONFIGS);
         assertThat(grantedBy(CREATE)).containsExactly(CREATE);
-        assertThat(grantedBy(ALL)).containsExactlyInAnyOrder(AclOperation.values());
+        assertThat(grantedBy(ALL))
+                .containsExactlyInAnyOrderElementsOf(KnownValues.of(AclOperation.class));
     }
 
     @Test
@@ -180,7 +182,7 @@ class AclRulesTest {
     private static Set<AclOperation> grantedBy(AclOperation granted) {
         AclRules rules = AclRules.of(List.of(topic("orders", LITERAL, ALICE, granted, ALLOW)));
         Set<AclOperation> allowed = EnumSet.noneOf(AclOperation.class);
-        for (AclOperation operation : AclOperation.values()) {
+        for (AclOperation operation : KnownValues.of(AclOperation.class)) {
             if (rules.allows(ALICE, operation, TOPIC, "orders")) {
                 allowed.add(operation);
             }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.kq.protocol.ErrorCode;
+import io.kq.protocol.KnownValues;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.AclFilter;
@@ -31,10 +32,10 @@ class AclCodecTest {
 
     @Test
     void everyWordHasItsNumber() {
-        for (ResourceType type : ResourceType.values()) {
-            for (PatternType pattern : PatternType.values()) {
-                for (AclOperation operation : AclOperation.values()) {
-                    for (AclPermission permission : AclPermission.values()) {
+        for (ResourceType type : KnownValues.of(ResourceType.class)) {
+            for (PatternType pattern : KnownValues.of(PatternType.class)) {
+                for (AclOperation operation : KnownValues.of(AclOperation.class)) {
+                    for (AclPermission permission : KnownValues.of(AclPermission.class)) {
                         AclBinding binding =
                                 new AclBinding(type, "n", pattern, ALICE, operation, permission);
 

@@ -2,6 +2,7 @@ package io.kq.schema.copy;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.kq.protocol.KnownValues;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.schema.Compatibility;
 import io.kq.protocol.schema.SchemaDefinition;
@@ -180,7 +181,7 @@ public final class RegistryCopy {
                         .toList();
         return new SchemaDefinition(
                 member(json, "schemaType")
-                        .map(type -> SchemaType.valueOf(type.getAsString()))
+                        .map(type -> KnownValues.parse(SchemaType.class, type.getAsString()))
                         .orElse(SchemaType.AVRO),
                 required(json, "schema").getAsString(),
                 references,
@@ -208,7 +209,8 @@ public final class RegistryCopy {
                                             member(json, "compatibilityLevel")
                                                     .map(
                                                             level ->
-                                                                    Compatibility.valueOf(
+                                                                    KnownValues.parse(
+                                                                            Compatibility.class,
                                                                             level.getAsString())),
                                             member(json, "normalize")
                                                     .map(JsonElement::getAsBoolean),

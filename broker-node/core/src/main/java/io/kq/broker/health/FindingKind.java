@@ -53,6 +53,7 @@ public enum FindingKind {
     RETENTION_DIFFERS(Severity.WARNING, Area.NODES),
     BROKER_LACKS_LISTENER(Severity.WARNING, Area.NODES),
     CONTROLLER_LACKS_LISTENER(Severity.WARNING, Area.NODES),
+    NEWER_NODE_PROBLEM(Severity.WARNING, Area.NODES),
     GROUP_WAITING(Severity.NOTE, Area.SHARDS),
     NO_USERS(Severity.NOTE, Area.NODES),
     TOKEN_KEYS_UNUSABLE(Severity.NOTE, Area.NODES),

@@ -109,7 +109,8 @@ public final class MirrorFindings {
 
     private static boolean isStalled(MirrorPartition partition) {
         return (partition.state() == MirrorPartition.State.RETRYING
-                        || partition.state() == MirrorPartition.State.SEALED)
+                        || partition.state() == MirrorPartition.State.SEALED
+                        || partition.state() == MirrorPartition.State.UNAVAILABLE)
                 && partition.lagMillis() > STALLED_AFTER.toMillis();
     }
 }

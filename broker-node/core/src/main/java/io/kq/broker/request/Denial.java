@@ -1,6 +1,7 @@
 package io.kq.broker.request;
 
 import io.kq.protocol.ErrorCode;
+import io.kq.protocol.KnownValues;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.acl.AclOperation;
 import io.kq.protocol.acl.Principal;
@@ -42,7 +43,10 @@ public record Denial(
     public static Optional<ResourceType> resourceType(RejectedException error) {
         return error.code() == ErrorCode.PERMISSION_DENIED
                 ? Optional.ofNullable(error.metadata().get(RESOURCE_TYPE))
-                        .map(ResourceType::valueOf)
+                        .map(
+                                name ->
+                                        KnownValues.find(ResourceType.class, name)
+                                                .orElse(ResourceType.UNKNOWN))
                 : Optional.empty();
     }
 

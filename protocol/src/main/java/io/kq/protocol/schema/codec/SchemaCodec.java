@@ -1,6 +1,9 @@
 package io.kq.protocol.schema.codec;
 
+import static io.kq.protocol.KnownValues.requireKnown;
+
 import io.kq.protocol.ErrorCode;
+import io.kq.protocol.KnownValues;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.schema.Compatibility;
 import io.kq.protocol.schema.ConfigView;
@@ -32,7 +35,10 @@ import io.kq.v1.SchemaTextForm;
 import io.kq.v1.SchemaVersionState;
 import java.util.Optional;
 
-/** Schemas, versions and settings. A value that this version does not know is rejected. */
+/**
+ * Schemas, versions and settings. A value that this version does not know is UNKNOWN in a response,
+ * and is rejected in a request or a stored record.
+ */
 public final class SchemaCodec {
 
     private static final String TYPE = "SCHEMA_FORMAT_";
@@ -45,7 +51,7 @@ public final class SchemaCodec {
     public static Schema toProto(SchemaDefinition definition) {
         var proto =
                 Schema.newBuilder()
-                        .setType(SchemaFormat.valueOf(TYPE + definition.type()))
+                        .setType(SchemaFormat.valueOf(TYPE + requireKnown(definition.type())))
                         .setText(definition.text())
                         .setMetadata(definition.metadata())
                         .setRuleSet(definition.ruleSet());
@@ -75,7 +81,7 @@ public final class SchemaCodec {
                 .setSubject(version.subject())
                 .setVersion(version.version())
                 .setId(version.id())
-                .setState(SchemaVersionState.valueOf(STATE + version.state()))
+                .setState(SchemaVersionState.valueOf(STATE + requireKnown(version.state())))
                 .build();
     }
 
@@ -92,7 +98,7 @@ public final class SchemaCodec {
                 .setSubject(subject.subject())
                 .setVersion(subject.version())
                 .setId(subject.id())
-                .setType(SchemaFormat.valueOf(TYPE + subject.type()))
+                .setType(SchemaFormat.valueOf(TYPE + requireKnown(subject.type())))
                 .setDeleted(subject.deleted())
                 .build();
     }
@@ -102,9 +108,11 @@ public final class SchemaCodec {
         config.compatibility()
                 .ifPresent(
                         level ->
-                                proto.setCompatibility(SchemaCompatibility.valueOf(LEVEL + level)));
+                                proto.setCompatibility(
+                                        SchemaCompatibility.valueOf(LEVEL + requireKnown(level))));
         config.normalize().ifPresent(proto::setNormalize);
-        config.mode().ifPresent(mode -> proto.setMode(SchemaMode.valueOf(MODE + mode)));
+        config.mode()
+                .ifPresent(mode -> proto.setMode(SchemaMode.valueOf(MODE + requireKnown(mode))));
         return proto.build();
     }
 
@@ -129,6 +137,12 @@ public final class SchemaCodec {
     }
 
     public static SchemaDefinition fromProto(Schema proto) {
+        SchemaDefinition definition = fromResponse(proto);
+        requireKnown(definition.type());
+        return definition;
+    }
+
+    public static SchemaDefinition fromResponse(Schema proto) {
         return new SchemaDefinition(
                 type(proto.getType()),
                 proto.getText(),
@@ -156,8 +170,8 @@ public final class SchemaCodec {
                 proto.getSubject(),
                 proto.getVersion(),
                 proto.getId(),
-                fromProto(proto.getDefinition()),
-                !record(proto).isLive());
+                fromResponse(proto.getDefinition()),
+                !recordFromResponse(proto).isLive());
     }
 
     public static SubjectSummary fromProto(SchemaSubject proto) {
@@ -170,10 +184,17 @@ public final class SchemaCodec {
     }
 
     public static SubjectConfig fromProto(SchemaConfig proto) {
+        SubjectConfig config = fromResponse(proto);
+        config.compatibility().ifPresent(KnownValues::requireKnown);
+        config.mode().ifPresent(KnownValues::requireKnown);
+        return config;
+    }
+
+    public static SubjectConfig fromResponse(SchemaConfig proto) {
         return new SubjectConfig(
-                constant(Compatibility.class, LEVEL, proto.getCompatibility()),
+                constant(Compatibility.UNKNOWN, LEVEL, proto.getCompatibility()),
                 proto.hasNormalize() ? Optional.of(proto.getNormalize()) : Optional.empty(),
-                constant(RegistryMode.class, MODE, proto.getMode()));
+                constant(RegistryMode.UNKNOWN, MODE, proto.getMode()));
     }
 
     public static SubjectConfigChange fromProto(AlterSchemaConfigRequest proto) {
@@ -188,35 +209,37 @@ public final class SchemaCodec {
     /** The settings as they were before a change. */
     public static ConfigView fromProto(AlterSchemaConfigResponse proto) {
         return new ConfigView(
-                fromProto(proto.getPreviousOwn()), fromProto(proto.getPreviousEffective()));
+                fromResponse(proto.getPreviousOwn()), fromResponse(proto.getPreviousEffective()));
     }
 
     /** A version without its definition. */
     public static VersionRecord record(RegisteredSchema proto) {
+        VersionRecord version = recordFromResponse(proto);
+        requireKnown(version.state());
+        return version;
+    }
+
+    public static VersionRecord recordFromResponse(RegisteredSchema proto) {
         return new VersionRecord(
                 proto.getSubject(),
                 proto.getVersion(),
                 proto.getId(),
-                constant(VersionState.class, STATE, proto.getState()).orElse(VersionState.LIVE));
+                constant(VersionState.UNKNOWN, STATE, proto.getState()).orElse(VersionState.LIVE));
     }
 
     private static SchemaType type(SchemaFormat proto) {
-        return constant(SchemaType.class, TYPE, proto).orElse(SchemaType.AVRO);
+        return constant(SchemaType.UNKNOWN, TYPE, proto).orElse(SchemaType.AVRO);
     }
 
     private static <E extends Enum<E>> Optional<E> constant(
-            Class<E> type, String prefix, Enum<?> proto) {
+            E unknown, String prefix, Enum<?> proto) {
         if (!proto.name().startsWith(prefix)) {
-            throw new RejectedException(
-                    ErrorCode.INVALID_ARGUMENT,
-                    "This version of kq does not know that "
-                            + proto.getDeclaringClass().getSimpleName()
-                            + ".");
+            return Optional.of(unknown);
         }
         String name = proto.name().substring(prefix.length());
         return name.equals("UNSPECIFIED")
                 ? Optional.empty()
-                : Optional.of(Enum.valueOf(type, name));
+                : Optional.of(Enum.valueOf(unknown.getDeclaringClass(), name));
     }
 
     public static SchemaTextForm toProto(TextForm form) {

@@ -8,6 +8,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.kq.protocol.KnownValues;
 import io.kq.protocol.schema.NewSchema;
 import io.kq.protocol.schema.RegistryError;
 import io.kq.protocol.schema.SchemaDefinition;
@@ -17,7 +18,6 @@ import io.kq.protocol.schema.SchemaVersion;
 import io.kq.protocol.schema.SubjectVersion;
 import io.kq.schema.format.Reasons;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,8 +79,8 @@ final class RestJson {
     }
 
     static <E extends Enum<E>> E constant(Class<E> type, String name, RegistryError error) {
-        E[] all = type.getEnumConstants();
-        return Arrays.stream(all)
+        List<E> all = KnownValues.of(type);
+        return all.stream()
                 .filter(one -> one.name().equalsIgnoreCase(name))
                 .findFirst()
                 .orElseThrow(
@@ -89,7 +89,7 @@ final class RestJson {
                                         "Invalid value '"
                                                 + Reasons.shorten(name, 100)
                                                 + "'. Valid values are "
-                                                + Arrays.toString(all)
+                                                + all
                                                 + "."));
     }
 

@@ -79,6 +79,7 @@ final class NodeReportCodec {
             proto.addFindingsBuilder()
                     .setCode(finding.kind().code())
                     .setCount(finding.count())
+                    .setNote(!finding.isProblem())
                     .setProblem(finding.problem())
                     .setImpact(finding.impact())
                     .addAllNextSteps(finding.nextSteps());
@@ -140,10 +141,17 @@ final class NodeReportCodec {
                 proto.getFindingsList().stream().flatMap(NodeReportCodec::finding).toList());
     }
 
-    /** Empty for a kind that this version does not know. */
+    /** Empty for a note that this version does not know. */
     private static Stream<Finding> finding(NodeFinding proto) {
         return Stream.of(FindingKind.values())
                 .filter(kind -> kind.code().equals(proto.getCode()))
+                .findFirst()
+                .or(
+                        () ->
+                                proto.getNote()
+                                        ? Optional.empty()
+                                        : Optional.of(FindingKind.NEWER_NODE_PROBLEM))
+                .stream()
                 .map(
                         kind ->
                                 new Finding(
@@ -215,13 +223,13 @@ final class NodeReportCodec {
                 .toList();
     }
 
-    /** A state that this version does not know is not reported as a fault. */
+    /** A state that this version does not know counts as a fault. */
     private static DiskHealth state(DataDirectoryState state) {
         return switch (state) {
             case DATA_DIRECTORY_STATE_FULL -> DiskHealth.DISK_FULL;
-            case DATA_DIRECTORY_STATE_FAILED -> DiskHealth.FAILED;
+            case DATA_DIRECTORY_STATE_FAILED, UNRECOGNIZED -> DiskHealth.FAILED;
             case DATA_DIRECTORY_STATE_OFFLINE -> DiskHealth.OFFLINE;
-            case DATA_DIRECTORY_STATE_WRITABLE, DATA_DIRECTORY_STATE_UNSPECIFIED, UNRECOGNIZED ->
+            case DATA_DIRECTORY_STATE_WRITABLE, DATA_DIRECTORY_STATE_UNSPECIFIED ->
                     DiskHealth.WRITABLE;
         };
     }

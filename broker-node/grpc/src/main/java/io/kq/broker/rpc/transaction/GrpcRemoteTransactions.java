@@ -22,6 +22,7 @@ import io.kq.metadata.transaction.Transaction;
 import io.kq.metadata.transaction.TransactionRequest;
 import io.kq.metadata.transaction.TransactionStatus;
 import io.kq.protocol.ErrorCode;
+import io.kq.protocol.KnownValues;
 import io.kq.protocol.RejectedException;
 import java.util.List;
 import java.util.Optional;
@@ -100,7 +101,18 @@ public final class GrpcRemoteTransactions implements RemoteTransactions {
                         target,
                         TransactionCoordinatorServiceGrpc.getAddPendingOffsetsMethod(),
                         CoordinatorCodec.encode(offsets, epoch, verifyOnly))
-                .thenApply(response -> GroupError.valueOf(response.getGroupError()));
+                .thenApply(response -> groupError(response.getGroupError()));
+    }
+
+    private static GroupError groupError(String name) {
+        return KnownValues.find(GroupError.class, name)
+                .orElseThrow(
+                        () ->
+                                new RejectedException(
+                                        ErrorCode.FAILED_PRECONDITION,
+                                        "The group coordinator rejected the offsets with "
+                                                + name
+                                                + "."));
     }
 
     @Override

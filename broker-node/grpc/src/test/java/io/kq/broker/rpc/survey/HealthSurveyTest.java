@@ -209,4 +209,27 @@ class HealthSurveyTest {
 
         assertThat(survey.assess(topic -> true, WAIT).join().findings()).contains(own);
     }
+
+    @Test
+    void aFindingOfANewerNodeIsAProblem() {
+        var response = report(0).toBuilder();
+        response.addFindingsBuilder().setCode("new_code").setCount(1).setProblem("what");
+        response.addFindingsBuilder().setCode("new_note").setProblem("advice").setNote(true);
+        other = request -> response.build();
+
+        assertThat(survey.assess(topic -> true, WAIT).join().problems())
+                .extracting(Finding::problem)
+                .contains("what")
+                .doesNotContain("advice");
+    }
+
+    @Test
+    void aDirectoryStateOfANewerNodeIsNotWritable() {
+        var response = report(0).toBuilder().clearDirectories();
+        response.addDirectoriesBuilder().setPath("/data").setStateValue(999);
+
+        assertThat(NodeReportCodec.fromProto(1, response.build()).directories())
+                .extracting(NodeReport.Directory::state)
+                .containsExactly(DiskHealth.FAILED);
+    }
 }

@@ -1,6 +1,7 @@
 package io.kq.broker.kafka.security;
 
 import io.kq.protocol.ErrorCode;
+import io.kq.protocol.KnownValues;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.AclFilter;
@@ -48,7 +49,7 @@ final class AclCodes {
                         type(fields.type())
                                 .orElseThrow(() -> unsupported("resource type", fields.type())),
                         Objects.requireNonNullElse(fields.name(), ""),
-                        find(PatternType.values(), AclCodes::code, fields.pattern())
+                        find(PatternType.class, AclCodes::code, fields.pattern())
                                 .orElseThrow(() -> unsupported("pattern type", fields.pattern())),
                         principal(fields.principal())
                                 .orElseThrow(
@@ -107,7 +108,7 @@ final class AclCodes {
             case TRANSACTIONAL_ID -> 5;
             case DELEGATION_TOKEN -> 6;
             case USER -> 7;
-            case SUBJECT -> UNKNOWN;
+            case SUBJECT, UNKNOWN -> UNKNOWN;
         };
     }
 
@@ -115,6 +116,7 @@ final class AclCodes {
         return switch (pattern) {
             case LITERAL -> 3;
             case PREFIXED -> 4;
+            case UNKNOWN -> UNKNOWN;
         };
     }
 
@@ -122,6 +124,7 @@ final class AclCodes {
         return switch (permission) {
             case DENY -> 2;
             case ALLOW -> 3;
+            case UNKNOWN -> UNKNOWN;
         };
     }
 
@@ -130,13 +133,13 @@ final class AclCodes {
             return code == ANY ? NameFilter.ANY : NameFilter.MATCH;
         }
         PatternType pattern =
-                find(PatternType.values(), AclCodes::code, code)
+                find(PatternType.class, AclCodes::code, code)
                         .orElseThrow(() -> unsupported("pattern type", code));
         return pattern == PatternType.LITERAL ? NameFilter.LITERAL : NameFilter.PREFIXED;
     }
 
     private static Optional<ResourceType> type(byte code) {
-        return find(ResourceType.values(), AclCodes::code, code).filter(AclCodes::isKafkas);
+        return find(ResourceType.class, AclCodes::code, code).filter(AclCodes::isKafkas);
     }
 
     /** Kafka clients fail on a resource type that Kafka lacks, so they never see such ACLs. */
@@ -163,11 +166,11 @@ final class AclCodes {
     }
 
     private static Optional<AclOperation> operation(byte code) {
-        return find(AclOperation.values(), AuthorizedOperations::code, code);
+        return find(AclOperation.class, AuthorizedOperations::code, code);
     }
 
     private static Optional<AclPermission> permission(byte code) {
-        return find(AclPermission.values(), AclCodes::code, code);
+        return find(AclPermission.class, AclCodes::code, code);
     }
 
     private static Optional<Principal> principal(@Nullable String text) {
@@ -178,8 +181,11 @@ final class AclCodes {
         }
     }
 
-    private static <E> Optional<E> find(E[] values, Function<E, Byte> codeOf, byte code) {
-        return Arrays.stream(values).filter(value -> codeOf.apply(value) == code).findFirst();
+    private static <E extends Enum<E>> Optional<E> find(
+            Class<E> type, Function<E, Byte> codeOf, byte code) {
+        return KnownValues.of(type).stream()
+                .filter(value -> codeOf.apply(value) == code)
+                .findFirst();
     }
 
     private static RejectedException unsupported(String field, byte code) {

@@ -20,6 +20,7 @@ public final class AuthorizedOperations {
 
     static byte code(AclOperation operation) {
         return switch (operation) {
+            case UNKNOWN -> 0;
             case ALL -> 2;
             case READ -> 3;
             case WRITE -> 4;

@@ -141,6 +141,6 @@ public final class AclCalls {
     }
 
     private static List<AclBinding> bindings(List<io.kq.v1.AclBinding> bindings) {
-        return bindings.stream().map(AclCodec::fromProto).toList();
+        return bindings.stream().map(AclCodec::fromResponse).toList();
     }
 }

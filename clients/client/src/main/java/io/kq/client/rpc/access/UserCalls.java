@@ -16,14 +16,19 @@ import io.kq.v1.ListMembershipsRequest;
 import io.kq.v1.ListMembershipsResponse;
 import io.kq.v1.ListScramCredentialsRequest;
 import io.kq.v1.ListScramCredentialsResponse;
+import io.kq.v1.UserScramCredential;
 import io.kq.v1.UserServiceGrpc;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The SCRAM credentials and groups of users. Any thread; futures complete on the loop. */
 public final class UserCalls {
+
+    private static final Logger LOG = LoggerFactory.getLogger(UserCalls.class);
 
     private final UnaryCalls calls;
     private final RandomSource random;
@@ -66,7 +71,23 @@ public final class UserCalls {
                                         .setPageToken(token)
                                         .build()),
                 ListScramCredentialsResponse::getNextPageToken,
-                page -> page.getCredentialsList().stream().map(ScramCodec::fromProto));
+                page ->
+                        page.getCredentialsList().stream()
+                                .filter(UserCalls::hasKnownMechanism)
+                                .map(ScramCodec::fromProto));
+    }
+
+    /**
+     * {@link ScramMechanism} has no UNKNOWN, because programs derive a credential for each value.
+     */
+    private static boolean hasKnownMechanism(UserScramCredential credential) {
+        boolean known = credential.getMechanism() != io.kq.v1.ScramMechanism.UNRECOGNIZED;
+        if (!known) {
+            LOG.warn(
+                    "Failed to list a credential whose mechanism needs a newer client user={}",
+                    credential.getUser());
+        }
+        return known;
     }
 
     /** See {@code KqAdmin.alterMemberships}. */

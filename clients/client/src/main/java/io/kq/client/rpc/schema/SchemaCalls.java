@@ -87,7 +87,7 @@ public final class SchemaCalls implements SchemaRegistry {
                                 .setId(id)
                                 .setForm(SchemaCodec.toProto(form))
                                 .build())
-                .thenApply(response -> SchemaCodec.fromProto(response.getDefinition()));
+                .thenApply(response -> SchemaCodec.fromResponse(response.getDefinition()));
     }
 
     @Override
@@ -131,7 +131,7 @@ public final class SchemaCalls implements SchemaRegistry {
                                         .setPageToken(token)
                                         .build()),
                 ListSchemaVersionsResponse::getNextPageToken,
-                page -> page.getVersionsList().stream().map(SchemaCodec::record));
+                page -> page.getVersionsList().stream().map(SchemaCodec::recordFromResponse));
     }
 
     /** The latest version is looked up first, since a retry must not delete the one before it. */
@@ -165,8 +165,8 @@ public final class SchemaCalls implements SchemaRegistry {
                 .thenApply(
                         response ->
                                 new ConfigView(
-                                        SchemaCodec.fromProto(response.getOwn()),
-                                        SchemaCodec.fromProto(response.getEffective())));
+                                        SchemaCodec.fromResponse(response.getOwn()),
+                                        SchemaCodec.fromResponse(response.getEffective())));
     }
 
     @Override

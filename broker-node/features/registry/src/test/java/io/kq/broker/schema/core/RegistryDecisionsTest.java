@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kq.protocol.KnownValues;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.memory.HeapBudget;
 import io.kq.protocol.schema.Compatibility;
@@ -377,7 +378,7 @@ class RegistryDecisionsTest {
 
     private Object changeAnything(RandomSource random) {
         String subject = "s" + random.nextInt(3);
-        List<Compatibility> levels = List.of(Compatibility.values());
+        List<Compatibility> levels = KnownValues.of(Compatibility.class);
         Compatibility level = levels.get(random.nextInt(levels.size()));
         return switch (random.nextInt(4)) {
             case 0 -> delete(subject, random.nextInt(3), random.nextInt(2) == 0);
