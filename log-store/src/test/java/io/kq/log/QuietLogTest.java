@@ -75,6 +75,25 @@ class QuietLogTest {
         }
     }
 
+    /** A replica that has the value and never gets the tombstone would keep the key for ever. */
+    @Test
+    void expiredTombstoneStaysUntilAllReplicasAreInSync() {
+        CompactionPolicy replicaBehind =
+                new CompactionPolicy(0.99, 0, LAG, RETENTION, 2000, LAG, true);
+        try (TestStore test = new TestStore(directory)) {
+            PartitionLog log = filled(test);
+            cleaned(log, DUE);
+            log.append(KeyedBatches.of("b=2"), 1, DUE);
+            long later = DUE + LAG + RETENTION;
+
+            log.compact(replicaBehind, MEANS, 5, later);
+
+            assertThat(KeyedBatches.records(log).values()).containsExactly("a", "b=2");
+            assertThat(log.dirtyRange(replicaBehind, 5, later)).isEmpty();
+            assertThat(cleaned(log, later)).containsExactly("b=2");
+        }
+    }
+
     @Test
     void bothLimitsApplyAcrossRestarts() {
         try (TestStore test = new TestStore(directory)) {

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param deleteRetentionMillis a tombstone stays for so long after a pass first met it
  * @param segmentBytes neighbours become one segment as long as they had no more together
  * @param segmentAgeMillis the active segment is closed for a pass once its first batch is this old
- * @param keepsMarkers no marker is removed, because a replica may not have it yet
+ * @param hasReplicaBehind no marker or tombstone expires, because a replica may not have it yet
  */
 public record CompactionPolicy(
         double minDirtyRatio,
@@ -22,7 +22,7 @@ public record CompactionPolicy(
         long deleteRetentionMillis,
         long segmentBytes,
         long segmentAgeMillis,
-        boolean keepsMarkers) {
+        boolean hasReplicaBehind) {
 
     /** A policy for a partition whose replicas are all in sync. */
     public CompactionPolicy(
@@ -99,6 +99,7 @@ public record CompactionPolicy(
             dirtyBytes += segment.sizeBytes();
             end = segment.endOffset();
         }
+        tombstonesDue &= !hasReplicaBehind;
         if (dirtyBytes == 0 && !tombstonesDue) {
             return Optional.empty();
         }

@@ -35,6 +35,7 @@ public final class RecordChoice {
     private final LongPredicate remembered;
     private final long nowMillis;
     private final long deleteRetentionMillis;
+    private final boolean keepsTombstones;
     private final KeyDigest digest = new KeyDigest();
 
     /** The earliest delete horizon of the tombstones that stayed so far. */
@@ -48,18 +49,21 @@ public final class RecordChoice {
      * @param remembered by the base offset of a batch: whether its producer may repeat it
      * @param nowMillis wall clock
      * @param deleteRetentionMillis for how long a tombstone stays that is met for the first time
+     * @param keepsTombstones see {@link CompactionPolicy#hasReplicaBehind}
      */
     public RecordChoice(
             KeyOffsets keys,
             long toOffset,
             LongPredicate remembered,
             long nowMillis,
-            long deleteRetentionMillis) {
+            long deleteRetentionMillis,
+            boolean keepsTombstones) {
         this.keys = keys;
         this.toOffset = toOffset;
         this.remembered = remembered;
         this.nowMillis = nowMillis;
         this.deleteRetentionMillis = deleteRetentionMillis;
+        this.keepsTombstones = keepsTombstones;
     }
 
     /** Whether all of the batch stays, whatever is in it. */
@@ -134,7 +138,10 @@ public final class RecordChoice {
         if (keys.lastOffset(digest) > record.offset()) {
             return false;
         }
-        return record.hasValue() || horizon.isEmpty() || nowMillis < horizon.getAsLong();
+        return record.hasValue()
+                || keepsTombstones
+                || horizon.isEmpty()
+                || nowMillis < horizon.getAsLong();
     }
 
     private long horizonFromNow() {

@@ -28,7 +28,7 @@ public final class TransactionChoice {
     /**
      * For one pass.
      *
-     * @param keepsMarkers see {@link CompactionPolicy#keepsMarkers}
+     * @param keepsMarkers see {@link CompactionPolicy#hasReplicaBehind}
      */
     public TransactionChoice(RecordChoice records, boolean keepsMarkers) {
         this.records = records;

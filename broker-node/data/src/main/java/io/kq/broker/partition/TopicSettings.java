@@ -135,7 +135,10 @@ public record TopicSettings(Map<TopicConfig, String> defaults) {
                 : Optional.empty();
     }
 
-    /** A replica that has a transaction's records and never gets its marker could not end it. */
+    /**
+     * A replica that misses a marker cannot end its transaction, and one that misses a tombstone
+     * keeps the key.
+     */
     private static boolean hasReplicaBehind(PartitionImage partition) {
         return !partition.isr().containsAll(partition.replicas());
     }

@@ -63,8 +63,10 @@ public final class CompactionPass {
                             keys.toOffset(),
                             log.rememberedBatches(endOf(sources)),
                             nowMillis,
-                            policy.deleteRetentionMillis());
-            TransactionChoice transactions = new TransactionChoice(choice, policy.keepsMarkers());
+                            policy.deleteRetentionMillis(),
+                            policy.hasReplicaBehind());
+            TransactionChoice transactions =
+                    new TransactionChoice(choice, policy.hasReplicaBehind());
             for (List<SourceSegment> group : groups(sources)) {
                 report = rewrite(group, transactions, report);
             }
