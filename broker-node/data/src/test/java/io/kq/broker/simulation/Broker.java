@@ -1,12 +1,17 @@
 package io.kq.broker.simulation;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.kq.broker.fetch.PartitionReads;
 import io.kq.broker.partition.Outside;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.partition.TopicSettings;
+import io.kq.broker.partition.Turn;
+import io.kq.broker.partition.ack.AckListener;
+import io.kq.broker.partition.ack.Acks;
+import io.kq.broker.partition.ack.Offer;
 import io.kq.broker.partition.core.leader.LagBounds;
 import io.kq.broker.partition.core.leader.LeaderCore;
 import io.kq.broker.replication.CatchUpThrottle;
@@ -18,8 +23,10 @@ import io.kq.broker.tiering.TieringConfig;
 import io.kq.log.CrashVolume;
 import io.kq.log.LogStore;
 import io.kq.log.LogStoreConfig;
+import io.kq.log.PartitionLog;
 import io.kq.log.disk.DiskReserve;
 import io.kq.log.disk.DiskTuning;
+import io.kq.log.producer.AppendOrigin;
 import io.kq.log.producer.ProducerSnapshot;
 import io.kq.log.remote.read.RemoteLogs;
 import io.kq.metadata.decision.CommitTiers;
@@ -27,16 +34,20 @@ import io.kq.metadata.decision.MetadataOperation;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.record.BatchBytes;
 import io.kq.runtime.Clock;
 import io.kq.runtime.FaultHandler;
 import io.kq.runtime.heap.MemoryPlan;
 import io.kq.runtime.heap.RequestHeap;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** One process: the product's data plane, wired to simulated threads, peers and storage. */
 final class Broker {
@@ -78,6 +89,7 @@ final class Broker {
     private final RemoteLogs remote;
     private final RequestHeap heap = new RequestHeap(256 << 20);
     private final Executor replicaReads;
+    private @Nullable ScheduledExecutorService connectionLoop;
     private boolean killed;
 
     Broker(Cluster cluster, Machine machine) {
@@ -130,6 +142,9 @@ final class Broker {
         registry.retainEvery(Duration.ofMillis(400));
         threads.every(RemoteLogs.MAINTENANCE_INTERVAL.toMillis(), remote::maintain);
         tiering.start(registry);
+        if (cluster.workload.hasCompaction()) {
+            new Cleaner(cluster, this).start();
+        }
     }
 
     boolean isAlive() {
@@ -140,12 +155,41 @@ final class Broker {
         return registry.leaderOf(cluster.id(topic));
     }
 
+    CompletableFuture<PartitionLog.AppendOutcome> produce(
+            PartitionLeader leader, ByteBuffer batch, AppendOrigin origin) {
+        long now = cluster.time.clock().epochMillis();
+        return append(leader, leader.validator().validate(BatchBytes.of(batch), now), origin);
+    }
+
+    /** Completes when all in-sync replicas have the batch. */
+    CompletableFuture<PartitionLog.AppendOutcome> append(
+            PartitionLeader leader, BatchBytes batch, AppendOrigin origin) {
+        Response response = new Response(new CompletableFuture<>());
+        Offer offer = new Offer(batch, Acks.ALL, SECONDS.toNanos(1), response, true, origin);
+        Turn turn = new Turn(cluster.time.clock());
+        turn.begin();
+        try {
+            leader.append(List.of(offer), turn);
+        } finally {
+            turn.end();
+        }
+        return response.result();
+    }
+
     ReplicaSession accept(ReplicaSink follower) {
         return new ReplicaSession(
                 registry,
                 follower,
                 replicaReads,
                 new CatchUpThrottle(registry.timers(), cluster.time.clock()));
+    }
+
+    /** The event loop of Kafka's consumers. It exists only in workloads that have them. */
+    ScheduledExecutorService connectionLoop() {
+        if (connectionLoop == null) {
+            connectionLoop = threads.scheduler("connections");
+        }
+        return connectionLoop;
     }
 
     void kill() {
@@ -162,6 +206,22 @@ final class Broker {
 
     long requestBytes() {
         return heap.usedBytes();
+    }
+
+    private record Response(CompletableFuture<PartitionLog.AppendOutcome> result)
+            implements AckListener {
+        @Override
+        public void onAcknowledged(PartitionLog.AppendOutcome outcome, long logStartOffset) {
+            result.complete(outcome);
+        }
+
+        @Override
+        public void onAbandoned(RejectedException reason) {
+            result.completeExceptionally(reason);
+        }
+
+        @Override
+        public void onTurnEnd() {}
     }
 
     private final class Peers implements TierPeers {

@@ -2,6 +2,7 @@ package io.kq.broker.simulation;
 
 import io.kq.broker.partition.simulation.Violation;
 import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -18,10 +19,24 @@ final class Client {
         this.topic = topic;
     }
 
+    /** A client that has just fetched the metadata. */
+    static Client atLeader(Cluster cluster, Topic topic) {
+        Client client = new Client(cluster, topic);
+        client.nodeId = topic.in(cluster.quorum.newest()).leader();
+        return client;
+    }
+
     <T> void call(
             Function<Broker, CompletableFuture<T>> request,
             Consumer<T> onResponse,
             Runnable onError) {
+        call(request, onResponse, error -> onError.run());
+    }
+
+    <T> void call(
+            Function<Broker, CompletableFuture<T>> request,
+            Consumer<T> onResponse,
+            Consumer<RejectedException> onError) {
         cluster.await(
                 cluster.wire.toBroker(cluster.wire.clients, nodeId, request),
                 onResponse,
@@ -32,7 +47,7 @@ final class Client {
                             "lost record",
                             () -> topic + ": " + error.getMessage());
                     nodeId = topic.in(cluster.quorum.newest()).leader();
-                    cluster.within(200, onError);
+                    cluster.within(200, () -> onError.accept(error));
                 });
     }
 }

@@ -47,6 +47,7 @@ final class Cluster implements SimulatedQuorum.Listener {
     final Set<Milestone> milestones = EnumSet.noneOf(Milestone.class);
     final Trace trace;
     final RandomSource random;
+    final Workload workload;
     final PlantedBug bug;
     final boolean fsync;
     final boolean fairDelivery;
@@ -64,8 +65,9 @@ final class Cluster implements SimulatedQuorum.Listener {
     /** Kept for the event loop to throw: a future would swallow it. */
     private @Nullable AssertionError failure;
 
-    Cluster(long seed, PlantedBug bug, Path home, boolean traced) {
+    Cluster(Workload workload, long seed, PlantedBug bug, Path home, boolean traced) {
         this.random = RandomSource.seeded(seed);
+        this.workload = workload;
         this.bug = bug;
         this.trace = new Trace(traced, time);
         this.fsync = chance(50);

@@ -23,13 +23,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Runs three real partition registries with their logs, tiers and share partitions through seeded
- * faults. {@code -Dkq.seed=N} prints one seed's trace; {@code -Dkq.seeds=COUNT -Dkq.first=N} runs
- * more.
+ * Runs three real partition registries with their logs, tiers, share partitions, transactions and
+ * compaction through seeded faults. {@code -Dkq.seed=N} prints one seed's trace; {@code
+ * -Dkq.seeds=COUNT -Dkq.first=N} runs more.
  */
 class DataPlaneSimulationTest {
 
     private static final int SEEDS = 60;
+    private static final int KEYED_SEEDS = 20;
     private static final int SEEDS_PER_BUG_MAX = 400;
 
     @TempDir(factory = InMemory.class)
@@ -49,14 +50,33 @@ class DataPlaneSimulationTest {
 
     @Test
     void losesNoRecordOrJobAndRecovers() throws IOException {
+        runSeeds(Workload.QUEUES, SEEDS);
+    }
+
+    @Test
+    void showsOnlyCommittedTransactions() throws IOException {
+        runSeeds(Workload.TRANSACTIONS, KEYED_SEEDS);
+    }
+
+    @Test
+    void compactsToTheLatestValues() throws IOException {
+        runSeeds(Workload.COMPACTION, KEYED_SEEDS);
+    }
+
+    @Test
+    void compactsToTheLatestCommittedValues() throws IOException {
+        runSeeds(Workload.COMPACTED_TRANSACTIONS, KEYED_SEEDS);
+    }
+
+    private void runSeeds(Workload workload, int fullCount) throws IOException {
         Long replayed = Long.getLong("kq.seed");
         long first = replayed == null ? Long.getLong("kq.first", 0) : replayed;
-        int count = replayed == null ? Integer.getInteger("kq.seeds", Seeds.count(SEEDS)) : 1;
+        int count = replayed == null ? Integer.getInteger("kq.seeds", Seeds.count(fullCount)) : 1;
         Map<Milestone, Integer> reached = new EnumMap<>(Milestone.class);
         List<Throwable> failures = new ArrayList<>();
 
         for (long seed = first; seed < first + count; seed++) {
-            SeedRun run = SeedRun.of(seed, PlantedBug.NONE, directory, replayed != null);
+            SeedRun run = SeedRun.of(workload, seed, PlantedBug.NONE, directory, replayed != null);
             run.milestones().forEach(milestone -> reached.merge(milestone, 1, Integer::sum));
             if (run.failure().isPresent()) {
                 System.out.println("-Dkq.seed=" + seed + " " + run.failure().get());
@@ -64,29 +84,42 @@ class DataPlaneSimulationTest {
             }
         }
 
-        System.out.println(count + " seeds from " + first + " reached " + reached);
+        System.out.println(
+                workload + ": " + count + " seeds from " + first + " reached " + reached);
         if (!failures.isEmpty()) {
             throw new AssertionError(failures.size() + " seeds failed", failures.get(0));
         }
-        if (count >= SEEDS) {
-            assertThat(reached).containsOnlyKeys(Milestone.values());
+        if (count >= fullCount) {
+            assertThat(Milestone.values())
+                    .filteredOn(milestone -> milestone.isExpectedIn(workload))
+                    .isSubsetOf(reached.keySet());
         }
     }
 
     @ParameterizedTest
     @CsvSource({
-        "COMMIT_WITHOUT_FOLLOWERS, lost record",
-        "MATCH_BY_LENGTH, diverged replicas|lost record",
-        "FSYNC_DOES_NOTHING, lost record",
-        "CRASH_REPORTED_AS_CLEAN, lost record",
-        "LIVE_OBJECT_DELETED, stuck: waiting until all records are read",
-        "FAILED_STATE_WRITE_CONFIRMED, repeated job",
-        "FAILED_DEAD_LETTER_CONFIRMED, lost job"
+        "QUEUES, COMMIT_WITHOUT_FOLLOWERS, lost record",
+        "QUEUES, MATCH_BY_LENGTH, diverged replicas|lost record",
+        "QUEUES, FSYNC_DOES_NOTHING, lost record",
+        "QUEUES, CRASH_REPORTED_AS_CLEAN, lost record",
+        "QUEUES, LIVE_OBJECT_DELETED, stuck: waiting until all records are read",
+        "QUEUES, FAILED_STATE_WRITE_CONFIRMED, repeated job",
+        "QUEUES, FAILED_DEAD_LETTER_CONFIRMED, lost job",
+        "TRANSACTIONS, FAILED_MARKER_CONFIRMED, hanging transaction",
+        "TRANSACTIONS, LATE_MARKER_TAKEN_AS_NEW, aborted read|dirty read|lost record",
+        "TRANSACTIONS, PRODUCER_NOT_FENCED, zombie write",
+        "TRANSACTIONS, READ_PAST_STABLE_OFFSET, dirty read",
+        "COMPACTED_TRANSACTIONS, EARLIER_ABORTS_OMITTED, aborted read",
+        "COMPACTION, TOMBSTONES_EXPIRE_AT_ONCE, lost tombstone",
+        "COMPACTION, LAGGING_REPLICA_IGNORED, resurrected key",
+        "COMPACTION, FOLLOWERS_NOT_COMPACTED, not compacted"
     })
-    void findsPlantedBug(PlantedBug bug, Pattern violation) throws IOException {
+    void findsPlantedBug(Workload workload, PlantedBug bug, Pattern violation) throws IOException {
         for (int seed = 0; seed < SEEDS_PER_BUG_MAX; seed++) {
             Optional<String> found =
-                    SeedRun.of(seed, bug, directory, false).failure().map(Throwable::getMessage);
+                    SeedRun.of(workload, seed, bug, directory, false)
+                            .failure()
+                            .map(Throwable::getMessage);
             if (found.filter(violation.asPredicate()).isPresent()) {
                 System.out.println(bug + " at seed " + seed + ": " + found.get());
                 return;
@@ -107,9 +140,16 @@ class DataPlaneSimulationTest {
                                 SeedRun.class.getName(),
                                 directory.toString()));
         List<String> digests = new ArrayList<>();
-        for (int seed = 0; seed < Integer.getInteger("kq.seeds", 4); seed++) {
-            command.add(Integer.toString(seed));
-            digests.add("digest " + SeedRun.of(seed, PlantedBug.NONE, directory, false).digest());
+        for (Workload workload : Workload.values()) {
+            int count = Integer.getInteger("kq.seeds", workload == Workload.QUEUES ? 4 : 1);
+            for (int seed = 0; seed < count; seed++) {
+                command.add(workload.name());
+                command.add(Integer.toString(seed));
+                digests.add(
+                        "digest "
+                                + SeedRun.of(workload, seed, PlantedBug.NONE, directory, false)
+                                        .digest());
+            }
         }
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));

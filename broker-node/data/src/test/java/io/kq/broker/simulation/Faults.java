@@ -143,7 +143,7 @@ final class Faults {
 
     private void reassign() {
         TopicPartition partition =
-                new TopicPartition(cluster.anyOf(List.of(Topic.values())).name(), 0);
+                new TopicPartition(cluster.anyOf(cluster.workload.topics()).name(), 0);
         List<Integer> replicas = cluster.shuffledNodes().subList(0, 2 + cluster.random.nextInt(2));
         cluster.operate(
                 new MetadataOperation.AlterReplicas(
@@ -160,9 +160,9 @@ final class Faults {
         cluster.await(
                 cluster.wire.toBroker(
                         cluster.wire.clients,
-                        Topic.EVENTS.in(cluster.quorum.newest()).leader(),
+                        events.topic.in(cluster.quorum.newest()).leader(),
                         broker ->
-                                broker.reads.deleteRecords(broker.leaderOf(Topic.EVENTS), offset)),
+                                broker.reads.deleteRecords(broker.leaderOf(events.topic), offset)),
                 start -> {
                     cluster.reached(Milestone.RECORDS_DELETED);
                     events.deletionConfirmed = Math.max(events.deletionConfirmed, offset);

@@ -2,6 +2,7 @@ package io.kq.broker.simulation;
 
 import io.kq.broker.partition.core.leader.LeaderRules;
 import io.kq.broker.partition.core.leader.LeaderState;
+import io.kq.log.compaction.CompactionPolicy;
 
 /** A bug that the simulation must find. */
 enum PlantedBug {
@@ -18,7 +19,33 @@ enum PlantedBug {
     /** A share state is confirmed although its write failed. */
     FAILED_STATE_WRITE_CONFIRMED,
     /** A record is archived although its dead letter was not written. */
-    FAILED_DEAD_LETTER_CONFIRMED;
+    FAILED_DEAD_LETTER_CONFIRMED,
+    /** A marker is confirmed although its write failed. */
+    FAILED_MARKER_CONFIRMED,
+    /** A late copy of a marker counts as the marker of the producer's current transaction. */
+    LATE_MARKER_TAKEN_AS_NEW,
+    /** A replaced producer keeps its epoch, and may open a transaction. */
+    PRODUCER_NOT_FENCED,
+    /** A read_committed fetch is served up to the high watermark. */
+    READ_PAST_STABLE_OFFSET,
+    /** A fetch omits the aborted transactions that began before its offset. */
+    EARLIER_ABORTS_OMITTED,
+    /** Compaction ignores {@code delete.retention.ms}. */
+    TOMBSTONES_EXPIRE_AT_ONCE,
+    /** Compaction removes tombstones that a replica has yet to copy. */
+    LAGGING_REPLICA_IGNORED,
+    FOLLOWERS_NOT_COMPACTED;
+
+    CompactionPolicy compactionPolicy(CompactionPolicy right) {
+        return new CompactionPolicy(
+                right.minDirtyRatio(),
+                right.minLagMillis(),
+                right.maxLagMillis(),
+                this == TOMBSTONES_EXPIRE_AT_ONCE ? 0 : right.deleteRetentionMillis(),
+                right.segmentBytes(),
+                right.segmentAgeMillis(),
+                this != LAGGING_REPLICA_IGNORED && right.hasReplicaBehind());
+    }
 
     LeaderRules leaderRules() {
         LeaderRules right = LeaderRules.STANDARD;

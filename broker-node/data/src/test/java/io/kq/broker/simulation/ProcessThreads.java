@@ -41,11 +41,15 @@ final class ProcessThreads implements ThreadSource {
 
     /** Runs a task now, after a pause, or never if the process has ended. */
     void run(Runnable task) {
-        if (time.millis() < pausedUntil || !suspended.isEmpty()) {
+        if (isPaused()) {
             suspended.add(task);
         } else if (alive.getAsBoolean()) {
             task.run();
         }
+    }
+
+    boolean isPaused() {
+        return time.millis() < pausedUntil || !suspended.isEmpty();
     }
 
     void after(long millis, Runnable task) {

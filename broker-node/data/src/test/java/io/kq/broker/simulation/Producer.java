@@ -1,21 +1,10 @@
 package io.kq.broker.simulation;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
-
-import io.kq.broker.partition.PartitionLeader;
-import io.kq.broker.partition.Turn;
-import io.kq.broker.partition.ack.AckListener;
-import io.kq.broker.partition.ack.Acks;
-import io.kq.broker.partition.ack.Offer;
 import io.kq.log.PartitionLog;
-import io.kq.protocol.RejectedException;
-import io.kq.protocol.record.BatchBytes;
+import io.kq.log.producer.AppendOrigin;
 import io.kq.protocol.record.CompressionCodec;
 import io.kq.protocol.record.RecordBatchBuilder;
-import io.kq.runtime.Clock;
 import java.nio.ByteBuffer;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /** An idempotent producer that repeats each batch until it is acknowledged by all replicas. */
 final class Producer {
@@ -60,7 +49,8 @@ final class Producer {
         }
         ByteBuffer batch = builder.build(CompressionCodec.NONE, id, (short) 0, sequence);
         client.call(
-                broker -> append(broker.leaderOf(ledger.topic), batch),
+                broker ->
+                        broker.produce(broker.leaderOf(ledger.topic), batch, AppendOrigin.PRODUCER),
                 outcome -> onAcknowledged(outcome, count),
                 () -> send(count, valueBytes));
     }
@@ -78,36 +68,5 @@ final class Producer {
         if (!done) {
             cluster.within(200, this::start);
         }
-    }
-
-    private CompletableFuture<PartitionLog.AppendOutcome> append(
-            PartitionLeader leader, ByteBuffer batch) {
-        Clock clock = cluster.time.clock();
-        BatchBytes valid = leader.validator().validate(BatchBytes.of(batch), clock.epochMillis());
-        Response response = new Response(new CompletableFuture<>());
-        Turn turn = new Turn(clock);
-        turn.begin();
-        try {
-            leader.append(List.of(new Offer(valid, Acks.ALL, SECONDS.toNanos(1), response)), turn);
-        } finally {
-            turn.end();
-        }
-        return response.result();
-    }
-
-    private record Response(CompletableFuture<PartitionLog.AppendOutcome> result)
-            implements AckListener {
-        @Override
-        public void onAcknowledged(PartitionLog.AppendOutcome outcome, long logStartOffset) {
-            result.complete(outcome);
-        }
-
-        @Override
-        public void onAbandoned(RejectedException reason) {
-            result.completeExceptionally(reason);
-        }
-
-        @Override
-        public void onTurnEnd() {}
     }
 }

@@ -173,6 +173,14 @@ final class ReplicationStreams implements LeaderLinks {
             int sizeBytes = slice == null ? 0 : slice.sizeBytes();
             List<BatchBytes> batches =
                     slice == null ? List.of() : BatchBytes.split(Ledger.bytes(slice));
+            for (BatchBytes batch : batches) {
+                if (batch.header().isPlaceholder()) {
+                    cluster.reached(
+                            batch.header().replacesMarker()
+                                    ? Milestone.REMOVED_MARKER_REPLICATED
+                                    : Milestone.COMPACTED_BATCH_REPLICATED);
+                }
+            }
             int epoch = feed.leader().leaderEpoch();
             send(
                     leader,

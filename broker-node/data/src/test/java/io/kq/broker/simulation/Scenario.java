@@ -4,8 +4,6 @@ import io.kq.broker.partition.simulation.Violation;
 import io.kq.log.PartitionLog;
 import io.kq.log.slice.LogSlice;
 import io.kq.metadata.decision.MetadataOperation;
-import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.image.PartitionImage;
 import io.kq.protocol.record.BatchRecord;
 import io.kq.protocol.tier.TierPointer;
 import java.nio.ByteBuffer;
@@ -14,12 +12,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** One seed: clients under faults, then recovery and the checks of what is stored. */
+/**
+ * One seed of {@link Workload#QUEUES}: clients under faults, then recovery and the checks of what
+ * is stored.
+ */
 final class Scenario {
 
     private final Cluster cluster;
+    private final Operator operator;
     private final Ledger events = new Ledger(Topic.EVENTS);
     private final Ledger jobs = new Ledger(Topic.JOBS);
     private final List<Ledger> ledgers = List.of(events, jobs);
@@ -28,11 +29,12 @@ final class Scenario {
 
     Scenario(Cluster cluster) {
         this.cluster = cluster;
+        this.operator = new Operator(cluster);
         this.workers = new Workers(cluster, jobs);
     }
 
     void run() {
-        createTopics();
+        operator.createTopics();
         runWithFaults();
         awaitRecovery();
         if (cluster.bug == PlantedBug.LIVE_OBJECT_DELETED) {
@@ -41,31 +43,15 @@ final class Scenario {
         ledgers.forEach(this::checkReadable);
         cluster.runUntil(
                 "the queue is empty",
-                () -> brokers().anyMatch(broker -> broker.queues.hasFinished(jobs.end())));
+                () -> operator.brokers().anyMatch(broker -> broker.queues.hasFinished(jobs.end())));
         workers.stop();
-        awaitReplicas();
-        Stream.of(Topic.values()).forEach(this::checkReplicasEqual);
-        workers.checkFinished(records(logs(Topic.DEAD_LETTERS).get(0), 0));
+        operator.awaitReplicas();
+        cluster.workload.topics().forEach(this::checkReplicasEqual);
+        workers.checkFinished(records(operator.logs(Topic.DEAD_LETTERS).get(0), 0));
         if (cluster.chance(25)) {
             loseAllDisks();
         }
-        checkMemoryReleased();
-    }
-
-    private void createTopics() {
-        cluster.machines.forEach(Machine::start);
-        cluster.runUntil("the brokers are up", this::allUp);
-        for (Topic topic : Topic.values()) {
-            cluster.operate(topic.creation(cluster.shuffledNodes(), cluster.fsync));
-        }
-        cluster.runUntil(
-                "the topics exist, fsync=" + cluster.fsync,
-                () ->
-                        brokers()
-                                .allMatch(
-                                        broker ->
-                                                broker.membership.image().topics().size()
-                                                        == Topic.values().length));
+        operator.checkMemoryReleased();
     }
 
     private void runWithFaults() {
@@ -83,12 +69,12 @@ final class Scenario {
     }
 
     private void awaitRecovery() {
-        cluster.runUntil("the brokers are up", this::allUp);
+        cluster.runUntil("the brokers are up", operator::allUp);
         cluster.runUntil(
                 "all writes are acknowledged", () -> producers.stream().allMatch(Producer::isDone));
-        awaitReplicas();
+        operator.awaitReplicas();
         for (Ledger ledger : ledgers) {
-            long end = logs(ledger.topic).get(0).logEndOffset();
+            long end = operator.logs(ledger.topic).get(0).logEndOffset();
             Violation.check(
                     end == ledger.end(),
                     end < ledger.end() ? "lost record" : "duplicate record",
@@ -98,17 +84,11 @@ final class Scenario {
                 "all records are uploaded", () -> ledgers.stream().allMatch(this::isUploaded));
     }
 
-    private void awaitReplicas() {
-        cluster.runUntil(
-                "all replicas are in sync",
-                () -> Stream.of(Topic.values()).allMatch(this::isInSync));
-    }
-
     /** Everything is uploaded, so the tiers alone must bring back the records and producers. */
     private void loseAllDisks() {
         cluster.machines.forEach(Machine::loseDisk);
         cluster.machines.forEach(Machine::start);
-        cluster.runUntil("the brokers are up on new disks", this::allUp);
+        cluster.runUntil("the brokers are up on new disks", operator::allUp);
         Machine unlucky = cluster.anyOf(cluster.machines);
         unlucky.volume.failLogResets(cluster.random.nextInt(7));
         cluster.within(2_000, () -> cluster.wire.cut(unlucky.id, Wire.CONTROLLER, 3_000));
@@ -136,7 +116,7 @@ final class Scenario {
 
     private void checkReplicasEqual(Topic topic) {
         Map<Long, Optional<ByteBuffer>> values = new HashMap<>();
-        for (PartitionLog log : logs(topic)) {
+        for (PartitionLog log : operator.logs(topic)) {
             for (BatchRecord record : records(log, log.logStartOffset())) {
                 Optional<ByteBuffer> value =
                         Optional.ofNullable(record.value()).map(ByteBuffer::wrap);
@@ -148,17 +128,6 @@ final class Scenario {
         }
     }
 
-    private void checkMemoryReleased() {
-        cluster.runFor(500);
-        for (Broker broker : brokers().toList()) {
-            broker.close();
-            Violation.check(
-                    broker.requestBytes() == 0,
-                    "leak",
-                    () -> "n" + broker.id + " holds " + broker.requestBytes() + " bytes");
-        }
-    }
-
     private static List<BatchRecord> records(PartitionLog log, long fromOffset) {
         List<BatchRecord> records = new ArrayList<>();
         for (long offset = fromOffset; offset < log.logEndOffset(); ) {
@@ -167,34 +136,6 @@ final class Scenario {
             records.addAll(Ledger.records(slice));
         }
         return records;
-    }
-
-    private Stream<Broker> brokers() {
-        return cluster.machines.stream().flatMap(machine -> Stream.ofNullable(machine.broker()));
-    }
-
-    private boolean allUp() {
-        MetadataImage image = cluster.quorum.newest();
-        return brokers()
-                        .filter(broker -> broker.membership.epoch() >= 0 && image.isUp(broker.id))
-                        .count()
-                == Cluster.NODES;
-    }
-
-    private List<PartitionLog> logs(Topic topic) {
-        return brokers()
-                .flatMap(broker -> broker.registry.logOf(cluster.id(topic)).stream())
-                .toList();
-    }
-
-    private boolean isInSync(Topic topic) {
-        PartitionImage partition = topic.in(cluster.quorum.newest());
-        List<PartitionLog> logs = logs(topic);
-        return partition.hasLeader()
-                && !partition.isReassigning()
-                && partition.isr().containsAll(partition.replicas())
-                && logs.size() == partition.replicas().size()
-                && logs.stream().map(PartitionLog::logEndOffset).distinct().count() == 1;
     }
 
     private Optional<TierPointer> tier(Ledger ledger) {

@@ -20,31 +20,43 @@ import org.slf4j.LoggerFactory;
 /** The outcome of one seed. */
 record SeedRun(long digest, Set<Milestone> milestones, Optional<Throwable> failure) {
 
-    /** Prints the digest of each seed. The first argument is a directory to work in. */
+    /**
+     * Prints the digest of each seed. The arguments are a directory, then pairs of workload and
+     * seed.
+     */
     public static void main(String[] arguments) throws IOException {
-        for (int i = 1; i < arguments.length; i++) {
+        for (int i = 1; i < arguments.length; i += 2) {
             SeedRun run =
-                    of(Long.parseLong(arguments[i]), PlantedBug.NONE, Path.of(arguments[0]), false);
+                    of(
+                            Workload.valueOf(arguments[i]),
+                            Long.parseLong(arguments[i + 1]),
+                            PlantedBug.NONE,
+                            Path.of(arguments[0]),
+                            false);
             System.out.println("digest " + run.digest());
         }
     }
 
     /** {@code traced} prints the last events. */
-    static SeedRun of(long seed, PlantedBug bug, Path directory, boolean traced)
+    static SeedRun of(Workload workload, long seed, PlantedBug bug, Path directory, boolean traced)
             throws IOException {
         Path home = directory.resolve("cluster");
         Logger product = (Logger) LoggerFactory.getLogger("io.kq");
         Level level = product.getLevel();
         product.setLevel(traced ? Level.INFO : Level.WARN);
         product.setAdditive(false);
-        Cluster cluster = new Cluster(seed, bug, home, traced);
+        Cluster cluster = new Cluster(workload, seed, bug, home, traced);
         LogWatch watch = new LogWatch(cluster);
         watch.start();
         product.addAppender(watch);
         Optional<Throwable> failure = Optional.empty();
         try {
             Bugs.Watch bugs = new Bugs.Watch();
-            new Scenario(cluster).run();
+            if (workload == Workload.QUEUES) {
+                new Scenario(cluster).run();
+            } else {
+                new KeyedScenario(cluster).run();
+            }
             NoBugs.since(bugs);
         } catch (AssertionError | RuntimeException e) {
             failure = Optional.of(e);

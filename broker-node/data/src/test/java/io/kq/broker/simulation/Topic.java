@@ -14,7 +14,20 @@ enum Topic {
     /** Tiered, and consumed by a share group. */
     JOBS,
     SHARE_STATES,
-    DEAD_LETTERS;
+    DEAD_LETTERS,
+    /** Neither tiered nor compacted. */
+    PAYMENTS,
+    /** Compacted. Its oldest records are deleted on request. */
+    SESSIONS,
+    /** Compacted. */
+    BALANCES;
+
+    /** Shorter than many faults, so that tombstones and markers are due while a replica is away. */
+    static final int DELETE_RETENTION_MILLIS = 1_000;
+
+    boolean isCompacted() {
+        return this == SESSIONS || this == BALANCES;
+    }
 
     boolean isTiered() {
         return this == EVENTS || this == JOBS;
@@ -32,6 +45,11 @@ enum Topic {
         if (isTiered()) {
             configs.put("remote.storage.enable", "true");
             configs.put("local.retention.bytes", "1024");
+        }
+        if (isCompacted()) {
+            configs.put("cleanup.policy", this == SESSIONS ? "compact,delete" : "compact");
+            configs.put("max.compaction.lag.ms", "1000");
+            configs.put("delete.retention.ms", Integer.toString(DELETE_RETENTION_MILLIS));
         }
         return new MetadataOperation.CreateTopic(
                 name(), 0, 0, List.of(replicas), configs, false, false);

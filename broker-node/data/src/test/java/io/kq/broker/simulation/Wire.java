@@ -79,7 +79,7 @@ final class Wire {
                 : call(from, broker.endpoint, () -> handler.apply(broker));
     }
 
-    private <T> CompletableFuture<T> call(
+    <T> CompletableFuture<T> call(
             Endpoint from, Endpoint to, Supplier<CompletableFuture<T>> handler) {
         CompletableFuture<T> result = new CompletableFuture<>();
         Consumer<RejectedException> fail = result::completeExceptionally;
