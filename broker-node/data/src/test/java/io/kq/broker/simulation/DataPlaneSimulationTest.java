@@ -41,7 +41,7 @@ class DataPlaneSimulationTest {
         @Override
         public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext test)
                 throws IOException {
-            Path memory = Path.of("/dev/shm");
+            Path memory = Path.of(System.getProperty("kq.simulation.directory", "/dev/shm"));
             return Files.isWritable(memory)
                     ? Files.createTempDirectory(memory, "kq-simulation")
                     : Files.createTempDirectory("kq-simulation");
