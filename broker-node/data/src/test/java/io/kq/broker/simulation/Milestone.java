@@ -30,12 +30,10 @@ enum Milestone {
 
     boolean isExpectedIn(Workload workload) {
         return switch (this) {
-            case FOLLOWER_DIVERGED,
-                    POWER_CUT_IN_AN_OPERATION,
-                    DUPLICATE_ACKNOWLEDGED,
-                    READ_FROM_A_FOLLOWER,
-                    RECORDS_DELETED ->
-                    true;
+            case DUPLICATE_ACKNOWLEDGED, READ_FROM_A_FOLLOWER -> true;
+            // Every workload reaches these, but only this one has enough seeds to rely on it.
+            case FOLLOWER_DIVERGED, POWER_CUT_IN_AN_OPERATION, RECORDS_DELETED ->
+                    workload == Workload.QUEUES;
             case FOLLOWER_STARTED_AT_THE_TIER, READ_FROM_THE_TIER -> workload.hasTier();
             case JOB_REDELIVERED, JOB_FROM_THE_TIER, DEAD_LETTER, RECOVERED_FROM_THE_TIER ->
                     workload == Workload.QUEUES;
