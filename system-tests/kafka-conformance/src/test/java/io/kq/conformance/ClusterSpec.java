@@ -44,32 +44,37 @@ record ClusterSpec(
                     "message.max.bytes", "max.message.bytes",
                     "log.retention.ms", "log.retention");
 
-    /**
-     * Kafka's default replication factor and share deliveries, and no wait of 3 s for each new
-     * classic group.
-     */
+    /** Kafka's default replication factor, and no wait of 3 s for each new classic group. */
     private static final Map<String, String> DEFAULTS =
-            Map.of(
-                    "default.replication.factor",
-                    "1",
-                    "group.initial.rebalance.delay.ms",
-                    "0",
-                    "group.share.fair.delivery.enable",
-                    System.getProperty("kq.fair.delivery", "false"));
+            Map.of("default.replication.factor", "1", "group.initial.rebalance.delay.ms", "0");
+
+    private static final TestList WITHOUT_FAIR_DELIVERY =
+            new TestList("/without-fair-delivery.txt");
 
     /** Kafka's tests give their separate controllers ids from this one on. */
     static final int FIRST_CONTROLLER_ID = 3000;
 
     static ClusterSpec of(Class<?> testClass, String method, ClusterConfig config) {
         Controller controller = controller(testClass, method);
+        Map<String, String> defaults = defaults(testClass.getSimpleName() + "#" + method);
         return new ClusterSpec(
                 IntStream.range(0, config.numBrokers())
-                        .mapToObj(id -> translate(config, id, controller))
+                        .mapToObj(id -> translate(defaults, config, id, controller))
                         .toList(),
                 config.brokerSecurityProtocol() == SecurityProtocol.SASL_PLAINTEXT,
                 !"false".equals(config.serverProperties().get("controlled.shutdown.enable")),
                 controller,
-                translate(config, FIRST_CONTROLLER_ID, controller));
+                translate(defaults, config, FIRST_CONTROLLER_ID, controller));
+    }
+
+    /** Where the harness deviates from kq's defaults. The test's output names each deviation. */
+    private static Map<String, String> defaults(String test) {
+        Map<String, String> defaults = new TreeMap<>(DEFAULTS);
+        if (WITHOUT_FAIR_DELIVERY.reason(test).isPresent()) {
+            defaults.put("group.share.fair.delivery.enable", "false");
+        }
+        System.out.println(test + " deviates from kq's defaults: " + defaults);
+        return defaults;
     }
 
     private static Controller controller(Class<?> testClass, String method) {
@@ -88,8 +93,9 @@ record ClusterSpec(
     }
 
     /** A node that is both broker and controller gets the configs of both. */
-    private static List<String> translate(ClusterConfig config, int nodeId, Controller controller) {
-        Map<String, String> requested = new TreeMap<>(DEFAULTS);
+    private static List<String> translate(
+            Map<String, String> defaults, ClusterConfig config, int nodeId, Controller controller) {
+        Map<String, String> requested = new TreeMap<>(defaults);
         requested.putAll(config.serverProperties());
         if (controller == Controller.COMBINED) {
             requested.putAll(
