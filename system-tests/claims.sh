@@ -11,7 +11,7 @@ check() { local what=$1; shift; if "$@"; then ok "$what"; else bad "$what"; fi; 
 
 free_base() { # free_base N: a port base P so that P..P+N-1 are free
   local base port
-  for base in $(shuf -i 15000-31000 -n 200); do
+  for base in $(shuf -i 30000-32500 -n 200); do # above the ranges of FreePorts, below the ephemeral ports
     for port in $(seq "$base" $((base + $1 - 1))); do
       (exec 3<> "/dev/tcp/127.0.0.1/$port") 2> /dev/null && continue 2
     done

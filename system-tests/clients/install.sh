@@ -3,7 +3,7 @@
 : "${here:?}" "${tools:?}"
 
 from_debian() { # from_debian PACKAGE...
-  local install=(env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@")
+  local install=(env DEBIAN_FRONTEND=noninteractive apt-get -o DPkg::Lock::Timeout=300 install -y -qq --no-install-recommends "$@")
   [[ $(dpkg-query -W -f '${db:Status-Status}\n' "$@" | grep -cx installed) -eq $# ]] ||
     "${install[@]}" || { apt-get update -qq && "${install[@]}"; }
 }

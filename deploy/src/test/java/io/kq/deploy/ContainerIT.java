@@ -16,6 +16,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What the images' entry point starts, with a {@code kq} that prints its arguments. {@code
  * system-tests/container/run.sh} runs the real one.
  */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "runs the image's scripts on the host")
 class ContainerIT {
 
     private static final String WARNING = "this development node is not secured";

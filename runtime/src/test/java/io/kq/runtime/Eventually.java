@@ -17,7 +17,7 @@ public final class Eventually {
 
     /**
      * Waits until {@code condition} holds; fails with {@code what} and the last exception after a
-     * minute.
+     * minute. An {@link AssertionError} from the condition ends the wait at once.
      */
     public static void eventually(String what, Callable<Boolean> condition) {
         eventually(what, BOUND, condition);
@@ -40,6 +40,7 @@ public final class Eventually {
             // waits for.
             LockSupport.parkNanos(Math.max(PAUSE_NANOS_MIN, System.nanoTime() - began));
         } while (System.nanoTime() < deadline);
+        ThreadDumps.save(what);
         throw new AssertionError("not within " + bound + ": " + what, last);
     }
 }

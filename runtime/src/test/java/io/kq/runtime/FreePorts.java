@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  */
 public final class FreePorts {
 
-    private static final int EACH = 2_500;
+    private static final int EACH = 750;
 
     /**
      * Each test process has a range of its own, since the port of a node that is down looks free.

@@ -1,6 +1,7 @@
 package io.kq.system;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -13,9 +14,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class TidyTest {
 
     private static final Set<String> SKIPPED =
-            Set.of("target", ".git", "node_modules", "kq-data", ".mvn");
+            Set.of("target", ".git", "node_modules", "kq-data", ".mvn", ".idea", ".vscode");
     private static final Set<String> TEXT =
             Set.of("java", "proto", "md", "sh", "xml", "yaml", "py", "properties", "bat");
 
@@ -64,6 +67,21 @@ class TidyTest {
                         return FileVisitResult.CONTINUE;
                     }
                 });
+        trackedFiles(root).ifPresent(FILES::retainAll);
+    }
+
+    /** Empty in a source archive, or without git. */
+    private static Optional<Set<Path>> trackedFiles(Path root) {
+        try {
+            Process git =
+                    new ProcessBuilder("git", "-C", root.toString(), "ls-files", "-z").start();
+            String names = new String(git.getInputStream().readAllBytes(), UTF_8);
+            return names.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Stream.of(names.split("\0")).map(root::resolve).collect(toSet()));
+        } catch (IOException noGit) {
+            return Optional.empty();
+        }
     }
 
     private static List<Path> java(String part) {

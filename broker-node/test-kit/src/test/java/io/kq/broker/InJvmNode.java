@@ -72,6 +72,7 @@ public final class InJvmNode implements AutoCloseable {
                                 "listeners=127.0.0.1:0",
                                 "node.listener=127.0.0.1:0",
                                 "metadata.listener=127.0.0.1:0",
+                                "admin.listener=127.0.0.1:0",
                                 "broker.heartbeat.interval=100ms"));
         settings.addAll(List.of(more));
         return NodeConfig.from(
@@ -89,6 +90,11 @@ public final class InJvmNode implements AutoCloseable {
 
     Node node() {
         return node;
+    }
+
+    /** The index of the newest metadata that it has applied. */
+    public long metadataIndex() {
+        return node.requests().log().image().index();
     }
 
     /** What would have halted a real process. */

@@ -4,6 +4,7 @@ import static io.kq.runtime.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kq.runtime.NoBugs;
+import io.kq.runtime.ThreadDumps;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -133,7 +134,7 @@ public final class NodeProcess implements AutoCloseable {
                 START_BOUND,
                 () -> {
                     if (!running().isAlive()) {
-                        throw new IllegalStateException(
+                        throw new AssertionError(
                                 "node "
                                         + id
                                         + " ended with "
@@ -185,12 +186,17 @@ public final class NodeProcess implements AutoCloseable {
     /** Whether it stands still. */
     public boolean isPaused() {
         Path status = Path.of("/proc", Long.toString(pid()), "status");
-        return read(status).contains("(stopped)");
+        if (Files.exists(status)) {
+            return read(status).contains("(stopped)");
+        }
+        // macOS has no /proc, and a minimal Linux has no ps.
+        return Shell.in(directory).run("ps -o stat= -p " + pid()).out().strip().startsWith("T");
     }
 
     private void signal(String name) {
         try {
-            int code = new ProcessBuilder("kill", name, Long.toString(pid())).start().waitFor();
+            int code =
+                    new ProcessBuilder("sh", "-c", "kill " + name + " " + pid()).start().waitFor();
             if (code != 0) {
                 throw new AssertionError("kill " + name + " ended with " + code);
             }
@@ -212,7 +218,6 @@ public final class NodeProcess implements AutoCloseable {
         }
         int exitCode = awaitEnd();
         if (exitCode == FAULT) {
-            // The test's directory, and the stack trace with it, is deleted when the test ends.
             String log = log();
             throw new AssertionError(
                     "node %d halted: %s"
@@ -225,6 +230,7 @@ public final class NodeProcess implements AutoCloseable {
     public int awaitEnd() {
         try {
             if (!running().waitFor(STOP_BOUND.toSeconds(), TimeUnit.SECONDS)) {
+                ThreadDumps.save("node " + id + " ends");
                 throw new AssertionError("node " + id + " does not end");
             }
             return running().exitValue();

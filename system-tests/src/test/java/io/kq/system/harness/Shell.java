@@ -35,6 +35,7 @@ public final class Shell {
 
     private static final Path KAFKA_LINKS = Path.of("target/kafka-names");
 
+    private static final List<String> RESET_SIGINT = resetSigint();
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
     private final Path directory;
@@ -45,6 +46,20 @@ public final class Shell {
         this.embedsCommands = embedsCommands;
         this.directory = directory;
         this.environment = Map.copyOf(environment);
+    }
+
+    /**
+     * A build that runs in the background may have Ctrl-C ignored, and children inherit that. This
+     * command prefix undoes it. It is empty without GNU's {@code env}.
+     */
+    private static List<String> resetSigint() {
+        List<String> prefix = List.of("/usr/bin/env", "--default-signal=INT");
+        try {
+            Process probe = new ProcessBuilder(prefix).redirectOutput(Redirect.DISCARD).start();
+            return probe.onExit().join().exitValue() == 0 ? prefix : List.of();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** A shell that starts in {@code directory}, which is also its home. */
@@ -151,9 +166,7 @@ public final class Shell {
     }
 
     private Window start(String line, List<String> words, String priorOut, String priorErr) {
-        List<String> command = new ArrayList<>();
-        // A build that runs in the background may have Ctrl-C ignored, and children inherit that.
-        command.addAll(List.of("/usr/bin/env", "--default-signal=INT"));
+        List<String> command = new ArrayList<>(RESET_SIGINT);
         command.addAll(words);
         Path outputs = directory.resolve(".outputs");
         int number = NUMBER.incrementAndGet();

@@ -51,6 +51,7 @@ class OffsetsTopicIT {
                 KafkaConsumer<byte[], byte[]> consumer =
                         cluster.consumer(Map.of("auto.offset.reset", "earliest"))) {
             admin.createTopics(List.of(new NewTopic("orders", 1, (short) 3))).all().get();
+            cluster.awaitApplied();
             commit(admin, 1);
             assertThat(admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get())
                     .containsExactly("orders");

@@ -179,7 +179,7 @@ public final class SecuredCluster implements AutoCloseable {
         return grpc(nodeId, CallHeaders.BEARER + token(user));
     }
 
-    /** Creates ACLs. Node 0 enforces them when this returns. */
+    /** Creates ACLs. All nodes enforce them when this returns. */
     void add(List<AclBinding> acls) {
         var unused =
                 AclServiceGrpc.newBlockingStub(grpcAs(0, ROOT))
@@ -187,12 +187,14 @@ public final class SecuredCluster implements AutoCloseable {
                                 CreateAclsRequest.newBuilder()
                                         .addAllAcls(acls.stream().map(AclCodec::toProto).toList())
                                         .build());
+        cluster.awaitApplied();
     }
 
     void createTopic(String name) {
         var unused =
                 TopicServiceGrpc.newBlockingStub(grpcAs(0, ROOT))
                         .createTopic(CreateTopicRequest.newBuilder().setName(name).build());
+        cluster.awaitApplied();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.kq.broker.kafka.testing;
 
+import static io.kq.runtime.Eventually.eventually;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -79,7 +80,8 @@ public final class KafkaCluster implements AutoCloseable {
         KafkaCluster cluster = new KafkaCluster(directory, nodeCount, voterCount, settings);
         try {
             inParallel(IntStream.range(0, nodeCount).mapToObj(id -> () -> cluster.startNode(id)));
-        } catch (RuntimeException e) {
+            cluster.awaitApplied();
+        } catch (RuntimeException | AssertionError e) {
             cluster.close();
             throw e;
         }
@@ -136,6 +138,17 @@ public final class KafkaCluster implements AutoCloseable {
         nodes.remove(nodeId);
         close.accept(node);
         assertThat(node.faults()).as("faults of node " + nodeId).isEmpty();
+    }
+
+    /**
+     * Waits until all running nodes have applied the metadata that any of them has now. Set-up
+     * calls it after a change, because the test may ask another node next.
+     */
+    public void awaitApplied() {
+        long newest = nodes.values().stream().mapToLong(InJvmNode::metadataIndex).max().orElse(0);
+        eventually(
+                "all nodes have applied metadata index " + newest,
+                () -> nodes.values().stream().allMatch(node -> node.metadataIndex() >= newest));
     }
 
     public InJvmNode node(int nodeId) {
