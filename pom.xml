@@ -80,11 +80,16 @@
     <lint.options>all,-processing,-requires-automatic,-classfile</lint.options>
     <fast>false</fast>
     <test.jvm.options/>
+    <test.timeout>15m</test.timeout>
+    <junit.properties>${maven.multiModuleProjectDirectory}/.mvn/junit.properties</junit.properties>
     <!-- 1 in modules whose unit tests end before the optimizing compiler pays. -->
     <unit.test.jit.level>4</unit.test.jit.level>
+    <!-- Test JVMs per module: one for every four cores, because modules are built in parallel too. -->
+    <forkCount>0.25C</forkCount>
 
     <!-- What plain `mvn verify` leaves to .ci/run. The profile `slow` runs everything. -->
     <excluded.tags>slow,rotation</excluded.tags>
+    <integration.tags>smoke</integration.tags>
     <fewer.seeds>true</fewer.seeds>
   </properties>
 
@@ -230,7 +235,11 @@
         <configuration>
           <includes><include>**/*Test</include></includes>
           <excludedGroups>${excluded.tags}</excludedGroups>
-          <systemPropertyVariables><kq.quick>${fewer.seeds}</kq.quick></systemPropertyVariables>
+          <systemPropertiesFile>${junit.properties}</systemPropertiesFile>
+          <systemPropertyVariables>
+            <kq.quick>${fewer.seeds}</kq.quick>
+            <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
+          </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
           <!-- Unit tests and simulations run on one thread; a concurrent collector only adds work. -->
           <argLine>${test.jvm.options} -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:TieredStopAtLevel=${unit.test.jit.level}</argLine>
@@ -241,7 +250,12 @@
         <!-- These wait, or other processes do their work, from which the optimizing compiler would only take the processors. -->
         <configuration>
           <includes><include>**/*IT</include></includes>
+          <groups>${integration.tags}</groups>
           <excludedGroups>${excluded.tags}</excludedGroups>
+          <systemPropertiesFile>${junit.properties}</systemPropertiesFile>
+          <systemPropertyVariables>
+            <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
+          </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
           <argLine>${test.jvm.options} -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:TieredStopAtLevel=1</argLine>
         </configuration>
@@ -325,6 +339,7 @@
       <id>slow</id>
       <properties>
         <excluded.tags/>
+        <integration.tags/>
         <fewer.seeds>false</fewer.seeds>
       </properties>
     </profile>
@@ -361,19 +376,19 @@
       <!-- Kafka's own integration tests instead of kq's: `mvn -Pkafka-conformance -pl system-tests/kafka-conformance -am verify`. -->
       <id>kafka-conformance</id>
       <modules><module>system-tests/kafka-conformance</module></modules>
-      <properties><skipTests>true</skipTests></properties>
+      <properties><skipTests>true</skipTests><integration.tags/></properties>
     </profile>
     <profile>
-      <!-- A test that -Dit.test names runs whatever its tags are. -->
+      <!-- A test that -Dit.test names runs whatever its tags are, and may be a long suite. -->
       <id>named-tests</id>
       <activation><property><name>it.test</name></property></activation>
-      <properties><excluded.tags/></properties>
+      <properties><excluded.tags/><integration.tags/><test.timeout>7d</test.timeout></properties>
     </profile>
     <profile>
       <!-- The same for -Dtest, which also runs all seeds. -->
       <id>named-unit-tests</id>
       <activation><property><name>test</name></property></activation>
-      <properties><excluded.tags/><fewer.seeds>false</fewer.seeds></properties>
+      <properties><excluded.tags/><fewer.seeds>false</fewer.seeds><test.timeout>7d</test.timeout></properties>
     </profile>
     <profile>
       <!-- The same as deploy/src/main/dist/lib/jvm/java-24, for the JVMs of the tests. -->

@@ -1,84 +1,53 @@
 #!/usr/bin/env python3
-"""Runs the tests that `mvn verify` leaves out: two at a time from one queue, longest first.
+"""Runs the tests that `mvn verify` leaves out, as they were last built. See docs/internals/testing.md.
 
-A job is a test class with the tag `slow` or `rotation`, or a script of SCRIPTS. The `slow` jobs run every time. The
-`rotation` jobs are divided into shares of about equal duration, and the commit selects one share. A rotation job also
-runs if its test class or script differs from the revision CI_BASE (default: the parent commit). Scripts with the tag `all`
-run only with --all.
-
-    .ci/jobs.py [--all | --share N] [--list] [--results FILE]
-
-Each job's output goes to target/ci, and so does a durations.txt that can replace the one beside this file.
+Each job's output and JUnit reports go to target/ci, and so does a durations.txt that can replace the one beside this file.
+CI_WORKERS sets how many jobs run at a time. A rotating job is also due if its source differs from the revision CI_BASE
+(default: the parent commit).
 """
 
 import argparse
-import contextlib
-import math
 import os
-import re
+import shlex
 import signal
 import subprocess
 import sys
 import time
-from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
 from pathlib import Path
-from xml.etree import ElementTree
+
+import catalog
+import record
+import schedule
+from record import Result
+from runner import run_jobs
+from schedule import Job
 
 ROOT = Path(__file__).resolve().parent.parent
 LOGS = ROOT / "target" / "ci"
 DURATIONS = ROOT / ".ci" / "durations.txt"
 
-WORKERS = 2
-SHARE_SECONDS = 360
-UNKNOWN_SECONDS = 60
-TIMEOUT_SECONDS = 1200
-TAGS = ("slow", "rotation")
-# No script may rebuild the jars that other jobs are using.
-ENVIRONMENT = {**os.environ, "NO_BUILD": "1"}
 
-# These run first, and leave a class archive for the other jobs of their modules. Each is short and loads many classes.
-ARCHIVING = ("KafkaPropertiesIT", "KafkaGroupFailoverIT", "RatisQuorumIT")
-
-# These run last, one at a time: their checks would take a lack of CPU for a stall.
-ALONE = ("fault-run", "mirror-faults", "planted-bug", "FullStoresIT", "TruthDuringFaultsIT")
-
-# Name: tag, command.
-SCRIPTS = {
-    "linters": ("slow", ".ci/lint"),
-    "protos": ("slow", "protocol/buf-lint.sh"),
-    "fault-run": ("slow", "system-tests/fault-run.sh --schedule=short --seed=1"),
-    "planted-bug": ("all", "system-tests/faults/planted-bug.sh"),
-    "console": ("rotation", "system-tests/console/check.sh"),
-    "console-tasks": ("rotation", "system-tests/console/tasks.sh"),
-    "console-sso": ("all", "system-tests/console/sso.sh"),
-    "kafka-clients": ("rotation", "system-tests/clients/run.sh --quick"),
-    "streams-and-connect": ("rotation", "examples/systems/run.sh --quick"),
-    "upgrade-from-0.1.0": ("rotation", "system-tests/release/rolling-upgrade.sh 0.1.0"),
-    "upgrade-from-0.2.0": ("rotation", "system-tests/release/rolling-upgrade.sh 0.2.0"),
-    "upgrade-from-0.3.0": ("all", "system-tests/release/rolling-upgrade.sh 0.3.0"),
-    "offsets-topic": ("all", "system-tests/clients/offsets-topic.sh"),
-    "mirror-sources": ("all", "system-tests/mirror.sh"),
-    "mirror-faults": ("all", "system-tests/fault-run.sh --schedule=mirror --seed=1"),
-    "migration-guide": ("all", "system-tests/migration.sh guide"),
-}
+def git(*arguments: str) -> str | None:
+    """The output, or None if the command fails, as it does outside a checkout."""
+    ran = subprocess.run(["git", *arguments], cwd=ROOT, capture_output=True, text=True, check=False)
+    return ran.stdout.strip() if ran.returncode == 0 else None
 
 
-@dataclass(frozen=True)
-class Job:
-    name: str
-    tag: str
-    command: tuple[str, ...]
-    expected_seconds: int
+def record_file() -> Path | None:
+    """Outside target, which each run cleans. Uncommitted changes have no record: their results say nothing of the commit."""
+    if git("status", "--porcelain") != "":
+        return None
+    cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
+    return cache / "kq" / "ci" / f"{git('rev-parse', 'HEAD')}.jsonl"
 
 
-@dataclass(frozen=True)
-class Result:
-    job: Job
-    seconds: int
-    passed: int
-    failed: int
-    skipped: int
+def machine_workers() -> int:
+    if chosen := os.environ.get("CI_WORKERS"):
+        if not chosen.isdecimal() or not 1 <= int(chosen) <= schedule.WORKERS_MAX:
+            sys.exit(f"error: CI_WORKERS is '{chosen}'\n  next: use 1 to {schedule.WORKERS_MAX}")
+        return int(chosen)
+    cores = len(os.sched_getaffinity(0)) if sys.platform == "linux" else os.cpu_count() or 1
+    return schedule.worker_count(cores, os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE"))
 
 
 def read_durations() -> dict[str, int]:
@@ -86,148 +55,124 @@ def read_durations() -> dict[str, int]:
     return {name: int(seconds) for seconds, name in rows}
 
 
-def test_sources(module: Path = ROOT) -> list[Path]:
-    """Follows the POMs, so that a module is found however deeply it is nested."""
-    children = ElementTree.parse(module / "pom.xml").iterfind("{*}modules/{*}module")
-    nested = [source for child in children for source in test_sources(module / str(child.text))]
-    return [*module.glob("src/test/java/**/*.java"), *nested]
-
-
-def find_jobs() -> list[Job]:
-    commands = {name: (tag, tuple(command.split())) for name, (tag, command) in SCRIPTS.items()}
-    for source in test_sources():
-        tags = sorted(set(re.findall(r'@Tag\("([^"]*)"\)', source.read_text(encoding="utf-8"))))
-        for tag in tags:
-            if tag not in TAGS:
-                sys.exit(f"error: {source.name} has the tag '{tag}'\n  next: use one of {', '.join(TAGS)}")
-            name = source.stem if len(tags) == 1 else f"{source.stem}-{tag}"
-            archive = ["--archive"] if name in ARCHIVING else []
-            commands[name] = (tag, (".ci/junit", "--tag", tag, *archive, source.stem))
-    durations = read_durations()
-    jobs = [Job(name, tag, command, durations.get(name, UNKNOWN_SECONDS)) for name, (tag, command) in commands.items()]
-    return sorted(jobs, key=lambda job: (job.name not in ARCHIVING, -job.expected_seconds, job.name))
-
-
-def total_seconds(jobs: list[Job]) -> int:
-    return sum(job.expected_seconds for job in jobs)
-
-
-def divide(longest_first: list[Job]) -> list[list[Job]]:
-    """Every job is in exactly one share."""
-    shares: list[list[Job]] = [[] for _ in range(max(1, math.ceil(total_seconds(longest_first) / SHARE_SECONDS)))]
-    for job in longest_first:
-        min(shares, key=total_seconds).append(job)
-    return shares
-
-
-def share_of_commit(count: int) -> int:
-    """Counted from 1. Outside a git checkout it is the first."""
-    commit = subprocess.run(["git", "rev-parse", "HEAD"], cwd=ROOT, capture_output=True, text=True, check=False)
-    return int(commit.stdout, 16) % count + 1 if commit.returncode == 0 else 1
+def write_durations(jobs: list[Job], results: list[Result]) -> None:
+    seconds = {job.name: job.expected_seconds for job in jobs}
+    seconds.update((one.name, one.seconds) for one in results if not one.failed)
+    (LOGS / DURATIONS.name).write_text("".join(f"{seconds[name]} {name}\n" for name in sorted(seconds)))
 
 
 def changed(jobs: list[Job]) -> list[Job]:
     """Without git history, none has changed."""
     base = os.environ.get("CI_BASE")
-    command = ["git", "diff", "--name-only", base or "HEAD~", "--"]
-    diff = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
-    if base and diff.returncode != 0:
+    diff = git("diff", "--name-only", base or "HEAD~", "--")
+    if base and diff is None:
         sys.exit(f"error: CI_BASE is '{base}', which is no revision\n  next: correct or unset it")
-    names = {Path(path).stem if path.endswith(".java") else path for path in diff.stdout.splitlines()}
-    return [job for job in jobs if job.command[0 if job.name in SCRIPTS else -1] in names]
+    names = {Path(path).stem if path.endswith(".java") else path for path in (diff or "").splitlines()}
+    return [job for job in jobs if job.command[0 if job.name in catalog.SCRIPTS else -1] in names]
 
 
-def junit_count(output: str, pattern: str) -> int:
-    return sum(int(count) for count in re.findall(rf"^\[ *(\d+) (?:{pattern}) *\]$", output, re.MULTILINE))
+def due_rotation(rotating: list[Job], share: int | None) -> list[Job]:
+    if share == 0:
+        return []
+    shares = schedule.divide(rotating)
+    if share is None:
+        share = int(git("rev-parse", "HEAD") or "0", 16) % len(shares) + 1
+    if not 1 <= share <= len(shares):
+        sys.exit(f"error: there is no share {share}\n  next: use 1 to {len(shares)}, or 0 for none")
+    print(f"rotation: share {share} of {len(shares)}", flush=True)
+    due = shares[share - 1] + changed(rotating)
+    return [job for job in rotating if job in due]
 
 
-def run(job: Job) -> Result:
-    log = LOGS / f"{job.name}.log"
-    began = time.monotonic()
-    with log.open("w") as file:
-        # In a process group of its own, so that its nodes can be stopped with it.
-        process = subprocess.Popen(job.command, cwd=ROOT, env=ENVIRONMENT, stdout=file, stderr=file, start_new_session=True)
-        try:
-            process.wait(TIMEOUT_SECONDS)
-        except subprocess.TimeoutExpired:
-            print(f"error: stopped after {TIMEOUT_SECONDS} s", file=file)
-        finally:
-            with contextlib.suppress(ProcessLookupError):
-                os.killpg(process.pid, signal.SIGKILL)
-    succeeded = process.wait() == 0
-    output = log.read_text(errors="replace")
-    passed = junit_count(output, "tests successful") + len(re.findall(r"^ok ", output, re.MULTILINE))
-    skipped = junit_count(output, "tests skipped|tests aborted|containers skipped|containers aborted")
-    failed = 0 if succeeded else max(1, junit_count(output, "tests failed|containers failed"))
-    if succeeded and passed + skipped == 0:
-        passed = 1  # A script that reports only by its exit code.
-    result = Result(job, round(time.monotonic() - began), passed, failed, skipped)
-    remark = f" ({skipped} skipped)" if skipped else ""
-    print(f"{'FAIL' if failed else 'ok  '} {result.seconds:4d} s  {job.name}{remark}", flush=True)
-    return result
+def select(jobs: list[Job], options: argparse.Namespace) -> tuple[list[Job], list[Job]]:
+    """The jobs that must run, and those that follow if there is time."""
+    if options.all:
+        return jobs, []
+    if options.only:
+        if unknown := set(options.only) - {job.name for job in jobs}:
+            sys.exit(f"error: there is no job '{min(unknown)}'\n  next: .ci/jobs.py --all --list")
+        return [job for job in jobs if job.name in options.only], []
+    required = [job for job in jobs if job.tag != "all" and not job.rotates]
+    return required, due_rotation([job for job in jobs if job.rotates], options.share)
 
 
-def excerpt(job: Job) -> str:
-    """JUnit's list of failures without the frames of libraries, or the failed lines and the end of a script's output."""
-    lines = (LOGS / f"{job.name}.log").read_text(errors="replace").splitlines()
-    start = next((i for i, line in enumerate(lines) if line.startswith("Failures (")), None)
-    if start is None:
-        shown = [line for line in lines[:-15] if line.startswith("FAIL")][:15] + lines[-15:]
-    else:
-        shown = [line for line in lines[start:] if not re.match(r" +(org|java|jdk)\.\S+\(", line)][:30]
-    return "\n".join(line[:300] for line in shown)
-
-
-def report(results: list[Result]) -> str:
-    """The failures, and a last line with the counts."""
-    failures = "".join(f"FAIL {one.job.name}\n{excerpt(one.job)}\n" for one in results if one.failed)
+def report(results: list[Result], left_out: list[Job]) -> str:
+    """The failures, the jobs that were left out, and a last line with the counts."""
+    failures = "".join(f"FAIL {one.name}\n{one.excerpt}\n" for one in results if one.failed)
+    omissions = "".join(f"left out for lack of time: {job.name}\n" for job in left_out)
     passed = sum(one.passed for one in results)
     failed = sum(one.failed for one in results)
     skipped = sum(one.skipped for one in results)
-    return f"{failures}{passed} passed, {failed} failed, {skipped} skipped\n"
+    return f"{failures}{omissions}{passed} passed, {failed} failed, {skipped} skipped\n"
 
 
-def write_durations(jobs: list[Job], results: list[Result]) -> None:
-    seconds = {job.name: job.expected_seconds for job in jobs}
-    seconds.update((one.job.name, one.seconds) for one in results if not one.failed)
-    (LOGS / DURATIONS.name).write_text("".join(f"{seconds[name]} {name}\n" for name in sorted(seconds)))
+def print_plan(required: list[Job], rotating: list[Job], workers: int) -> None:
+    for job in sorted(required, key=schedule.priority) + rotating:
+        print(f"{job.expected_seconds:4d} s  {job.tag:8}  {job.name:28}  {shlex.join(job.command)}")
+    first, then = (round(schedule.estimate_seconds(jobs, workers) / 60) for jobs in (required, rotating))
+    print(f"about {first} minutes with {workers} workers, and {then} for the rotation")
+
+
+def run(jobs: list[Job], options: argparse.Namespace) -> int:
+    deadline = time.monotonic() + schedule.ROTATION_DEADLINE_SECONDS - options.elapsed
+    required, rotating = select(jobs, options)
+    workers = machine_workers()
+    file = record_file()
+    earlier = record.read(file) if file and options.all else {}
+    results = list(earlier.values())
+    print(f"record: {file}, {len(earlier)} jobs taken from it" if file else "no record: not a clean checkout", flush=True)
+
+    def on_result(result: Result) -> None:
+        results.append(result)
+        if file:
+            record.append(file, result)
+        remark = f" ({result.skipped} skipped)" if result.skipped else ""
+        print(f"{'FAIL' if result.failed else 'ok  '} {result.seconds:4d} s  {result.name}{remark}", flush=True)
+
+    run_jobs([job for job in required if job.name not in earlier], workers, ROOT, LOGS, on_result)
+    left_out = run_jobs(rotating, workers, ROOT, LOGS, on_result, deadline - time.monotonic())
+    write_durations(jobs, results)
+    if options.results:
+        options.results.write_text(report(results, left_out))
+    else:
+        print(report(results, left_out), end="")
+    return 1 if any(one.failed for one in results) else 0
+
+
+def parse(arguments: list[str]) -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    choice = parser.add_mutually_exclusive_group()
+    choice.add_argument("--all", action="store_true", help="run every job that has no result for this commit yet")
+    choice.add_argument("--share", type=int, metavar="N", help="run this share of the rotation, or none with 0")
+    choice.add_argument("--only", nargs="+", metavar="JOB", help="run these jobs")
+    choice.add_argument("--check-reports", action="store_true", help="check that mvn verify has run all its classes")
+    choice.add_argument("--print-workers", action="store_true", help="print how many jobs this machine runs at a time")
+    parser.add_argument("--list", action="store_true", help="print the selected jobs and run nothing")
+    parser.add_argument("--elapsed", type=int, default=0, metavar="SECONDS", help="how long CI has been running")
+    parser.add_argument("--results", type=Path, metavar="FILE", help="write the failures and the counts here")
+    return parser.parse_args(arguments)
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    choice = parser.add_mutually_exclusive_group()
-    choice.add_argument("--all", action="store_true", help="run every job")
-    choice.add_argument("--share", type=int, metavar="N", help="run this share instead of the commit's")
-    parser.add_argument("--list", action="store_true", help="print the selected jobs and run nothing")
-    parser.add_argument("--results", type=Path, metavar="FILE", help="write the failures and the counts here")
-    options = parser.parse_args()
-
-    jobs = find_jobs()
-    selected = jobs
-    if not options.all:
-        rotation = [job for job in jobs if job.tag == "rotation"]
-        shares = divide(rotation)
-        share = share_of_commit(len(shares)) if options.share is None else options.share
-        if not 1 <= share <= len(shares):
-            parser.error(f"there are shares 1 to {len(shares)}")
-        print(f"rotation: share {share} of {len(shares)}", flush=True)
-        due = shares[share - 1] + changed(rotation)
-        selected = [job for job in jobs if job.tag == "slow" or job in due]
-    if options.list:
-        for job in selected:
-            print(f"{job.expected_seconds:4d} s  {job.tag:8}  {' '.join(job.command)}")
+    options = parse(sys.argv[1:])
+    if options.print_workers:
+        print(machine_workers())
         return 0
-
-    LOGS.mkdir(parents=True, exist_ok=True)
-    with ThreadPoolExecutor(WORKERS) as pool:
-        results = list(pool.map(run, [job for job in selected if job.name not in ALONE]))
-    results += [run(job) for job in selected if job.name in ALONE]
-    write_durations(jobs, results)
-    if options.results:
-        options.results.write_text(report(results))
-    else:
-        print(report(results), end="")
-    return 1 if any(one.failed for one in results) else 0
+    classes = catalog.find_classes(ROOT)
+    problems = catalog.unassigned(classes, catalog.modules(ROOT), catalog.script_words(ROOT))
+    if options.check_reports:
+        problems += [f"mvn verify has not run {name}" for name in catalog.missed_by_maven(ROOT, classes)]
+    if problems:
+        sys.exit("".join(f"error: {problem}\n" for problem in problems) + "  next: see docs/internals/testing.md")
+    if options.check_reports:
+        return 0
+    jobs = catalog.find_jobs(classes, read_durations())
+    if options.list:
+        print_plan(*select(jobs, options), machine_workers())
+        return 0
+    # As an exception, so that the running jobs are stopped.
+    signal.signal(signal.SIGTERM, lambda number, _: sys.exit(128 + number))
+    return run(jobs, options)
 
 
 if __name__ == "__main__":

@@ -35,15 +35,6 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <configuration><skipIfEmpty>true</skipIfEmpty></configuration>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <!-- Much of what these tests do is to wait: for a node that starts, a member that is missed. -->
-          <forkCount>2</forkCount>
-          <!-- The same everywhere; the longest ones, of documents and groups, come early enough for both forks to end together. -->
-          <runOrder>alphabetical</runOrder>
-        </configuration>
-      </plugin>
     </plugins>
   </build>
 </project>

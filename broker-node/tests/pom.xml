@@ -10,15 +10,6 @@
     <dependency><groupId>io.kq</groupId><artifactId>kq-broker-node</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-mirror</artifactId></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
-        <!-- These tests mostly wait for nodes to start. -->
-        <configuration><forkCount>2</forkCount></configuration>
-      </plugin>
-    </plugins>
-  </build>
   <profiles>
     <profile>
       <id>tests</id>

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code bin/kq} with Javas that only print what they are given, one argument a line. */
+@Tag("smoke")
 class LauncherIT {
 
     @TempDir private Path temporary;
@@ -245,7 +247,8 @@ class LauncherIT {
         assertThat(kq("server", "start", "--config", "f").lines()).containsExactly("0077");
         assertThat(kq("server", "backup", "f").lines()).containsExactly("0077");
         assertThat(kq("kafka-server-start", "f").lines()).containsExactly("0077");
-        assertThat(kq("topics", "--list").lines()).doesNotContain("0077");
+        List<String> inherited = Distribution.run(Map.of(), List.of("bash", "-c", "umask")).lines();
+        assertThat(kq("topics", "--list").lines()).isEqualTo(inherited);
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * own.
  */
 @Timeout(300)
+@Tag("smoke")
 class FaultSmokeIT {
 
     private static final Duration BOUND = Duration.ofMinutes(1);
@@ -174,9 +176,9 @@ class FaultSmokeIT {
             Ran ran =
                     Shell.in(directory)
                             .run(
-                                    "kq inspect "
+                                    "kq inspect '"
                                             + node.dataDirectory()
-                                            + " --topic faults --records -o jsonl");
+                                            + "' --topic faults --records -o jsonl");
             assertThat(ran.exitCode()).as(ran.err()).isZero();
             Path dump = directory.resolve("dump-" + node.id());
             Files.writeString(dump, ran.out());

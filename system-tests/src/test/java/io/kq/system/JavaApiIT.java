@@ -36,10 +36,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Properties;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Clients that are opened with properties, their typed views, and committed offsets. */
+@Tag("smoke")
 class JavaApiIT {
 
     @RegisterExtension static final KqExtension KQ = new KqExtension();

@@ -30,6 +30,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A node opens data that a release wrote, and every command prints at least what it printed with
  * the release. {@code system-tests/release/write-data.sh} writes the archives and describes them.
  */
+@Tag("smoke")
 class ReleasedDataIT {
 
     @TempDir private Path directory;

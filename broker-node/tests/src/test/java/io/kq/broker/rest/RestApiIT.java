@@ -30,6 +30,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The REST API of one node. Each test has subjects of its own. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("smoke")
 class RestApiIT {
 
     private static final String RECORD = "{'type':'record','name':'R','fields':[%s]}";

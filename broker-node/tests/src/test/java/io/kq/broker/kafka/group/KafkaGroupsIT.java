@@ -45,7 +45,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka's own consumers and admin client against one node. */
-@Tag("rotation")
+@Tag("smoke")
 class KafkaGroupsIT {
 
     private static final String KIP_848 = "group.protocol=consumer";

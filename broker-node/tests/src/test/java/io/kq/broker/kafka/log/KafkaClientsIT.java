@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's own producer, consumer and admin client, and gRPC beside them, on three nodes. */
-@Tag("rotation")
+@Tag("smoke")
 class KafkaClientsIT {
 
     private static final Duration POLL = Duration.ofMillis(100);
@@ -77,6 +77,7 @@ class KafkaClientsIT {
                         List.of(new NewTopic(name, Map.of(0, List.of(0, 1, 2))).configs(configs)))
                 .all()
                 .get();
+        cluster.awaitApplied();
         return new TopicPartition(name, 0);
     }
 

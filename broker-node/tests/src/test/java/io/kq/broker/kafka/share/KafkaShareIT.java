@@ -53,7 +53,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's share consumer and raw share requests on three nodes. Each group reads its namesake. */
-@Tag("slow")
+@Tag("smoke")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KafkaShareIT {
 
@@ -100,6 +100,7 @@ class KafkaShareIT {
                         .topicId(name)
                         .get()
                         .toString();
+        cluster.awaitApplied();
         eventually(
                 "node 0 leads",
                 () ->

@@ -1,0 +1,182 @@
+"""Finds the jobs, and the test classes that no step would run."""
+
+import math
+import os
+import re
+from dataclasses import dataclass
+from pathlib import Path
+from xml.etree import ElementTree
+
+from schedule import PROCESSES_PER_WORKER, SHORT_SECONDS, WHOLE_MACHINE, Job
+
+TAGS = ("smoke", "slow", "rotation")
+BATCH_CLASSES_MAX = 24
+JUNIT = (".ci/junit", "-Djunit.jupiter.execution.timeout.default=15m")
+
+# Name: tag, command.
+SCRIPTS = {
+    "linters": ("slow", ".ci/lint"),
+    "scheduler": ("slow", "python3 -m unittest discover --buffer --start-directory .ci"),
+    "protos": ("slow", "protocol/buf-lint.sh"),
+    "fault-run": ("slow", "system-tests/fault-run.sh --schedule=short --seed=1"),
+    "kafka-clients": ("slow", "system-tests/clients/run.sh --quick"),
+    "upgrade-from-0.4.0": ("slow", "system-tests/release/rolling-upgrade.sh 0.4.0"),
+    "console": ("rotation", "system-tests/console/check.sh"),
+    "console-tasks": ("rotation", "system-tests/console/tasks.sh"),
+    "streams-and-connect": ("rotation", "examples/systems/run.sh --quick"),
+    "upgrade-from-0.1.0": ("rotation", "system-tests/release/rolling-upgrade.sh 0.1.0"),
+    "upgrade-from-0.2.0": ("rotation", "system-tests/release/rolling-upgrade.sh 0.2.0"),
+    "upgrade-from-0.3.0": ("rotation", "system-tests/release/rolling-upgrade.sh 0.3.0"),
+    "planted-bug": ("all", "system-tests/faults/planted-bug.sh"),
+    "network-faults": ("all", "system-tests/fault-run.sh --schedule=network"),
+    "disk-faults": ("all", "system-tests/fault-run.sh --schedule=disks"),
+    "mirror-faults": ("all", "system-tests/fault-run.sh --schedule=mirror --seed=1"),
+    "console-sso": ("all", "system-tests/console/sso.sh"),
+    "offsets-topic": ("all", "system-tests/clients/offsets-topic.sh"),
+    "mirror-sources": ("all", "system-tests/mirror.sh"),
+    "migration": ("all", "system-tests/migration.sh"),
+    "restore-drill": ("all", "system-tests/drill/run.sh"),
+    "schema-clients": ("all", "system-tests/schemas/run.sh"),
+    "alerts": ("all", "deploy/monitoring/check.sh"),
+    "s3-server": ("all", "broker-node/features/remote-s3/with-seaweedfs.sh .ci/junit S3ServerTest"),
+    "kubernetes": ("all", ".ci/in-copy deploy/k8s/test.sh"),
+    "kafka-conformance": ("all", ".ci/in-copy mvn -B -ntp -Pkafka-conformance -pl :kq-kafka-conformance -am verify"),
+    "java-25": ("all", ".ci/in-copy --java-25 mvn -B -ntp verify"),
+}
+
+# These leave a class archive for the other jobs of their modules. Each is short and loads many classes.
+ARCHIVING = ("KafkaPropertiesIT", "KafkaGroupFailoverIT", "RatisQuorumIT")
+
+# The JVMs of a job. Unless listed, a script or a class of system-tests counts as a test and three nodes, any other as one.
+PROCESSES = {
+    "linters": 1,
+    "protos": 1,
+    "scheduler": 1,
+    "KafkaPropertiesIT": 1,
+    "ClusterIT": 5,
+    "MovedVotersIT": 5,
+    "OperatorIT": 5,
+    "QuorumChangeIT": 6,
+    "BrokerOnlyNodesIT": 7,
+    "DedicatedControllersIT": 7,
+    "GroupChurnIT": 7,
+    "GroupsIT": 7,
+    # Their checks would take a lack of CPU for a stall.
+    "FullStoresIT": WHOLE_MACHINE,
+    "TruthDuringFaultsIT": WHOLE_MACHINE,
+    "planted-bug": WHOLE_MACHINE,
+    "restore-drill": WHOLE_MACHINE,
+}
+# The fault run judges recovery times, and a build uses all cores.
+WHOLE_MACHINE_PROGRAMS = ("system-tests/fault-run.sh", ".ci/in-copy")
+
+# Outside the default build. docs/internals/testing.md has their commands.
+SEPARATE_PROJECTS = ("examples/spring-boot", "system-tests/artifacts", "system-tests/kafka-conformance")
+# A search for failing seeds, a measurement, and a suite that needs Wine.
+MANUAL_CLASSES = ("FreshSeeds", "TierHeapScenario", "WindowsSuite")
+
+TEST_METHOD = re.compile(r"^ +@(Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate|FuzzTest)\b", re.MULTILINE)
+
+
+@dataclass(frozen=True)
+class TestClass:
+    module: str
+    name: str
+    source: str
+
+    @property
+    def tags(self) -> set[str]:
+        """Those of the class and of its methods."""
+        return set(re.findall(r'@Tag\("([^"]*)"\)', self.source))
+
+    def is_annotated(self, prefix: str) -> bool:
+        return f"\n@{prefix}" in self.source
+
+
+def modules(root: Path, module: Path = Path()) -> list[str]:
+    children = ElementTree.parse(root / module / "pom.xml").iterfind("{*}modules/{*}module")
+    return [module.as_posix(), *(nested for child in children for nested in modules(root, module / str(child.text)))]
+
+
+def find_classes(root: Path) -> list[TestClass]:
+    """Walks the tree instead of the POMs, so that it also finds a module that they omit."""
+    classes = []
+    for directory, children, _ in os.walk(root):
+        children[:] = sorted(set(children) - {"src", "target", "node_modules", "kq-data", ".git"})
+        module = Path(directory).relative_to(root).as_posix()
+        if module.startswith(SEPARATE_PROJECTS):
+            continue
+        for file in sorted(Path(directory).glob("src/test/java/**/*.java")):
+            source = file.read_text(encoding="utf-8")
+            is_concrete = re.search(r"^(public )?(final )?class ", source, re.MULTILINE)
+            if is_concrete and (file.stem.endswith(("Test", "IT")) or TEST_METHOD.search(source)):
+                classes.append(TestClass(module, file.stem, source))
+    return classes
+
+
+def script_words(root: Path) -> set[str]:
+    """The words of the jobs' commands and shell scripts, which include the classes that they run."""
+    words = {word for _, command in SCRIPTS.values() for word in command.split()}
+    scripts = [(root / word).read_text(encoding="utf-8") for word in words if word.endswith(".sh")]
+    return words | set(re.findall(r"\w+", "\n".join(scripts)))
+
+
+def unassigned(classes: list[TestClass], built_modules: list[str], named_by_scripts: set[str]) -> list[str]:
+    """A sentence for each class that belongs to no step."""
+    problems = []
+    for test in classes:
+        if test.module not in built_modules:
+            problems.append(f"{test.name} is in {test.module}, which no POM lists as a module")
+        elif unknown := test.tags - set(TAGS):
+            problems.append(f"{test.name} has the tag '{min(unknown)}' instead of one of {', '.join(TAGS)}")
+        elif not test.name.endswith(("Test", "IT")) and test.name not in {*named_by_scripts, *MANUAL_CLASSES}:
+            problems.append(f"{test.name} ends in neither Test nor IT, and no job's script names it")
+        elif (test.name.endswith("IT") or test.tags) and sum(other.name == test.name for other in classes) > 1:
+            problems.append(f"{test.name} of {test.module} shares its name, by which jobs select it, with another class")
+    return problems
+
+
+def missed_by_maven(root: Path, classes: list[TestClass]) -> list[str]:
+    """The classes of `mvn verify` for which it has left no report."""
+    return [
+        test.name
+        for test in classes
+        if "smoke" in test.tags or (test.name.endswith("Test") and not test.tags)
+        if TEST_METHOD.search(test.source) and not test.is_annotated("Enabled")
+        if not any((root / test.module).glob(f"target/*-reports/TEST-*.{test.name}[.$]*"))
+    ]
+
+
+def batches(classes: list[TestClass]) -> dict[str, list[TestClass]]:
+    """The untagged integration tests by job name. Those of a batch share a JVM."""
+    untagged = [test for test in classes if test.name.endswith("IT") and not test.is_annotated("Tag(")]
+    found = {}
+    for module in sorted({test.module for test in untagged}):
+        tests = [test for test in untagged if test.module == module]
+        count = math.ceil(len(tests) / BATCH_CLASSES_MAX)
+        for index in range(count):
+            found[f"{module.replace('/', '-')}-{index + 1}"] = tests[index::count]
+    return found
+
+
+def find_jobs(classes: list[TestClass], durations: dict[str, int]) -> list[Job]:
+    jobs = []
+
+    def add(name: str, tag: str, command: list[str], starts_nodes: bool) -> None:
+        processes = PROCESSES.get(name, PROCESSES_PER_WORKER if starts_nodes else 1)
+        if command[0] in WHOLE_MACHINE_PROGRAMS:
+            processes = WHOLE_MACHINE
+        jobs.append(Job(name, tag, tuple(command), durations.get(name, SHORT_SECONDS), processes))
+
+    for name, (tag, command) in SCRIPTS.items():
+        add(name, tag, command.split(), starts_nodes=True)
+    for test in classes:
+        tags = sorted(test.tags - {"smoke"})
+        for tag in tags:
+            name = test.name if len(tags) == 1 else f"{test.name}-{tag}"
+            archive = ["--archive"] if name in ARCHIVING else []
+            add(name, tag, [*JUNIT, "--tag", tag, *archive, test.name], test.module == "system-tests")
+    for name, tests in batches(classes).items():
+        selection = ["--tag", f"!({'|'.join(TAGS)})", *(test.name for test in tests)]
+        add(name, "slow", [*JUNIT, *selection], tests[0].module == "system-tests")
+    return jobs

@@ -1,0 +1,128 @@
+"""Tests the selection, scheduling and recording of jobs, with fake jobs and a fake source tree."""
+
+import os
+import tempfile
+import unittest
+from pathlib import Path
+from unittest.mock import patch
+
+import catalog
+import jobs
+import record
+import schedule
+from schedule import Job
+
+
+def fake(name: str, tag: str = "slow", seconds: int = 10, processes: int = 1, then: str = "true") -> Job:
+    return Job(name, tag, ("sh", "-c", f"echo {name} >>started; {then}"), seconds, processes)
+
+
+class ScheduleTest(unittest.TestCase):
+    def test_jobs_overlap_only_if_their_processes_fit(self) -> None:
+        for sizes, seconds in ([4, 4], 10), ([7, 4], 20), ([7, 4, 4, 1], 20), ([1, 1, 1], 20), ([32, 1], 20):
+            queue = [fake(str(index), processes=size) for index, size in enumerate(sizes)]
+            self.assertEqual(schedule.estimate_seconds(queue, workers=2), seconds, sizes)
+
+    def test_workers_follow_cores_and_memory(self) -> None:
+        for cores, gibibytes, workers in (2, 24, 2), (16, 8, 2), (4, 1, 1), (64, 256, 8):
+            self.assertEqual(schedule.worker_count(cores, gibibytes << 30), workers)
+
+    def test_each_rotating_job_is_in_one_share(self) -> None:
+        rotating = [fake(str(seconds), "rotation", seconds) for seconds in (50, 60, 300, 2000)]
+        shares = schedule.divide(rotating)
+        self.assertCountEqual([job for share in shares for job in share], rotating)
+        self.assertNotIn([], shares)
+
+
+class RunTest(unittest.TestCase):
+    def setUp(self) -> None:
+        self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.git = {"status": "", "rev-parse": "a1", "diff": ""}
+        self.enterContext(patch.multiple(jobs, ROOT=self.root, LOGS=self.root, git=lambda verb, *_: self.git[verb]))
+        self.enterContext(patch.dict(os.environ, XDG_CACHE_HOME=str(self.root), CI_WORKERS="1"))
+
+    def run_jobs(self, queue: list[Job], *arguments: str) -> tuple[int, list[str]]:
+        """The exit code, and the jobs that started."""
+        (self.root / "started").write_text("")
+        code = jobs.run(queue, jobs.parse([*arguments, "--results", str(self.root / "results")]))
+        return code, (self.root / "started").read_text().split()
+
+    def test_a_late_run_leaves_out_only_long_rotation_jobs(self) -> None:
+        queue = [fake("slow"), fake("short", "rotation", 40), fake("long", "rotation", 41), fake("release", "all")]
+        self.assertEqual(self.run_jobs(queue), (0, ["short", "slow", "long"]))
+        self.assertEqual(self.run_jobs(queue, "--elapsed", "3600"), (0, ["short", "slow"]))
+        self.assertIn("left out for lack of time: long\n", (self.root / "results").read_text())
+        self.assertEqual(self.run_jobs(queue, "--all", "--elapsed", "3600"), (0, ["release"]))
+
+    def test_all_continues_after_an_interruption(self) -> None:
+        with patch("runner.excerpt", side_effect=KeyboardInterrupt), self.assertRaises(KeyboardInterrupt):
+            self.run_jobs([fake("a"), fake("b", then="false"), fake("c")], "--all")
+        self.assertEqual(self.run_jobs([fake("a"), fake("b"), fake("c")], "--all"), (0, ["b", "c"]))
+
+    def test_a_failure_stays_with_its_commit(self) -> None:
+        self.assertEqual(self.run_jobs([fake("a", then="false")], "--all"), (1, ["a"]))
+        self.assertEqual(self.run_jobs([fake("a"), fake("b")], "--only", "a"), (0, ["a"]))
+        self.assertEqual(self.run_jobs([fake("a")], "--all"), (1, []))
+        self.git["rev-parse"] = "b2"
+        self.assertEqual(self.run_jobs([fake("a")], "--all"), (0, ["a"]))
+
+    def test_uncommitted_changes_neither_write_nor_read_the_record(self) -> None:
+        for status in "M file", "", "M file":
+            self.git["status"] = status
+            self.assertEqual(self.run_jobs([fake("a")], "--all"), (0, ["a"]))
+
+    def test_an_incomplete_line_costs_no_other_result(self) -> None:
+        file = self.root / "record"
+        file.write_text('{"name": "a", "sec')
+        record.append(file, record.Result("b", 1, 1, 0, 0, ""))
+        self.assertEqual(list(record.read(file)), ["b"])
+
+    def test_a_job_that_hangs_or_cannot_start_fails(self) -> None:
+        queue = [fake("hangs", seconds=0, then="sleep 600"), Job("missing", "slow", ("./missing",), 10, 1)]
+        with patch("runner.TIMEOUT_SECONDS_MIN", 0):
+            self.run_jobs(queue)
+        self.assertIn("0 passed, 2 failed", (self.root / "results").read_text())
+
+
+class CatalogTest(unittest.TestCase):
+    def setUp(self) -> None:
+        self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.write("pom.xml", "<project><modules><module>a</module></modules></project>")
+        self.write("a/pom.xml", "<project><modules><module>b</module></modules></project>")
+        self.write("a/b/pom.xml", "<project/>")
+        self.add("UnitTest")
+        self.add("PlainIT")
+        self.add("SmokeIT", on_class='@Tag("smoke")')
+        self.add("SlowIT", on_class='@Tag("slow")')
+        self.add("MixedIT", on_method='@Tag("slow")')
+
+    def write(self, path: str, text: str) -> None:
+        (self.root / path).parent.mkdir(parents=True, exist_ok=True)
+        (self.root / path).write_text(text)
+
+    def add(self, name: str, on_class: str = "", on_method: str = "", module: str = "a/b") -> None:
+        source = f"package p;\n{on_class}\nclass {name} {{\n    @Test {on_method} void test() {{}}\n}}"
+        self.write(f"{module}/src/test/java/p/{name}.java", source)
+
+    def test_jobs_run_what_maven_leaves_out(self) -> None:
+        found = catalog.find_jobs(catalog.find_classes(self.root), {})
+        self.assertEqual(
+            {job.name: " ".join(job.command[2:]) for job in found if job.name not in catalog.SCRIPTS},
+            {
+                "SlowIT": "--tag slow SlowIT",
+                "MixedIT": "--tag slow MixedIT",
+                "a-b-1": "--tag !(smoke|slow|rotation) MixedIT PlainIT",
+            },
+        )
+
+    def test_finds_classes_that_belong_to_no_step(self) -> None:
+        self.add("UnlistedTest", module="a/c")
+        self.add("MisnamedTests")
+        self.add("MistaggedIT", on_class='@Tag("slwo")')
+        self.add("ScriptedScenario")
+        problems = catalog.unassigned(catalog.find_classes(self.root), catalog.modules(self.root), {"ScriptedScenario"})
+        self.assertCountEqual([line.split()[0] for line in problems], ["UnlistedTest", "MisnamedTests", "MistaggedIT"])
+
+    def test_finds_classes_that_maven_did_not_run(self) -> None:
+        self.write("a/b/target/surefire-reports/TEST-p.UnitTest.xml", "")
+        self.assertEqual(catalog.missed_by_maven(self.root, catalog.find_classes(self.root)), ["SmokeIT"])
