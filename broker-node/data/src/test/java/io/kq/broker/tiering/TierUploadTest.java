@@ -56,6 +56,18 @@ class TierUploadTest {
                 .isInstanceOf(ObjectStoreException.class);
     }
 
+    @Test
+    void fillsTheGapBeforeALogThatHasLostSegments() throws IOException {
+        TierPointer first = uploadTwoBatches(TierPointer.initial(1, 0));
+        log.start = 5;
+
+        TierPointer last = uploadTwoBatches(uploadTwoBatches(first));
+
+        assertThat(stored.manifest(last).entries())
+                .extracting(TierEntry::baseOffset, TierEntry::endOffset)
+                .containsExactly(tuple(0L, 2L), tuple(2L, 5L), tuple(5L, 7L));
+    }
+
     /** Replicas compact independently, so their placeholders differ. */
     @Test
     void continuesATierThatEndsInsideAPlaceholder() throws IOException {

@@ -125,6 +125,25 @@ class PartitionFollowerTest {
     }
 
     @Test
+    void appendsNoBatchOfALaterEpoch() {
+        hasFour(4);
+        follower.pushed(1, 3, 4, 0, batch(4, 4));
+        assertThat(log.logEndOffset()).isEqualTo(4);
+        assertThat(log.breaker().isTripped()).isFalse();
+        assertThat(take()).isEqualTo("unsubscribe 1");
+    }
+
+    @Test
+    void acknowledgesNothingThatItsLogHasLost() {
+        hasFour(0);
+        log.truncateTo(0);
+        follower.pushed(1, 3, 4, 2, List.of());
+        files.work();
+        assertThat(log.breaker().isTripped()).isTrue();
+        assertThat(take()).isEmpty();
+    }
+
+    @Test
     void aBugInAnAppendTakesTheReplicaOutOfService() {
         Bugs.Watch bugs = new Bugs.Watch();
         hasFour(4);
