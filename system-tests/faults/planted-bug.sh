@@ -10,7 +10,7 @@ set -uo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/workload.sh"
 
 original=$root/broker-node/data/src/main/java/io/kq/broker/partition/PartitionLeader.java
-mutation='s/core\.isReadable(state)/& \&\& leaderEpoch == 0/'
+mutation='s/core\.isReadable(next)/& \&\& leaderEpoch == 0/'
 
 build
 work=$(mktemp -d "${TMPDIR:-/tmp}/kq-planted-bug.XXXXXX") || exit 2

@@ -27,6 +27,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.record.BatchBytes;
+import io.kq.runtime.BrokenInvariantException;
 import io.kq.runtime.Invariant;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -241,8 +242,13 @@ final class ReplicaLog implements PartitionLog {
                                         isHot(fromOffset),
                                         damages));
         if (slice.sizeBytes() > 0) {
-            Invariant.checkOrder(
-                    slice.nextOffset(), upperBound, "read end <= upper bound", directory);
+            try {
+                Invariant.checkOrder(
+                        slice.nextOffset(), upperBound, "read end <= upper bound", directory);
+            } catch (BrokenInvariantException broken) {
+                slice.close();
+                throw broken;
+            }
         }
         return slice;
     }

@@ -422,11 +422,13 @@ public final class PartitionLeader implements PartitionRoute {
     private void stepLocked(LeaderInput input, Turn turn) {
         Invariant.checkHeld(lock, partition);
         LeaderCore.Step step = core.step(state, input, turn.nowNanos());
-        state = step.next();
+        LeaderState next = step.next();
         try {
+            // First, so that a state whose watermarks fail their checks acknowledges nothing.
+            reads.publish(next.highWatermark(), core.isReadable(next), next.controllerLost());
+            state = next;
             collect(step.effects(), turn);
             deletions.settle(state, turn);
-            reads.publish(state.highWatermark(), core.isReadable(state), state.controllerLost());
         } catch (BrokenInvariantException broken) {
             log.breaker().trip(broken);
         }

@@ -289,6 +289,20 @@ class PartitionLeaderTest {
     }
 
     @Test
+    void aHighWatermarkAfterTheLogEndAcknowledgesNothing() {
+        leader = leader(isr(0, List.of(1, 2), 1), false);
+        append("a", Acks.ALL);
+        log.truncateTo(0);
+
+        leader.isrChanged(isr(1, List.of(1), 1));
+
+        assertThat(log.breaker().isTripped()).isTrue();
+        assertThat(leader.reads().highWatermark()).isZero();
+        leader.resign(log.breaker().reason().orElseThrow());
+        assertThat(seen).containsExactly("a STORAGE_FAULT", "sent");
+    }
+
+    @Test
     void aResignedLeaderTakesNothingAndAnswersNothing() {
         leader.resign(new RejectedException(ErrorCode.NOT_LEADER, "moved"));
         assertThat(leader.isLeading()).isFalse();
