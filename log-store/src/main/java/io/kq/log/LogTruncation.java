@@ -48,6 +48,8 @@ record LogTruncation(
                 new LogRecovery(services.openFiles(), directory, services.clock().epochMillis());
         syncer.prepareCut(end);
         Segment begin = replayer.replayFrom(remaining);
+        // The log start may be inside a placeholder that is removed whole. No record reappears.
+        contents.logStartOffset(Math.min(contents.logStartOffset(), end));
         syncer.lowerTo(
                 begin,
                 new RejectedException(
@@ -61,7 +63,7 @@ record LogTruncation(
         contents.segments(remaining);
         contents.cutEnds();
         RecoveredLog replayed =
-                replayer.replay(remaining, begin, contents.tail().maxTimestampMillis());
+                replayer.replay(remaining, begin, end, contents.tail().maxTimestampMillis());
         contents.tail(replayed.tail());
         index.cut(end);
         return replayed.producers();

@@ -194,7 +194,8 @@ public interface PartitionLog {
     /**
      * Cuts everything from {@code endOffset} on, which must be the start of a batch or the log end;
      * nothing if the log ends before it. Where compaction left no record, it cuts from the start of
-     * the batch that stands for the offset. Blocking.
+     * the batch that stands for the offset, and a log start inside that batch moves there.
+     * Blocking.
      *
      * @throws io.kq.protocol.RejectedException STORAGE_FAULT, INVALID_ARGUMENT if it is inside a
      *     batch

@@ -435,11 +435,13 @@ public final class LogRecovery {
      * @param begin what {@link #replayFrom} answered
      * @param maxTimestampMillis no record in the log has a larger one
      */
-    public RecoveredLog replay(SegmentList segments, Segment begin, long maxTimestampMillis)
+    public RecoveredLog replay(
+            SegmentList segments, Segment begin, long endOffset, long maxTimestampMillis)
             throws IOException {
         LogTail from = startOf(begin, maxTimestampMillis);
         Segment last = segments.last();
-        LogTail end = new LogTail(-1, last.baseOffset(), last.sizeBytes(), -1, maxTimestampMillis);
+        LogTail end =
+                new LogTail(endOffset, last.baseOffset(), last.sizeBytes(), -1, maxTimestampMillis);
         SegmentWalk walk = new SegmentWalk(from, tableAt(begin), snapshots);
         walk.run(segments.all(), end, nowMillis);
         return walk.result(segments.all(), segments.all().get(0).baseOffset(), from);

@@ -122,11 +122,7 @@ final class SegmentWalk {
             producers.onSegmentStart(segment.baseOffset());
             while (scanner.next()) {
                 RecordBatchHeader header = scanner.header();
-                // A flipped bit in a durable batch must not open or decide a transaction.
-                boolean trusted =
-                        scanner.endPosition() <= knownBytes(segment, durable)
-                                && !header.isTransactional();
-                if (!trusted && !scanner.crcMatches()) {
+                if (!isTrusted(scanner, segment, durable) && !scanner.crcMatches()) {
                     return BatchRules.CRC_PROBLEM;
                 }
                 TransactionMarker marker = scanner.marker().orElse(null);
@@ -142,6 +138,22 @@ final class SegmentWalk {
         } finally {
             segment.file().unpin();
         }
+    }
+
+    /**
+     * Whether a batch needs no CRC check. A flipped bit in a durable one must not open or decide a
+     * transaction. Nor may it move the offset at which the durable batches end, which no later
+     * batch confirms.
+     */
+    private static boolean isTrusted(BatchScanner batch, Segment segment, LogTail durable) {
+        long durableBytes = knownBytes(segment, durable);
+        boolean movesEnd =
+                segment.baseOffset() == durable.segmentBaseOffset()
+                        && batch.endPosition() == durableBytes
+                        && batch.nextOffset() != durable.endOffset();
+        return batch.endPosition() <= durableBytes
+                && !batch.header().isTransactional()
+                && !movesEnd;
     }
 
     /** How much of a segment is on the disk for sure. */
