@@ -1,6 +1,7 @@
 package io.kq.system;
 
 import static io.kq.runtime.Eventually.eventually;
+import static io.kq.system.harness.ClusterUnderLoad.TIMEOUT;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,8 +12,9 @@ import io.kq.protocol.rpc.tls.TlsCredentials;
 import io.kq.protocol.rpc.tls.TlsFiles;
 import io.kq.system.harness.Authority;
 import io.kq.system.harness.Cluster;
+import io.kq.system.harness.ClusterUnderLoad;
+import io.kq.system.harness.IdleGroups;
 import io.kq.system.harness.NodeProcess;
-import io.kq.system.harness.Traffic;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.SocketTimeoutException;
@@ -83,11 +85,16 @@ class CertificateRenewalIT {
             Authority.replace(ca, oldCa.certificatePem() + newCa.certificatePem());
             cluster.nodes().forEach(NodeProcess::awaitReady);
 
-            try (Traffic traffic = Traffic.start(client)) {
-                eventually(
-                        "the first certificate expires", Traffic.BOUND, () -> !expiring.isInTime());
+            try (ClusterUnderLoad load =
+                    new ClusterUnderLoad(
+                            directory,
+                            cluster,
+                            ClusterUnderLoad.lightPlanFor(cluster, client.tls()))) {
+                load.start();
+                IdleGroups.commit(load);
+                eventually("the first certificate expires", TIMEOUT, () -> !expiring.isInTime());
                 killController(cluster, client);
-                traffic.awaitProgress();
+                load.awaitProgress();
                 cluster.startDeadNodes();
 
                 try (SSLSocket raftPort = connect(cluster, "metadata.listener", renewed, clientCa);
@@ -103,8 +110,10 @@ class CertificateRenewalIT {
                             () -> isClosed(nodePort));
                 }
                 killController(cluster, client);
-                traffic.awaitProgress();
-                traffic.assertNothingIsLost(client);
+                load.awaitProgress();
+                IdleGroups.assertKept(load);
+                load.finishUntrimmed();
+                load.checkHistory();
             }
         }
     }
@@ -114,7 +123,7 @@ class CertificateRenewalIT {
         long renewalMillis = expiring.endsAtMillis() - RENEW_BEFORE.toMillis();
         eventually(
                 "the nodes are ready",
-                Traffic.BOUND,
+                TIMEOUT,
                 () ->
                         System.currentTimeMillis() > renewalMillis
                                 || cluster.nodes().stream()
@@ -127,7 +136,7 @@ class CertificateRenewalIT {
         try (KqAdmin admin = KqAdmin.open(client)) {
             eventually(
                     "the cluster is healthy",
-                    Traffic.BOUND,
+                    TIMEOUT,
                     () -> {
                         leader.set(admin.describeQuorum().get().leader());
                         return leader.get() >= 0 && admin.health().get().healthy();
@@ -146,7 +155,7 @@ class CertificateRenewalIT {
                 (node, count) ->
                         eventually(
                                 "node " + node.id() + " reloads",
-                                Traffic.BOUND,
+                                TIMEOUT,
                                 () -> reloads(node) > count));
     }
 

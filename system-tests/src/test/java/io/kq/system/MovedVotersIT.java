@@ -1,6 +1,7 @@
 package io.kq.system;
 
 import static io.kq.runtime.Eventually.eventually;
+import static io.kq.system.harness.ClusterUnderLoad.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.client.ClientConfig;
@@ -8,9 +9,10 @@ import io.kq.client.KqAdmin;
 import io.kq.client.admin.ClusterDescription.Voter;
 import io.kq.runtime.FreePorts;
 import io.kq.system.harness.Cluster;
+import io.kq.system.harness.ClusterUnderLoad;
 import io.kq.system.harness.FileTrees;
+import io.kq.system.harness.IdleGroups;
 import io.kq.system.harness.NodeProcess;
-import io.kq.system.harness.Traffic;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -47,11 +50,17 @@ class MovedVotersIT {
 
     @Test
     void wholeClusterMovesAndNeverDialsItsOldAddresses() throws Exception {
-        try (Cluster cluster = Cluster.start(directory, 4)) {
+        try (Cluster cluster = Cluster.start(directory, 4);
+                ClusterUnderLoad load =
+                        new ClusterUnderLoad(
+                                directory,
+                                cluster,
+                                ClusterUnderLoad.lightPlanFor(cluster, Optional.empty()))) {
             ClientConfig client = ClientConfig.of(cluster.bootstrap());
             String clusterId = clusterId(client);
-            Traffic traffic = Traffic.start(client);
-            traffic.close();
+            load.start();
+            IdleGroups.commit(load);
+            load.suspend();
             cluster.nodes().forEach(NodeProcess::kill);
             List<NodeProcess> voters = cluster.nodes().subList(0, 3);
             for (NodeProcess voter : voters) {
@@ -76,8 +85,13 @@ class MovedVotersIT {
             awaitHealthy(client, moved.subList(0, 3).stream().map(Addresses::raft).toList());
 
             cluster.node(1).kill();
-            traffic.assertNothingIsLost(client);
+            load.resume();
+            load.awaitFailover(cluster.node(1));
+            load.awaitProgress();
+            IdleGroups.assertKept(load);
+            load.finishUntrimmed();
             assertThat(clusterId(client)).isEqualTo(clusterId);
+            load.checkHistory();
             for (ServerSocketChannel port : oldPorts) {
                 assertThat(port.accept()).as("connection to " + port.getLocalAddress()).isNull();
             }
@@ -107,7 +121,13 @@ class MovedVotersIT {
             assertThat(spare.node(0).errors())
                     .contains("[NODE_ID_IN_USE]", "voter 0 is still running");
 
-            try (Traffic traffic = Traffic.start(client)) {
+            try (ClusterUnderLoad load =
+                    new ClusterUnderLoad(
+                            directory,
+                            cluster,
+                            ClusterUnderLoad.lightPlanFor(cluster, Optional.empty()))) {
+                load.start();
+                IdleGroups.commit(load);
                 mover.stop();
                 mover.start(moved.settings(peers));
                 mover.awaitReady();
@@ -118,8 +138,11 @@ class MovedVotersIT {
                                 setting(cluster.node(1), "metadata.listener"),
                                 setting(cluster.node(2), "metadata.listener")));
                 cluster.node(1).kill();
-                traffic.awaitProgress();
-                traffic.assertNothingIsLost(client);
+                load.awaitFailover(cluster.node(1));
+                load.awaitProgress();
+                IdleGroups.assertKept(load);
+                load.finishUntrimmed();
+                load.checkHistory();
             }
         }
     }
@@ -163,15 +186,14 @@ class MovedVotersIT {
         try (KqAdmin admin = KqAdmin.open(client)) {
             eventually(
                     "the voters are up at " + raftAddresses,
-                    Traffic.BOUND,
+                    TIMEOUT,
                     () ->
                             admin.describeQuorum().get().voters().stream()
                                     .filter(Voter::up)
                                     .map(Voter::address)
                                     .toList()
                                     .equals(raftAddresses));
-            eventually(
-                    "the cluster is healthy", Traffic.BOUND, () -> admin.health().get().healthy());
+            eventually("the cluster is healthy", TIMEOUT, () -> admin.health().get().healthy());
         }
     }
 }

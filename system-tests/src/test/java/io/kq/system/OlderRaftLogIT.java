@@ -1,6 +1,7 @@
 package io.kq.system;
 
 import static io.kq.runtime.Eventually.eventually;
+import static io.kq.system.harness.ClusterUnderLoad.TIMEOUT;
 
 import io.kq.client.ClientConfig;
 import io.kq.client.KqAdmin;
@@ -11,7 +12,6 @@ import io.kq.protocol.TopicPartition;
 import io.kq.system.harness.Cluster;
 import io.kq.system.harness.FileTrees;
 import io.kq.system.harness.NodeProcess;
-import io.kq.system.harness.Traffic;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ class OlderRaftLogIT {
             String group = prefix + i;
             eventually(
                     group + " commits",
-                    Traffic.BOUND,
+                    TIMEOUT,
                     () -> {
                         admin.setGroupOffsets(group, offsets, false).get();
                         return true;

@@ -1,6 +1,7 @@
 package io.kq.system;
 
 import static io.kq.runtime.Eventually.eventually;
+import static io.kq.system.harness.ClusterUnderLoad.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.client.ClientConfig;
@@ -8,14 +9,16 @@ import io.kq.client.KqAdmin;
 import io.kq.client.admin.ClusterDescription.Health;
 import io.kq.runtime.RandomSource;
 import io.kq.system.harness.Cluster;
+import io.kq.system.harness.ClusterUnderLoad;
 import io.kq.system.harness.EmbeddedCli;
 import io.kq.system.harness.FileTrees;
+import io.kq.system.harness.IdleGroups;
 import io.kq.system.harness.NodeProcess;
-import io.kq.system.harness.Traffic;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -42,22 +45,30 @@ class ReplaceAllDisksIT {
             throws IOException {
         RandomSource random = RandomSource.seeded(seed);
         try (Cluster cluster = Cluster.start(directory, 3)) {
-            ClientConfig client = ClientConfig.of(cluster.bootstrap());
-            try (Traffic traffic = Traffic.start(client)) {
+            try (ClusterUnderLoad load =
+                    new ClusterUnderLoad(
+                            directory,
+                            cluster,
+                            ClusterUnderLoad.lightPlanFor(cluster, Optional.empty()))) {
+                load.start();
+                IdleGroups.commit(load);
                 List<NodeProcess> left = new ArrayList<>(cluster.nodes());
                 while (!left.isEmpty()) {
                     replaceDisk(left.remove(random.nextInt(left.size())));
                 }
                 NodeProcess victim = cluster.node(random.nextInt(3));
                 victim.kill();
-                traffic.awaitProgress();
-                traffic.assertNothingIsLost(client);
+                load.awaitFailover(victim);
+                load.awaitProgress();
+                IdleGroups.assertKept(load);
+                load.finishUntrimmed();
 
                 // A replaced voter is one after a restart too.
                 victim.start();
                 assertThat(victim.awaitReady().errors()).doesNotContain("[VOTER_DISK_LOST]");
                 assertThat(EmbeddedCli.against(victim.address()).output("topics", "--list"))
-                        .contains("traffic");
+                        .contains(load.plan().topic());
+                load.checkHistory();
             }
         }
     }
@@ -75,11 +86,11 @@ class ReplaceAllDisksIT {
         try (KqAdmin onNode = KqAdmin.open(ClientConfig.of(node.address()))) {
             eventually(
                     "node " + node.id() + " is in every ISR",
-                    Traffic.BOUND,
+                    TIMEOUT,
                     () -> isFullyReplicated(onNode.health().get()));
             eventually(
                     "voter " + node.id() + " is replaced",
-                    Traffic.BOUND,
+                    TIMEOUT,
                     () -> onNode.replaceVoter(node.id()).get() != null);
         }
     }

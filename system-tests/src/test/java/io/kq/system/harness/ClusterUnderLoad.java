@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.client.ClientConfig;
 import io.kq.client.KqAdmin;
+import io.kq.client.KqConsumer.Position;
 import io.kq.client.admin.ClusterDescription;
 import io.kq.protocol.TopicPartition;
+import io.kq.protocol.rpc.tls.TlsFiles;
 import io.kq.system.check.HistoryCheck;
 import io.kq.system.check.Verdict;
+import io.kq.system.driver.ClientProfile;
 import io.kq.system.driver.Clients;
 import io.kq.system.driver.Plan;
 import io.kq.system.driver.Workload;
@@ -23,9 +26,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -71,6 +76,13 @@ public final class ClusterUnderLoad implements AutoCloseable {
     public static Plan planFor(Cluster cluster) {
         return Plan.against(cluster.nodes().stream().map(NodeProcess::address).toList())
                 .withPause(Duration.ofMillis(200));
+    }
+
+    /** The same with the clients' default timeouts, and observers that ask less often. */
+    public static Plan lightPlanFor(Cluster cluster, Optional<TlsFiles> tls) {
+        return planFor(cluster)
+                .withPause(Duration.ofMillis(300))
+                .withProfile(new ClientProfile(tls, Optional.empty(), false, 5));
     }
 
     /** Starts the workload on the nodes, which are ready, and waits until all of it works. */
@@ -150,11 +162,7 @@ public final class ClusterUnderLoad implements AutoCloseable {
 
     /** Gives each partition, by its number, these replicas, of which the first leads. */
     public void place(IntFunction<List<Integer>> replicas) {
-        List<TopicPartition> partitions =
-                IntStream.range(0, plan.partitions())
-                        .mapToObj(index -> new TopicPartition(plan.topic(), index))
-                        .toList();
-        new Replicas(admin).assign(partitions, one -> replicas.apply(one.partition()));
+        new Replicas(admin).assign(partitions(), one -> replicas.apply(one.partition()));
         eventually(
                 "the workload knows the leaders",
                 TIMEOUT,
@@ -170,6 +178,12 @@ public final class ClusterUnderLoad implements AutoCloseable {
                     LockSupport.parkNanos(POLL_INTERVAL.toNanos());
                     return false;
                 });
+    }
+
+    private List<TopicPartition> partitions() {
+        return IntStream.range(0, plan.partitions())
+                .mapToObj(index -> new TopicPartition(plan.topic(), index))
+                .toList();
     }
 
     /** Waits until the other nodes lead and write all partitions. */
@@ -231,6 +245,21 @@ public final class ClusterUnderLoad implements AutoCloseable {
         assertThat(happened)
                 .as("%s after %s; partitions: %s", what, operation, workload.state())
                 .isTrue();
+    }
+
+    /**
+     * Ends a workload of which no record was deleted. The checker excuses records before the log
+     * start, so that must not have moved.
+     */
+    public void finishUntrimmed() {
+        awaitEnoughWrites();
+        finish();
+        Map<TopicPartition, Position> starts =
+                partitions().stream()
+                        .collect(Collectors.toMap(one -> one, one -> Position.EARLIEST));
+        assertThat(admin.listOffsets(starts).join().values())
+                .as("log start offsets")
+                .containsOnly(0L);
     }
 
     /** Ends the workload with its final read, unless it has ended. */
