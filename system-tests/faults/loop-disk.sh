@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# An ext4 of its own in a file, whose power can be cut; sourced after common.sh. Needs `work` to be set, and root.
+# An ext4 of its own in a file, whose power can be cut; sourced by LoopDisk. Needs `work` to be set, and root.
 disk="$work/disk"
 
 # The ioctl EXT4_IOC_SHUTDOWN: every later write and fsync fails, and what was not synced is gone once it is unmounted.
@@ -40,11 +40,3 @@ throttle_disk() (
   echo $((($(date +%s%N) - began) / 1000000))
   wait
 )
-
-require_loop_disk() { # ends the script where there can be none
-  if [[ $(id -u) -ne 0 ]] || ! command -v mkfs.ext4 python3 > /dev/null || ! make_disk 16 2> /dev/null; then
-    say "skipped: an ext4 in a file has to be mounted, which needs root, mkfs.ext4, python3 and loop devices"
-    exit 0
-  fi
-  unmount_disk
-}

@@ -2,6 +2,7 @@ package io.kq.system.operations;
 
 import io.kq.system.faults.transaction.TransactionClient;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
@@ -24,7 +25,11 @@ public final class FaultRunMain {
             return;
         }
         System.out.println("== " + options.schedule());
-        System.exit(ScheduleRun.run(options, Host.runDirectory()));
+        Path directory = Host.runDirectory();
+        System.exit(
+                options.schedule().isOnOneNode()
+                        ? OneNodeRun.run(options, directory)
+                        : ScheduleRun.run(options, directory));
     }
 
     private static void list() {

@@ -114,7 +114,7 @@ record FileDamage(ClusterUnderLoad load, Testbed testbed, SplittableRandom rando
         throw new IOException("node " + node.id() + " has no log of partition " + partition);
     }
 
-    private static List<Path> list(Path directory, String suffix) throws IOException {
+    static List<Path> list(Path directory, String suffix) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.toString().endsWith(suffix)).sorted().toList();
         }

@@ -3,10 +3,24 @@ package io.kq.system.operations;
 import io.kq.system.harness.NodeProcess;
 import io.kq.system.harness.Shell;
 import java.nio.file.Path;
+import java.util.Objects;
 
-/** An ext4 in a file, mounted on a node's directory. It is unmounted with the run's namespace. */
-record LoopDisk(NodeProcess node, Path directory) {
+/**
+ * An ext4 in a file. It is unmounted with the run's namespace.
+ *
+ * @param directory where its commands run
+ * @param work the directory of its image
+ */
+record LoopDisk(Path directory, Path work, Path mountPoint) {
     private static final Path FUNCTIONS = Path.of("faults/loop-disk.sh").toAbsolutePath();
+
+    /** Mounted on a node's directory. */
+    LoopDisk(NodeProcess node, Path directory) {
+        this(
+                directory,
+                directory.resolve("disk-" + node.id()),
+                Objects.requireNonNull(node.dataDirectory().getParent()));
+    }
 
     /** The node's log stays outside, so that it survives the disk's faults. */
     void create() {
@@ -23,6 +37,11 @@ record LoopDisk(NodeProcess node, Path directory) {
     /** Only what was synced is left. */
     void restorePower() {
         run("unmount_disk && mount_disk");
+    }
+
+    /** The same with a file system check. */
+    void repair() {
+        run("unmount_disk && repair_disk && mount_disk");
     }
 
     /** Takes most of the space at once, and then writes until nothing is left. */
@@ -44,9 +63,9 @@ record LoopDisk(NodeProcess node, Path directory) {
     private String run(String commands) {
         Shell shell =
                 Shell.in(directory)
-                        .with("work", directory.resolve("disk-" + node.id()).toString())
+                        .with("work", work.toString())
                         .with("functions", FUNCTIONS.toString())
-                        .with("mount", String.valueOf(node.dataDirectory().getParent()));
+                        .with("mount", mountPoint.toString());
         return Host.output(shell, "source \"$functions\" || exit; disk=$mount; " + commands);
     }
 }

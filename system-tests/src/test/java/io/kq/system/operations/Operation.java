@@ -1,10 +1,11 @@
 package io.kq.system.operations;
 
+import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * A fault or a routine operation. It begins with a healthy cluster, shows that it took effect, and
- * ends with all nodes started.
+ * A fault or a routine operation. On a cluster, it begins with healthy nodes, shows that it took
+ * effect, and ends with all nodes started.
  *
  * @param needs the features that it brings into a schedule
  * @param excludes those with which it cannot have its effect
@@ -12,13 +13,39 @@ import java.util.Set;
 record Operation(
         String name, String description, Set<Feature> needs, Set<Feature> excludes, Action action) {
     /** Carries it out. */
+    sealed interface Action {}
+
+    /** Sets up a single node, injects the fault and checks the result. */
     @FunctionalInterface
-    interface Action {
+    non-sealed interface OneNodeAction extends Action {
+        void perform(OneNode node) throws Exception;
+    }
+
+    /** Acts on three nodes under load, whose histories are checked afterwards. */
+    @FunctionalInterface
+    non-sealed interface ClusterAction extends Action {
         void perform(ScheduleRun run, Roles roles) throws Exception;
     }
 
-    static Operation of(String name, String description, Action action) {
+    static Operation of(String name, String description, ClusterAction action) {
         return new Operation(name, description, Set.of(), Set.of(), action);
+    }
+
+    static Operation onOneNode(String name, String description, OneNodeAction action) {
+        Set<Feature> ofClusters = EnumSet.complementOf(EnumSet.of(Feature.LOOP_DISKS));
+        return new Operation("one-node-" + name, description, Set.of(), ofClusters, action);
+    }
+
+    boolean isOnOneNode() {
+        return action instanceof OneNodeAction;
+    }
+
+    void perform(OneNode node) throws Exception {
+        ((OneNodeAction) action).perform(node);
+    }
+
+    void perform(ScheduleRun run, Roles roles) throws Exception {
+        ((ClusterAction) action).perform(run, roles);
     }
 
     Operation needing(Feature... features) {
@@ -36,7 +63,8 @@ record Operation(
                 name + " of the active controller",
                 needs,
                 excludes,
-                (run, roles) -> action.perform(run, roles.withVictim(run.load().controller())));
+                (ClusterAction)
+                        (run, roles) -> perform(run, roles.withVictim(run.load().controller())));
     }
 
     /** The same with a victim that is not the active controller. */
@@ -46,7 +74,8 @@ record Operation(
                 description,
                 needs,
                 excludes,
-                (run, roles) -> action.perform(run, roles.sparing(run.load().controller())));
+                (ClusterAction)
+                        (run, roles) -> perform(run, roles.sparing(run.load().controller())));
     }
 
     boolean needsRoot() {

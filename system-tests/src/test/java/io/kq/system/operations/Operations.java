@@ -353,6 +353,62 @@ final class Operations {
                                     (run, roles) -> run.store().audit())
                             .needing(Feature.S3));
 
+    /** No seed picks these either. */
+    static final List<Operation> ONE_NODE =
+            List.of(
+                    Operation.onOneNode(
+                            "kill", "kill -9 during writes, five times", OneNodeCrashes::kill),
+                    Operation.onOneNode(
+                            "flip-unsynced",
+                            "a bit flips above the recovery point",
+                            OneNodeBitFlips::flipUnsynced),
+                    Operation.onOneNode(
+                            "flip-synced", "a bit flips below it", OneNodeBitFlips::flipSynced),
+                    Operation.onOneNode(
+                            "flip-index",
+                            "a bit flips in every file of RocksDB",
+                            OneNodeBitFlips::flipIndex),
+                    Operation.onOneNode(
+                                    "power-cut-fsync",
+                                    "power cuts with flush=fsync",
+                                    OneNodeCrashes::cutPowerWithFsync)
+                            .needing(Feature.LOOP_DISKS),
+                    Operation.onOneNode(
+                                    "power-cut-os",
+                                    "power cuts with flush=os",
+                                    OneNodeCrashes::cutPowerWithoutFsync)
+                            .needing(Feature.LOOP_DISKS),
+                    Operation.onOneNode(
+                                    "disk-reserve",
+                                    "records fill a disk up to disk.reserve",
+                                    OneNodeFullDisks::reachReserve)
+                            .needing(Feature.LOOP_DISKS),
+                    Operation.onOneNode(
+                                    "disk-full",
+                                    "records fill a disk without a reserve",
+                                    OneNodeFullDisks::runOutOfSpace)
+                            .needing(Feature.LOOP_DISKS),
+                    Operation.onOneNode(
+                                    "full-retention",
+                                    "retention frees a full disk",
+                                    OneNodeFullDisks::freeByRetention)
+                            .needing(Feature.LOOP_DISKS),
+                    Operation.onOneNode(
+                                    "full-deletion",
+                                    "deleting records frees a full disk",
+                                    OneNodeFullDisks::freeByDeletion)
+                            .needing(Feature.LOOP_DISKS),
+                    Operation.onOneNode(
+                                    "write-error",
+                                    "a write fails on one of two disks",
+                                    OneNodeIoErrors::failWrite)
+                            .needing(Feature.LOOP_DISKS),
+                    Operation.onOneNode(
+                                    "sync-error",
+                                    "the periodic sync fails on one of two disks",
+                                    OneNodeIoErrors::failSync)
+                            .needing(Feature.LOOP_DISKS));
+
     static final List<Operation> ALL =
             Stream.of(
                             PROCESSES,
@@ -365,7 +421,8 @@ final class Operations {
                             TRANSACTIONS,
                             QUEUES,
                             List.of(NEW_TIERED_REPLICA, UNDELETE),
-                            NAMED_ONLY)
+                            NAMED_ONLY,
+                            ONE_NODE)
                     .flatMap(List::stream)
                     .distinct()
                     .toList();

@@ -47,6 +47,9 @@ record Schedule(
         if (conflict.isPresent()) {
             throw new IllegalArgumentException(conflict.get());
         }
+        if (operations.stream().map(Operation::isOnOneNode).distinct().count() > 1) {
+            throw new IllegalArgumentException("one-node operations cannot run with others");
+        }
         int restore = operations.indexOf(Operations.RESTORE_METADATA);
         if (restore >= 0 && restore < operations.size() - 1) {
             throw new IllegalArgumentException(
@@ -119,6 +122,7 @@ record Schedule(
     /** The operations that seeds choose from. */
     static List<Operation> choices(boolean asRoot) {
         return Operations.ALL.stream()
+                .filter(one -> !one.isOnOneNode())
                 .filter(one -> !Operations.NAMED_ONLY.contains(one) && (asRoot || !one.needsRoot()))
                 .toList();
     }
@@ -143,6 +147,7 @@ record Schedule(
         named.put("processes", new Schedule(seed, all, kafka, Operations.PROCESSES));
         named.put("network", new Schedule(seed, all, kafka, Operations.NETWORK));
         named.put("disks", new Schedule(seed, all, kafka, Operations.DISKS));
+        named.put("one-node", new Schedule(seed, Set.of(), kafka, Operations.ONE_NODE));
         named.put("rollbacks", new Schedule(seed, quick, kafka, Operations.ROLLBACKS));
         named.put("maintenance", new Schedule(seed, quick, kafka, Operations.MAINTENANCE));
         named.put("transactions", new Schedule(seed, quick, kafka, Operations.TRANSACTIONS));
@@ -216,6 +221,10 @@ record Schedule(
             steps.add(new Step(operation, victim, (victim + random.nextInt(1, NODES)) % NODES));
         }
         return steps;
+    }
+
+    boolean isOnOneNode() {
+        return operations.stream().anyMatch(Operation::isOnOneNode);
     }
 
     boolean has(Feature feature) {

@@ -101,7 +101,7 @@ final class ScheduleRun {
             // Leadership gathers on the nodes that stayed up; the next victim should lead too.
             load().place(Schedule::replicasLedBy);
             load().awaitWrites();
-            step.operation().action().perform(this, Roles.of(step, testbed.cluster()));
+            step.operation().perform(this, Roles.of(step, testbed.cluster()));
             if (!step.operation().equals(Operations.RESTORE_METADATA)) {
                 announce("the recovery");
                 load().awaitHealed();
@@ -116,7 +116,7 @@ final class ScheduleRun {
     }
 
     /** With the time as the nodes' logs have it. */
-    private static void announce(String step) {
+    static void announce(String step) {
         System.out.println("step    " + Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + step);
     }
 

@@ -83,6 +83,9 @@ class ScheduleTest {
                 "--sed=1 | is not one of [--schedule,",
                 "short | is not --OPTION=VALUE",
                 "--schedule=network | need root",
+                "--schedule=one-node | need root",
+                "--operations=one-node-kill,kill | cannot run with others",
+                "--operations=one-node-kill --features=tls | cannot run with tls",
                 "--operations=lose-tail --features=fsync | lose-tail cannot run with fsync",
                 "--features= --operations=transaction-restore,kill | must be the last"
             })
