@@ -10,22 +10,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
- * L1: every workload progresses again after the faults have ended. L2: no node reports a healthy
- * cluster while a workload has been stuck for 30 s. It judges samples of counters that rise while
- * the cluster works. Pure: times are passed in.
+ * L1: every workload progresses again after the faults have ended. L2: once a workload has been
+ * stuck for 30 s, every health report has a finding that explains it. It judges samples of counters
+ * that rise while the cluster works. Pure: times are passed in.
  */
 public final class Liveness {
     /** Of L1. It exceeds a default request timeout followed by a default session timeout. */
     public static final Duration RECOVERY_MAX = Duration.ofSeconds(90);
 
     private static final Duration STUCK = Duration.ofSeconds(30);
-
-    /** The counters that only a consumer group raises. */
-    private static final Pattern OF_A_GROUP =
-            Pattern.compile("commits of partition|transactions copies");
 
     /**
      * A node's response.
@@ -35,13 +30,8 @@ public final class Liveness {
      */
     public record Health(Duration asked, List<String> problems) {
 
-        /** A dead member of some group must not hide that producers or queues are stuck. */
         boolean explains(String counter) {
-            return problems.stream()
-                    .anyMatch(
-                            code ->
-                                    !code.equals("group_stalled")
-                                            || OF_A_GROUP.matcher(counter).find());
+            return problems.stream().anyMatch(Activity.of(counter)::isExplainedBy);
         }
     }
 
@@ -97,8 +87,7 @@ public final class Liveness {
                                 now,
                                 health.stream()
                                         .filter(one -> !one.explains(name))
-                                        .map(Health::asked)
-                                        .max(Comparator.naturalOrder()));
+                                        .max(Comparator.comparing(Health::asked)));
                     }
                 });
 
@@ -106,7 +95,7 @@ public final class Liveness {
         healthySamples += health.stream().anyMatch(one -> one.problems().isEmpty()) ? 1 : 0;
     }
 
-    private void judge(String name, Stall stall, Duration now, Optional<Duration> healthyAt) {
+    private void judge(String name, Stall stall, Duration now, Optional<Health> unexplained) {
         Duration age = now.minus(stall.since);
         if (age.compareTo(longest) > 0) {
             longest = age;
@@ -124,13 +113,15 @@ public final class Liveness {
                     calm.toSeconds(),
                     fault);
         }
-        Duration ageWhenHealthy = healthyAt.orElse(stall.since).minus(stall.since);
-        if (ageWhenHealthy.compareTo(STUCK) >= 0 && stall.reported.add("L2")) {
+        Duration ageWhenAsked =
+                unexplained.map(Health::asked).orElse(stall.since).minus(stall.since);
+        if (ageWhenAsked.compareTo(STUCK) >= 0 && stall.reported.add("L2")) {
             findings.violation(
                     "L2",
-                    "%s: healthy although stuck for %d s, at %s",
+                    "%s: stuck for %d s, which the findings %s do not explain, at %s",
                     name,
-                    ageWhenHealthy.toSeconds(),
+                    ageWhenAsked.toSeconds(),
+                    unexplained.orElseThrow().problems(),
                     fault);
         }
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What came out of a check. */
 public final class Verdict {
@@ -31,6 +32,15 @@ public final class Verdict {
     /** Of a check that measures no gaps. */
     public static Verdict of(Findings findings, List<String> doesNotCount, String tally) {
         return new Verdict(new TreeMap<>(findings.broken()), doesNotCount, List.of(), tally);
+    }
+
+    /** The same with a further reason why the run does not count. Violations still do. */
+    public Verdict inconclusive(String reason) {
+        return new Verdict(
+                broken,
+                Stream.concat(doesNotCount.stream(), Stream.of(reason)).toList(),
+                faults,
+                tally);
     }
 
     /** By the id of the invariant. */

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LivenessTest {
     private final Liveness liveness = new Liveness();
@@ -20,7 +22,7 @@ class LivenessTest {
             commits += committing ? 1 : 0;
             liveness.sample(
                     now(),
-                    Map.of("writes", second, "commits", commits),
+                    Map.of("writes to partition 0", second, "commits of partition 0", commits),
                     healthy ? reporting() : reporting("broker_down"));
         }
     }
@@ -83,7 +85,7 @@ class LivenessTest {
 
         stallVisibly(1);
         assertThat(broken()).containsExactly("L1");
-        assertThat(liveness.stuckSince(ended)).containsExactly("commits");
+        assertThat(liveness.stuckSince(ended)).containsExactly("commits of partition 0");
     }
 
     @Test
@@ -144,6 +146,38 @@ class LivenessTest {
         pass(60, true, false);
 
         assertThat(liveness.verdict().exitCode()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "clients_resuming, grpc commits of partition 0, false",
+        "clients_resuming, grpc writes of producer 0, false",
+        "under_replicated, grpc writes to partition 0, false",
+        "shard_no_leader, grpc reads of partition 0, false",
+        "shard_no_leader, transactions commits, true",
+        "partition_offline, grpc metadata changes, false",
+        "partition_offline, schemas registrations and validations, true",
+        "queue_stalled, transactions copies, false",
+        "queue_stalled, transactions accepts of archiving, true",
+        "remote_storage_failing, transactions reads, false",
+        "remote_storage_failing, tiers uploads of input-0, true",
+        "broker_down, acls denials by 127.0.0.1:9092, true"
+    })
+    void aFindingExcusesOnlyWhatItCanStop(String finding, String counter, boolean excused) {
+        for (; second < 40; second++) {
+            liveness.sample(now(), Map.of(counter, 1L), reporting(finding));
+        }
+
+        assertThat(broken()).isEqualTo(excused ? Set.of() : Set.of("L2"));
+    }
+
+    @Test
+    void anInconclusiveRunStillReportsViolations() {
+        work(5);
+        assertThat(liveness.verdict().inconclusive("favoured").exitCode()).isEqualTo(3);
+
+        stallSilently(30);
+        assertThat(liveness.verdict().inconclusive("favoured").exitCode()).isEqualTo(1);
     }
 
     @Test

@@ -31,11 +31,16 @@ final class Host {
         return directory;
     }
 
+    /** Whether a starting node gets a higher priority. */
+    static boolean favoursStarts() {
+        return !System.getenv().getOrDefault("FAVOUR_STARTS", "").isEmpty();
+    }
+
     /** Precedes the command that starts a node. */
     static String startPrefix() {
-        return System.getenv().getOrDefault("FAVOUR_STARTS", "").isEmpty()
-                ? ""
-                : "'" + Path.of("faults/favour-start.sh").toAbsolutePath() + "' ";
+        return favoursStarts()
+                ? "'" + Path.of("faults/favour-start.sh").toAbsolutePath() + "' "
+                : "";
     }
 
     /** The standard output of a line that must succeed. */

@@ -28,7 +28,11 @@ final class OneNodeRun {
                             random)) {
                 // A paused node does not notice that this process has ended.
                 Threads.onShutdown("end-node", node::close);
+                node.process().addJvmOption(ScheduleRun.JVM_OPTIONS);
                 operation.perform(node);
+                Deviations deviations = new Deviations();
+                deviations.addNode(node.process());
+                deviations.print();
             } catch (Exception | AssertionError failure) {
                 ScheduleRun.report(failure);
                 failed.add(operation);

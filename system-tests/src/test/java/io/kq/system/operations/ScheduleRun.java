@@ -26,14 +26,18 @@ import java.util.SplittableRandom;
 
 /** Carries out one schedule on a new cluster, and has all checkers judge it. */
 final class ScheduleRun {
-    /** With small heaps on shared cores, G1's barriers and threads cost more than they save. */
-    private static final String JVM_OPTIONS = "-XX:+UseSerialGC -XX:MetaspaceSize=256m -Xms256m";
+    /**
+     * With small heaps on shared cores, G1 and the optimizing compiler cost more than they save.
+     */
+    static final String JVM_OPTIONS =
+            "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -Xms256m -Xmx256m";
 
     private final Schedule schedule;
     private final Testbed testbed;
     private final Workloads workloads;
     private final RecordDeletions deletions;
     private final SplittableRandom random;
+    private final Deviations deviations = new Deviations();
 
     private ScheduleRun(Schedule schedule, Testbed testbed) {
         this.schedule = schedule;
@@ -76,10 +80,10 @@ final class ScheduleRun {
             testbed.cluster().nodes().stream()
                     .filter(NodeProcess::isAlive)
                     .forEach(this::dumpThreadsAndKill);
-            print(workloads.check());
+            printVerdicts();
             return 1;
         }
-        int exitCode = print(workloads.check());
+        int exitCode = printVerdicts();
         DoctoredHistory.requireRejected(testbed.directory());
         if (exitCode == 0 && schedule.has(Feature.TOTAL_LOSS)) {
             announce("the loss of all disks");
@@ -90,9 +94,20 @@ final class ScheduleRun {
         return exitCode;
     }
 
+    private int printVerdicts() throws IOException {
+        System.out.println("-- deviations from the defaults");
+        deviations.print();
+        return print(workloads.check());
+    }
+
     private void perform() throws Exception {
+        deviations.addConditions(schedule);
+        for (NodeProcess node : testbed.cluster().nodes()) {
+            deviations.addNode(node);
+        }
         announce("the workloads start");
         workloads.start();
+        workloads.describeTo(deviations);
         if (schedule.has(Feature.QUOTAS)) {
             eventually("a quota throttles a client", TIMEOUT, testbed::hasThrottled);
         }

@@ -1,8 +1,10 @@
 package io.kq.system.operations;
 
+import io.kq.client.admin.ConfigResource;
 import io.kq.system.check.Verdict;
 import io.kq.system.driver.Plan;
 import io.kq.system.driver.queue.ShareGroup;
+import io.kq.system.driver.transaction.Topics;
 import io.kq.system.faults.KafkaClients;
 import io.kq.system.harness.ClusterUnderLoad;
 import io.kq.system.harness.Companion;
@@ -62,6 +64,10 @@ final class Workloads implements AutoCloseable {
                 schedule.has(Feature.FAST_WRITES) ? 15 : Math.min(1200, 400 * (1 + weight())));
     }
 
+    private int transactionSlowdown() {
+        return schedule.has(Feature.FAST_WRITES) ? 1 : 5 + weight();
+    }
+
     /**
      * The number of costly features. Clients slow down by it, so that they leave the nodes CPU to
      * recover.
@@ -112,12 +118,7 @@ final class Workloads implements AutoCloseable {
                                     schedule.client()
                                             .with(
                                                     testbed.application()
-                                                            .withSlowdown(
-                                                                    schedule.has(
-                                                                                    Feature
-                                                                                            .FAST_WRITES)
-                                                                            ? 1
-                                                                            : 5 + weight())),
+                                                            .withSlowdown(transactionSlowdown())),
                                     shareGroups(schedule),
                                     schedule.seed()));
             independent.put("transactions", transactions());
@@ -201,9 +202,39 @@ final class Workloads implements AutoCloseable {
         watch.finish();
     }
 
+    /** Adds how the started workloads are paced and configured. */
+    void describeTo(Deviations deviations) {
+        deviations.add(
+                "load",
+                "producers pause %s ms; observers and group changes are %s times slower"
+                        .formatted(
+                                load.plan().pause().toMillis(), load.plan().profile().slowdown()));
+        List<String> topics = new ArrayList<>(List.of(load.plan().topic()));
+        schedule.features().stream()
+                .filter(KAFKA::containsKey)
+                .forEach(feature -> topics.add(feature.toString()));
+        if (transactions.isPresent()) {
+            deviations.add("load", "transactions are " + transactionSlowdown() + " times slower");
+            topics.addAll(TransactionLoad.UNCOMPACTED);
+            topics.add(Topics.COMPACTED);
+        }
+        topics.forEach(topic -> deviations.addConfigs(load.admin(), ConfigResource.topic(topic)));
+        shareGroups(schedule)
+                .forEach(
+                        group ->
+                                deviations.addConfigs(
+                                        load.admin(), ConfigResource.group(group.id())));
+    }
+
     /** The verdicts by name, once the nodes have stopped. */
     Map<String, Verdict> check() throws IOException {
         Map<String, Verdict> verdicts = new TreeMap<>(watch.check());
+        if (Host.favoursStarts()) {
+            verdicts.replaceAll(
+                    (name, progress) ->
+                            progress.inconclusive(
+                                    "a run with FAVOUR_STARTS is no evidence of recovery (L1)"));
+        }
         verdicts.put("grpc", load.verdict());
         for (Companion companion : companions) {
             verdicts.putAll(companion.check());
