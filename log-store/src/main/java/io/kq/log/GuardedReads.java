@@ -74,6 +74,10 @@ final class GuardedReads {
                 if (!wasDeletedMeanwhile(e, seen)) {
                     throw failed(e, damages);
                 }
+            } catch (StorageFaultException e) {
+                // The index reads segments too, and reports their I/O errors unchecked.
+                LOG.error("Read failed partition={} directory={}", partition, directory, e);
+                throw new RejectedException(ErrorCode.STORAGE_FAULT, e.getMessage());
             }
         }
     }
