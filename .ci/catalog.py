@@ -30,6 +30,7 @@ SCRIPTS = {
     "planted-bug": ("all", "system-tests/faults/planted-bug.sh"),
     "network-faults": ("all", "system-tests/fault-run.sh --schedule=network"),
     "disk-faults": ("all", "system-tests/fault-run.sh --schedule=disks"),
+    "one-node-faults": ("all", "system-tests/fault-run.sh --schedule=one-node --seed=1"),
     "mirror-faults": ("all", "system-tests/fault-run.sh --schedule=mirror --seed=1"),
     "console-sso": ("all", "system-tests/console/sso.sh"),
     "offsets-topic": ("all", "system-tests/clients/offsets-topic.sh"),
