@@ -92,8 +92,9 @@ def select(jobs: list[Job], options: argparse.Namespace) -> tuple[list[Job], lis
         if unknown := set(options.only) - {job.name for job in jobs}:
             sys.exit(f"error: there is no job '{min(unknown)}'\n  next: .ci/jobs.py --all --list")
         return [job for job in jobs if job.name in options.only], []
-    required = [job for job in jobs if job.tag != "all" and not job.rotates]
-    return required, due_rotation([job for job in jobs if job.rotates], options.share)
+    required = [job for job in jobs if job.tag == "slow"]
+    short = [job for job in jobs if job.tag == "rotation" and not job.rotates]
+    return required, short + due_rotation([job for job in jobs if job.rotates], options.share)
 
 
 def report(results: list[Result], left_out: list[Job]) -> str:

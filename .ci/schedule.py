@@ -4,7 +4,7 @@ import math
 from dataclasses import dataclass
 
 SHARE_SECONDS = 360
-# A rotation job of up to this duration runs every time.
+# A rotation job of up to this duration is due every time.
 SHORT_SECONDS = 40
 ROTATION_DEADLINE_SECONDS = 3600
 

@@ -47,11 +47,12 @@ class RunTest(unittest.TestCase):
         code = jobs.run(queue, jobs.parse([*arguments, "--results", str(self.root / "results")]))
         return code, (self.root / "started").read_text().split()
 
-    def test_a_late_run_leaves_out_only_long_rotation_jobs(self) -> None:
+    def test_a_late_run_leaves_out_only_rotation_jobs(self) -> None:
         queue = [fake("slow"), fake("short", "rotation", 40), fake("long", "rotation", 41), fake("release", "all")]
-        self.assertEqual(self.run_jobs(queue), (0, ["short", "slow", "long"]))
-        self.assertEqual(self.run_jobs(queue, "--elapsed", "3600"), (0, ["short", "slow"]))
-        self.assertIn("left out for lack of time: long\n", (self.root / "results").read_text())
+        self.assertEqual(self.run_jobs(queue), (0, ["slow", "long", "short"]))
+        self.assertEqual(self.run_jobs(queue, "--elapsed", "3600"), (0, ["slow"]))
+        for name in "short", "long":
+            self.assertIn(f"left out for lack of time: {name}\n", (self.root / "results").read_text())
         self.assertEqual(self.run_jobs(queue, "--all", "--elapsed", "3600"), (0, ["release"]))
 
     def test_all_continues_after_an_interruption(self) -> None:
