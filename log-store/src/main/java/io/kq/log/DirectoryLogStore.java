@@ -469,7 +469,7 @@ final class DirectoryLogStore implements LogStore {
         for (ReplicaLog log : logs.values()) {
             try {
                 log.closeCleanly();
-            } catch (IOException | RejectedException e) {
+            } catch (IOException | RejectedException | StorageFaultException e) {
                 failure = e;
             }
         }

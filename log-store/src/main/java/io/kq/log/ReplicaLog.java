@@ -349,12 +349,17 @@ final class ReplicaLog implements PartitionLog {
         try {
             syncer.exclusively(() -> writer.whileHeld(() -> cutTo(endOffset)));
         } catch (IOException e) {
-            RejectedException answer =
-                    services.disk().failed(StorageFaultException.of("cut", directory, e));
-            abandon(answer);
-            throw answer;
+            throw abandonAfter(StorageFaultException.of("cut", directory, e));
+        } catch (StorageFaultException e) {
+            throw abandonAfter(e);
         }
         LOG.info("Truncated log partition={} logEndOffset={}", partition(), logEndOffset());
+    }
+
+    private RejectedException abandonAfter(StorageFaultException fault) {
+        RejectedException answer = services.disk().failed(fault);
+        abandon(answer);
+        return answer;
     }
 
     private ProducerTable cutTo(long endOffset) throws IOException {
@@ -409,7 +414,7 @@ final class ReplicaLog implements PartitionLog {
                         index.drain();
                         return true;
                     });
-        } catch (StorageFaultException | RejectedException e) {
+        } catch (RejectedException e) {
             LOG.warn("Index is behind its log partition={}", partition(), e);
         }
     }
