@@ -16,6 +16,8 @@ import io.kq.client.admin.TransactionFilter;
 import io.kq.client.fake.NewerNode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.acl.AclBinding;
+import io.kq.protocol.acl.AclFilter;
+import io.kq.protocol.acl.NameFilter;
 import io.kq.protocol.mirror.MirrorCommand;
 import io.kq.protocol.mirror.MirrorPartition;
 import io.kq.protocol.schema.NewSchema;
@@ -32,6 +34,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -88,8 +91,17 @@ class NewerNodesIT {
         AclBinding acl = acls.get(0);
         assertUnknown(acl.type(), acl.pattern(), acl.operation(), acl.permission());
         assertThat(admin.deleteAcls(List.of(), true).join()).isEqualTo(acls);
-        assertThatThrownBy(() -> admin.createAcls(acls, true).join())
-                .isInstanceOf(RejectedException.class);
+        assertThatThrownBy(admin.createAcls(acls, true)::join)
+                .hasCauseInstanceOf(RejectedException.class);
+        AclFilter ofUnknownType =
+                new AclFilter(
+                        Optional.of(acl.type()),
+                        Optional.empty(),
+                        NameFilter.ANY,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty());
+        assertThat(admin.listAcls(List.of(ofUnknownType)).join()).isEqualTo(acls);
     }
 
     @Test

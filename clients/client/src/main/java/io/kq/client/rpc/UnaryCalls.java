@@ -146,4 +146,13 @@ public final class UnaryCalls {
         }
         return headers;
     }
+
+    /** Fails the future, instead of throwing, if building the request rejects an argument. */
+    public static <T> CompletableFuture<T> validated(Supplier<CompletableFuture<T>> call) {
+        try {
+            return call.get();
+        } catch (RejectedException invalid) {
+            return CompletableFuture.failedFuture(invalid);
+        }
+    }
 }

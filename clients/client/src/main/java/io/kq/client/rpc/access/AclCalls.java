@@ -3,6 +3,7 @@ package io.kq.client.rpc.access;
 import io.kq.client.admin.AclsCreated;
 import io.kq.client.rpc.UnaryCalls;
 import io.kq.protocol.ErrorCode;
+import io.kq.protocol.KnownValues;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.AclFilter;
@@ -15,7 +16,9 @@ import io.kq.v1.ListAclsRequest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** ACLs: who may do what. Any thread; futures complete on the loop. */
@@ -33,6 +36,11 @@ public final class AclCalls {
 
     /** What {@code KqAdmin.createAcls} says. */
     public CompletableFuture<AclsCreated> create(
+            Collection<AclBinding> bindings, boolean validateOnly) {
+        return UnaryCalls.validated(() -> sendCreate(bindings, validateOnly));
+    }
+
+    private CompletableFuture<AclsCreated> sendCreate(
             Collection<AclBinding> bindings, boolean validateOnly) {
         String requestId = random.nextUuid().toString();
         CreateAclsRequest request =
@@ -55,6 +63,11 @@ public final class AclCalls {
     /** What {@code KqAdmin.deleteAcls} says. */
     public CompletableFuture<List<AclBinding>> delete(
             Collection<AclFilter> filters, boolean validateOnly) {
+        return UnaryCalls.validated(() -> sendDelete(filters, validateOnly));
+    }
+
+    private CompletableFuture<List<AclBinding>> sendDelete(
+            Collection<AclFilter> filters, boolean validateOnly) {
         String requestId = random.nextUuid().toString();
         DeleteAclsRequest request =
                 DeleteAclsRequest.newBuilder()
@@ -72,6 +85,11 @@ public final class AclCalls {
 
     /** What {@code KqAdmin.listAcls} says. */
     public CompletableFuture<List<AclBinding>> list(Collection<AclFilter> filters) {
+        if (!filters.stream().allMatch(AclCalls::isKnown)) {
+            // UNKNOWN cannot be sent, but a loop over an enum's values() asks for it.
+            Predicate<AclBinding> wanted = acl -> filters.stream().anyMatch(one -> one.test(acl));
+            return list(List.of()).thenApply(all -> all.stream().filter(wanted).toList());
+        }
         ListAclsRequest request =
                 ListAclsRequest.newBuilder()
                         .setPageSize(PAGE_SIZE)
@@ -142,5 +160,11 @@ public final class AclCalls {
 
     private static List<AclBinding> bindings(List<io.kq.v1.AclBinding> bindings) {
         return bindings.stream().map(AclCodec::fromResponse).toList();
+    }
+
+    private static boolean isKnown(AclFilter filter) {
+        return Stream.<Optional<? extends Enum<?>>>of(
+                        filter.type(), filter.operation(), filter.permission())
+                .allMatch(value -> value.isEmpty() || KnownValues.isKnown(value.get()));
     }
 }

@@ -1,5 +1,6 @@
 package io.kq.client.rpc.schema;
 
+import io.grpc.MethodDescriptor;
 import io.kq.client.admin.SchemaRegistry;
 import io.kq.client.rpc.Pages;
 import io.kq.client.rpc.UnaryCalls;
@@ -32,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** {@link SchemaRegistry} over gRPC. */
 public final class SchemaCalls implements SchemaRegistry {
@@ -44,33 +46,36 @@ public final class SchemaCalls implements SchemaRegistry {
 
     @Override
     public CompletableFuture<SchemaVersion> register(NewSchema schema) {
-        return calls.call(
+        return call(
                         SchemaServiceGrpc.getRegisterSchemaMethod(),
-                        RegisterSchemaRequest.newBuilder()
-                                .setSchema(SchemaCodec.toProto(schema))
-                                .build())
+                        () ->
+                                RegisterSchemaRequest.newBuilder()
+                                        .setSchema(SchemaCodec.toProto(schema))
+                                        .build())
                 .thenApply(response -> SchemaCodec.fromProto(response.getVersion()));
     }
 
     @Override
     public CompletableFuture<SchemaVersion> lookup(NewSchema schema, boolean includeDeleted) {
-        return calls.call(
+        return call(
                         SchemaServiceGrpc.getLookupSchemaMethod(),
-                        LookupSchemaRequest.newBuilder()
-                                .setSchema(SchemaCodec.toProto(schema))
-                                .setIncludeDeleted(includeDeleted)
-                                .build())
+                        () ->
+                                LookupSchemaRequest.newBuilder()
+                                        .setSchema(SchemaCodec.toProto(schema))
+                                        .setIncludeDeleted(includeDeleted)
+                                        .build())
                 .thenApply(response -> SchemaCodec.fromProto(response.getVersion()));
     }
 
     @Override
     public CompletableFuture<List<String>> check(NewSchema schema, int version) {
-        return calls.call(
+        return call(
                         SchemaServiceGrpc.getCheckSchemaMethod(),
-                        CheckSchemaRequest.newBuilder()
-                                .setSchema(SchemaCodec.toProto(schema))
-                                .setVersion(version)
-                                .build())
+                        () ->
+                                CheckSchemaRequest.newBuilder()
+                                        .setSchema(SchemaCodec.toProto(schema))
+                                        .setVersion(version)
+                                        .build())
                 .thenApply(response -> List.copyOf(response.getProblemsList()));
     }
 
@@ -171,8 +176,9 @@ public final class SchemaCalls implements SchemaRegistry {
 
     @Override
     public CompletableFuture<ConfigView> alterConfig(SubjectConfigChange change) {
-        return calls.call(
-                        SchemaServiceGrpc.getAlterSchemaConfigMethod(), SchemaCodec.toProto(change))
+        return call(
+                        SchemaServiceGrpc.getAlterSchemaConfigMethod(),
+                        () -> SchemaCodec.toProto(change))
                 .thenApply(SchemaCodec::fromProto);
     }
 
@@ -197,5 +203,9 @@ public final class SchemaCalls implements SchemaRegistry {
                                     ? CompletableFuture.completedFuture(List.copyOf(byKey.values()))
                                     : export(page.next(), byKey);
                         });
+    }
+
+    private <Q, A> CompletableFuture<A> call(MethodDescriptor<Q, A> method, Supplier<Q> request) {
+        return UnaryCalls.validated(() -> calls.call(method, request.get()));
     }
 }
