@@ -87,7 +87,7 @@ public final class BackupText {
     private StringBuilder target = text;
 
     private BackupText(int readableLevel) {
-        wrappedKinds = readableLevel < READABLE_LEVEL ? LEVEL_8_KINDS : List.of();
+        wrappedKinds = readableLevel < 8 ? LEVEL_8_KINDS : List.of();
     }
 
     /** The text of a backup. */
