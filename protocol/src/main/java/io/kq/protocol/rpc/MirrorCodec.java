@@ -16,6 +16,7 @@ import io.kq.v1.StartMirrorTaskRequest;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -137,8 +138,11 @@ public final class MirrorCodec {
         String detail =
                 state.isPresent()
                         ? one.getDetail()
-                        : "This version of kq does not know the state %s. %s"
-                                .formatted(one.getState(), one.getDetail())
+                        : String.format(
+                                        Locale.ROOT,
+                                        "This version of kq does not know the state %s. %s",
+                                        one.getState(),
+                                        one.getDetail())
                                 .strip();
         return new MirrorPartition(
                 new TopicPartition(one.getTopic(), one.getPartition()),
