@@ -119,7 +119,7 @@ public final class SchemasImportCommand implements Callable<Integer> {
                 case UNREADABLE_FILE -> CommandFailure.local("UNREADABLE_FILE", message, e);
                 case UNREACHABLE -> failed.withExitCode(ExitCode.UNREACHABLE);
                 case DENIED -> failed.withExitCode(ExitCode.AUTH);
-                case FAILED -> failed;
+                case UNAVAILABLE, FAILED -> failed;
             };
         }
     }

@@ -5,8 +5,13 @@ package io.kq.schema.copy;
  *
  * @param subject empty if the source does not name it
  * @param version 0: the whole subject
+ * @param temporary a request has failed that may succeed later
  */
-public record ImportProblem(String subject, int version, String reason) {
+public record ImportProblem(String subject, int version, String reason, boolean temporary) {
+
+    public ImportProblem(String subject, int version, String reason) {
+        this(subject, version, reason, false);
+    }
 
     @Override
     public String toString() {

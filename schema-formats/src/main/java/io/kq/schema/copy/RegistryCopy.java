@@ -173,7 +173,12 @@ public final class RegistryCopy {
             if (failure.kind() == RegistryException.Kind.UNREACHABLE) {
                 throw failure;
             }
-            problems.add(new ImportProblem(subject, version, String.valueOf(failure.getMessage())));
+            problems.add(
+                    new ImportProblem(
+                            subject,
+                            version,
+                            String.valueOf(failure.getMessage()),
+                            failure.kind() == RegistryException.Kind.UNAVAILABLE));
         } catch (RejectedException rejection) {
             problems.add(new ImportProblem(subject, version, rejection.getMessage()));
         } catch (IllegalStateException

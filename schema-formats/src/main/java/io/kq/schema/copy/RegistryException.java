@@ -12,6 +12,8 @@ public final class RegistryException extends RuntimeException {
         UNREADABLE_FILE,
         UNREACHABLE,
         DENIED,
+        /** It has responded with a status that a later request may not get. */
+        UNAVAILABLE,
         FAILED
     }
 

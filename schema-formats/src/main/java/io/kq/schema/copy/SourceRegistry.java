@@ -68,8 +68,7 @@ public final class SourceRegistry {
             if (status != 200 && status != 404) {
                 String line = response.body().lines().findFirst().orElse("");
                 String quoted = line.substring(0, Math.min(QUOTED_LENGTH_MAX, line.length()));
-                throw failure(path, "status " + status + " " + quoted)
-                        .as(status == 401 || status == 403 ? Kind.DENIED : Kind.FAILED);
+                throw failure(path, "status " + status + " " + quoted).as(kindOf(status));
             }
             return status == 200
                     ? Optional.of(JsonParser.parseString(response.body()))
@@ -79,6 +78,13 @@ public final class SourceRegistry {
         } catch (JsonParseException e) {
             throw failure(path, "the response is not JSON");
         }
+    }
+
+    private static Kind kindOf(int status) {
+        if (status == 401 || status == 403) {
+            return Kind.DENIED;
+        }
+        return status == 408 || status >= 500 ? Kind.UNAVAILABLE : Kind.FAILED;
     }
 
     JsonElement get(String path) {

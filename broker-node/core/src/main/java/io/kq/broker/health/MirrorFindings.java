@@ -119,7 +119,7 @@ public final class MirrorFindings {
                             FindingKind.MIRROR_FAILING,
                             1,
                             subject + " has not copied its source's schemas since a failover.",
-                            "Consumers may be unable to decode the last copied records.",
+                            "The last schemas that the source registered may be missing.",
                             describe,
                             "kq mirror resume " + mirror));
         }

@@ -8,6 +8,7 @@ import io.kq.broker.feature.registry.FeaturePlugin;
 import io.kq.broker.request.schema.LazyRegistry;
 import io.kq.mirror.control.MirrorControl;
 import io.kq.mirror.fetch.Copies;
+import io.kq.mirror.rpc.ClusterSchemas;
 import io.kq.mirror.rpc.GrpcLeaders;
 import io.kq.mirror.rpc.MirrorLeaderService;
 import io.kq.mirror.rpc.MirrorService;
@@ -30,7 +31,9 @@ public final class MirrorFeature implements FeaturePlugin {
         Tasks comparisons = new Tasks(host.clock());
         MirrorControl control = new MirrorControl(host, registry, new GrpcLeaders(host.channels()));
         MirrorLeaderService leaders = new MirrorLeaderService(host, copies, comparisons);
-        Supervisor supervisor = new Supervisor(host, copies, comparisons, control);
+        Supervisor supervisor =
+                new Supervisor(
+                        host, copies, new ClusterSchemas(host, registry), comparisons, control);
         Worker worker = Worker.start("supervisor", new Cancellation(), supervisor);
         host.stop().add(StopSequence.Stage.LEAVE, "mirror leader service", leaders);
         host.stop().add(StopSequence.Stage.LEAVE, "mirrors", worker);

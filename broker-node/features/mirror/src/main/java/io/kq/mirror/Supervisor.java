@@ -5,6 +5,7 @@ import io.kq.broker.feature.FeatureHost;
 import io.kq.mirror.control.MirrorControl;
 import io.kq.mirror.fetch.Copies;
 import io.kq.mirror.fetch.LinkFetcher;
+import io.kq.mirror.fetch.SchemaWatch;
 import io.kq.mirror.schemas.SchemaLoop;
 import io.kq.mirror.work.Cancellation;
 import io.kq.mirror.work.Tasks;
@@ -26,6 +27,7 @@ final class Supervisor implements Worker.Loop {
 
     private final FeatureHost host;
     private final Copies copies;
+    private final SchemaWatch.Cluster schemas;
     private final Tasks comparisons;
     private final MirrorControl control;
     private final Map<MirrorLink, Worker> fetchers = new HashMap<>();
@@ -34,9 +36,15 @@ final class Supervisor implements Worker.Loop {
     private volatile List<MirrorMetrics.Sample> samples = List.of();
     private long tickCount;
 
-    Supervisor(FeatureHost host, Copies copies, Tasks comparisons, MirrorControl control) {
+    Supervisor(
+            FeatureHost host,
+            Copies copies,
+            SchemaWatch.Cluster schemas,
+            Tasks comparisons,
+            MirrorControl control) {
         this.host = host;
         this.copies = copies;
+        this.schemas = schemas;
         this.comparisons = comparisons;
         this.control = control;
     }
@@ -53,7 +61,7 @@ final class Supervisor implements Worker.Loop {
                 fetchers,
                 "route",
                 links.stream().filter(link -> link.state() == MirrorLink.State.ACTIVE).toList(),
-                (link, cancellation) -> new LinkFetcher(host, link, copies, cancellation));
+                (link, cancellation) -> new LinkFetcher(host, link, copies, schemas, cancellation));
         boolean controls = control.isActive();
         keep(syncs, "sync", controls ? links : List.of(), control::syncLoop);
         keep(

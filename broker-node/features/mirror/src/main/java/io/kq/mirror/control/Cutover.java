@@ -8,7 +8,6 @@ import io.kq.mirror.schemas.LateSchemas;
 import io.kq.mirror.sync.Names;
 import io.kq.mirror.sync.Report;
 import io.kq.protocol.RejectedException;
-import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.mirror.MirrorLink;
 import io.kq.protocol.mirror.MirrorNote;
 import io.kq.protocol.mirror.MirrorPartition;
@@ -133,8 +132,7 @@ record Cutover(Job job, List<String> named) {
         var unused = job.target().link();
         Report report = risks();
         List<MirrorPartition> copies = seal(State.FAILING_OVER, job.deadline(timeout));
-        List<MirrorPartition> assessed =
-                copies.stream().map(job.status()::withSourceEnd).map(this::withSchemaRisk).toList();
+        List<MirrorPartition> assessed = copies.stream().map(job.status()::withSourceEnd).toList();
         job.target().put(losses().notesFor(assessed));
         CleanupHolds holds = new CleanupHolds(job.target());
         holds.holdForFailover(topics());
@@ -164,24 +162,6 @@ record Cutover(Job job, List<String> named) {
         return report.finished(
                 "Failed over " + topics.size() + " topic(s).",
                 LinkStatus.cutOver(topics).stream().map(losses()::recall).toList());
-    }
-
-    private MirrorPartition withSchemaRisk(MirrorPartition copy) {
-        long from =
-                job.target()
-                        .image()
-                        .topic(copy.partition().topic())
-                        .map(
-                                topic ->
-                                        new TopicIdPartition(
-                                                topic.id(), copy.partition().partition()))
-                        .map(job.status().schemas().watermarks()::of)
-                        .orElse(0L);
-        if (from >= copy.endOffset() || job.target().noted(MirrorNote.Kind.REGISTRY).isEmpty()) {
-            return copy;
-        }
-        String risk = "The records from offset " + from + " may lack their schemas. ";
-        return copy.in(copy.state(), (risk + copy.detail()).strip());
     }
 
     /** Runs last, so that an unavailable coordinator delays no writes. */

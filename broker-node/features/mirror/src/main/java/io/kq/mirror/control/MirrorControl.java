@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -90,6 +91,12 @@ public final class MirrorControl {
 
     private LinkStatus status(String mirror) {
         return statuses.computeIfAbsent(mirror, name -> new LinkStatus());
+    }
+
+    /** See {@link io.kq.mirror.schemas.SchemaSync#pollAge}. */
+    public Optional<Duration> schemaPollAge(String mirror, boolean awaited) {
+        return Optional.ofNullable(statuses.get(mirror))
+                .flatMap(status -> status.schemas().pollAge(host.clock(), awaited));
     }
 
     public List<Finding> findings() {

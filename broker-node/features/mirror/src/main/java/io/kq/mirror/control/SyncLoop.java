@@ -82,9 +82,7 @@ final class SyncLoop implements Worker.Loop {
             List<MirrorPartition> copies = target.describe(topics);
             storeStops(topics, copies);
             holds.forgetEnded();
-            Set<String> grown = configs.observe(topics, copies);
-            status.schemas().watermarks().observe(configs.ends());
-            found = sync(grown);
+            found = sync(configs.observe(topics, copies));
         } catch (SourceException | RejectedException e) {
             source.close();
             found = List.of(String.valueOf(e.getMessage()));

@@ -35,6 +35,7 @@ final class BrokerFetcher implements Worker.Loop {
 
     private final Source source;
     private final BacklogRate rate;
+    private final SchemaWatch schemas;
     private final Clock clock;
     private final int fetchBytes;
     private volatile Map<PartitionCopy, Route> assigned;
@@ -46,16 +47,21 @@ final class BrokerFetcher implements Worker.Loop {
     private final Set<PartitionCopy> suspects = new HashSet<>();
 
     BrokerFetcher(
-            FeatureHost host, Source source, BacklogRate rate, Map<PartitionCopy, Route> assigned) {
+            FeatureHost host,
+            Source source,
+            BacklogRate rate,
+            SchemaWatch schemas,
+            Map<PartitionCopy, Route> assigned) {
         this.source = source;
         this.rate = rate;
+        this.schemas = schemas;
         this.clock = host.clock();
-        this.fetchBytes =
-                rate.limit(
-                        Math.min(
-                                FETCH_BYTES_MAX,
-                                host.memory().count(HeapLimit.MIRROR_FETCH_BYTES)));
+        this.fetchBytes = rate.limit(fetchBytesMax(host));
         this.assigned = assigned;
+    }
+
+    static int fetchBytesMax(FeatureHost host) {
+        return Math.min(FETCH_BYTES_MAX, host.memory().count(HeapLimit.MIRROR_FETCH_BYTES));
     }
 
     /** Any thread. */
@@ -81,12 +87,14 @@ final class BrokerFetcher implements Worker.Loop {
     private Duration fetchAll(SourceConnection connection, Map<PartitionCopy, Route> routes) {
         List<Fetch> fetches = new ArrayList<>();
         Duration wait = LONG_POLL;
+        CopiedSchemas copied = schemas.current();
         for (PartitionCopy copy : List.copyOf(order)) {
             if (copy.awaitsFollowers() || (!rate.allows(clock.nanoTime()) && copy.hasBacklog())) {
                 wait = SHORT_POLL;
                 continue;
             }
-            Optional<Fetch> fetch = copy.begin(connection, requireNonNull(routes.get(copy)));
+            Optional<Fetch> fetch =
+                    copy.begin(connection, requireNonNull(routes.get(copy)), copied);
             if (fetch.isPresent() && (suspects.remove(copy) || fetch.get().committedOnly())) {
                 fetch(connection, List.of(fetch.get()), Duration.ZERO);
                 wait = SHORT_POLL;

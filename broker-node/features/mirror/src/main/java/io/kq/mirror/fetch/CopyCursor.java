@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -139,8 +140,14 @@ final class CopyCursor {
     /**
      * Takes the response to a fetch from the {@link #fetchOffset}, which was sent at {@code
      * askedMillis}.
+     *
+     * @param admission returns those of the first batches that may be appended now
      */
-    void onFetched(Fetched fetched, long askedMillis, long nowMillis) {
+    void onFetched(
+            Fetched fetched,
+            UnaryOperator<List<BatchBytes>> admission,
+            long askedMillis,
+            long nowMillis) {
         Invariant.check(stop.isEmpty(), "a stopped partition was fetched");
         sourceEnd = fetched.highWatermark();
         if (search != null) {
@@ -159,7 +166,7 @@ final class CopyCursor {
         }
         phase = Phase.COPY;
         matched = true;
-        List<BatchBytes> copies = continuation(batches, fetched.startOffset());
+        List<BatchBytes> copies = continuation(admission.apply(batches), fetched.startOffset());
         if (continues() && !copies.isEmpty()) {
             appendUnlessIncomplete(copies, fetched.startOffset(), nowMillis);
         }
@@ -343,7 +350,10 @@ final class CopyCursor {
             liveUntilMillis = askedMillis + BACKLOG_AFTER_MILLIS;
             goalOffset = -1;
         } else if (end >= goalOffset) {
-            completeMillis = goalOffset < 0 ? completeMillis : goalMillis;
+            if (goalOffset >= 0) {
+                completeMillis = goalMillis;
+                liveUntilMillis = goalMillis + BACKLOG_AFTER_MILLIS;
+            }
             goalOffset = sourceEnd;
             goalMillis = askedMillis;
         }

@@ -4,6 +4,8 @@ import io.kq.broker.config.MirrorKeys;
 import io.kq.broker.feature.FeatureHost;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.mirror.source.RemoteCluster;
 import io.kq.mirror.source.Source;
 import io.kq.mirror.source.SourceCluster;
 import io.kq.mirror.source.SourceCluster.Broker;
@@ -14,6 +16,7 @@ import io.kq.mirror.work.Cancellation;
 import io.kq.mirror.work.Worker;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.mirror.MirrorLink;
+import io.kq.protocol.mirror.MirrorSelection.Part;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -35,6 +38,7 @@ public final class LinkFetcher implements Worker.Loop {
     private final Copies copies;
     private final Source source;
     private final BacklogRate rate;
+    private final SchemaWatch schemas;
     private final Map<Broker, Running> fetchers = new HashMap<>();
     private Set<PartitionCopy> routed = Set.of();
     private long routedNanos;
@@ -42,7 +46,11 @@ public final class LinkFetcher implements Worker.Loop {
     private record Running(BrokerFetcher fetcher, Worker worker, SourceFile file) {}
 
     public LinkFetcher(
-            FeatureHost host, MirrorLink link, Copies copies, Cancellation cancellation) {
+            FeatureHost host,
+            MirrorLink link,
+            Copies copies,
+            SchemaWatch.Cluster cluster,
+            Cancellation cancellation) {
         this.host = host;
         this.link = link;
         this.copies = copies;
@@ -50,6 +58,7 @@ public final class LinkFetcher implements Worker.Loop {
                 new Source(
                         MirrorKeys.directory(host.settings().started()), link.name(), cancellation);
         this.rate = new BacklogRate(link.selection().bytesPerSecond(), host.clock().nanoTime());
+        this.schemas = new SchemaWatch(cluster, host.clock(), link.name());
     }
 
     @Override
@@ -76,11 +85,22 @@ public final class LinkFetcher implements Worker.Loop {
                                                 "Node " + host.nodeId() + ": " + e.getMessage()));
             }
         }
+        if (!fetchers.isEmpty()) {
+            schemas.refresh(led.keySet().stream().anyMatch(PartitionCopy::awaitsSchemas));
+        }
         return TICK;
+    }
+
+    /** An older controller does not tell how current the schemas are. */
+    private boolean requiresSchemas(SourceFile file) {
+        return file.find(RemoteCluster.REGISTRY_URL).isPresent()
+                && !link.selection().skipped().contains(Part.SCHEMAS)
+                && host.image().cluster().metadataVersion() >= FeatureLevel.METADATA_0_5;
     }
 
     private void route(Map<PartitionCopy, TopicImage> led) {
         SourceFile file = source.reload();
+        schemas.setRequired(requiresSchemas(file));
         SourceCluster cluster =
                 source.connection()
                         .cluster(led.values().stream().map(TopicImage::name).distinct().toList())
@@ -118,6 +138,7 @@ public final class LinkFetcher implements Worker.Loop {
                         new Source(
                                 MirrorKeys.directory(host.settings().started()), link.name(), own),
                         rate,
+                        schemas,
                         routes);
         return new Running(
                 fetcher, Worker.start(link.name() + "-fetch-" + broker.id(), own, fetcher), file);

@@ -35,6 +35,7 @@ final class PartitionCopy {
     private final PartitionLeader leader;
     private final LedLog log;
     private final CopyCursor cursor;
+    private final SchemaGate gate;
     private final Clock clock;
     private final Set<Long> abortedAt = new TreeSet<>();
     private final Stall stall = new Stall();
@@ -69,12 +70,14 @@ final class PartitionCopy {
             Position position,
             long askedMillis,
             boolean behind,
-            boolean committedOnly) {}
+            boolean committedOnly,
+            CopiedSchemas schemas) {}
 
     PartitionCopy(FeatureHost host, PartitionLeader leader, MirrorLink link, MirroredTopic topic) {
         this.leader = leader;
         this.log = new LedLog(host, leader);
         this.cursor = new CopyCursor(log, link.salt(), topic.sinceMillis(), topic.firstEpoch());
+        this.gate = new SchemaGate(BrokerFetcher.fetchBytesMax(host));
         this.clock = host.clock();
         this.link = link;
         this.retryNanos = clock.nanoTime();
@@ -121,8 +124,12 @@ final class PartitionCopy {
         return log.awaitsFollowers();
     }
 
+    synchronized boolean awaitsSchemas() {
+        return copies() && gate.isBlocked();
+    }
+
     /** Empty if it should not be fetched now. */
-    synchronized Optional<Fetch> begin(Object connection, Route route) {
+    synchronized Optional<Fetch> begin(Object connection, Route route, CopiedSchemas schemas) {
         if (!copies() || clock.nanoTime() - retryNanos < 0) {
             return Optional.empty();
         }
@@ -130,6 +137,10 @@ final class PartitionCopy {
                 || !latest.connection().equals(connection)
                 || !latest.position().route().equals(route)) {
             cursor.recheck();
+            gate.reset();
+        }
+        if (!gate.tryOpen(schemas)) {
+            return Optional.empty();
         }
         try {
             if (log.awaitsUploads()) {
@@ -144,7 +155,8 @@ final class PartitionCopy {
                             new Position(leader.partition(), route, cursor.fetchOffset()),
                             clock.epochMillis(),
                             cursor.fetchOffset() < cursor.sourceEnd(),
-                            cursor.isSearching());
+                            cursor.isSearching(),
+                            schemas);
             return Optional.of(latest);
         } catch (RejectedException e) {
             retry(e.getMessage());
@@ -154,12 +166,24 @@ final class PartitionCopy {
 
     void onFetched(Fetch fetch, Fetched fetched) {
         if (fetched.error().isEmpty()) {
-            advance(
-                    fetch,
-                    () -> cursor.onFetched(fetched, fetch.askedMillis(), clock.epochMillis()));
+            advance(fetch, () -> copy(fetch, fetched));
         } else {
             onError(fetched.error());
         }
+    }
+
+    private void copy(Fetch fetch, Fetched fetched) {
+        cursor.onFetched(
+                fetched,
+                batches ->
+                        gate.admit(
+                                batches,
+                                log.endOffset(),
+                                fetched.highWatermark(),
+                                fetch.schemas(),
+                                clock.nanoTime()),
+                fetch.askedMillis(),
+                clock.epochMillis());
     }
 
     /** A response had room for the partition's next records, but lacked them. */
@@ -324,7 +348,7 @@ final class PartitionCopy {
         }
         return unconfirmedNanos.isPresent()
                 ? Optional.of("Too few of the source's brokers respond to confirm its leader.")
-                : Optional.empty();
+                : gate.obstacle(clock.nanoTime());
     }
 
     private long lagMillis() {

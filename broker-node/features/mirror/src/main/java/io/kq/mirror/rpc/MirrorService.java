@@ -45,10 +45,12 @@ public final class MirrorService extends MirrorServiceGrpc.MirrorServiceImplBase
         this.control = control;
     }
 
-    /** This service for clients, and {@code leaders} for nodes. */
+    /** This service for clients, and the internal ones for nodes. */
     public static GrpcServices with(
             MirrorLeaderService leaders, ControllerCalls controller, MirrorControl control) {
-        return new GrpcServices(List.of(new MirrorService(controller, control)), List.of(leaders));
+        return new GrpcServices(
+                List.of(new MirrorService(controller, control)),
+                List.of(leaders, new MirrorControllerService(control)));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.kq.protocol.schema.SchemaVersion;
 import io.kq.protocol.schema.SubjectConfig;
 import io.kq.schema.copy.ImportProblem;
 import io.kq.schema.copy.RegistryCopy;
+import io.kq.schema.copy.RegistryException;
 import io.kq.schema.copy.RegistryIndex;
 import io.kq.schema.copy.SourceRegistry;
 import java.util.HashSet;
@@ -43,8 +44,8 @@ record RegistryPass(
                 reading.source().versions().values().stream()
                         .mapToInt(SchemaVersion::id)
                         .max()
-                        .orElse(0));
-        progress.update(Set.of(), problems);
+                        .orElse(0),
+                problems);
         return reading;
     }
 
@@ -52,8 +53,9 @@ record RegistryPass(
      * Takes one or two requests if there are none.
      *
      * @param gapMax how many unused ids are tried unless the source announces a new one
+     * @return whether it has reached the highest id, or found a gap of {@link #ID_GAP_MAX}
      */
-    void copyNewIds(int gapMax) {
+    boolean copyNewIds(int gapMax) {
         RegistryIndex index = new RegistryIndex(source);
         int known = progress.highestId();
         Optional<Integer> highest = known == 0 ? Optional.empty() : index.highestId(known);
@@ -61,7 +63,7 @@ record RegistryPass(
         long last = highest.orElse(Integer.MAX_VALUE);
         int gap = isNews ? ID_GAP_MAX : gapMax;
         for (long id = known + 1L; id <= last && id - progress.highestId() <= gap; id++) {
-            if (index.has(id)) {
+            if (shows(index, id)) {
                 copyId((int) id);
             }
         }
@@ -69,13 +71,31 @@ record RegistryPass(
             copyAfterGap(index, highest.get());
         }
         highest.ifPresent(progress::lookedUpTo);
+        return highest.isPresent() || gapMax >= ID_GAP_MAX;
+    }
+
+    /**
+     * A registry that tenants share denies the ids of the others. That differs from a failed login
+     * only because the highest known id has just been read.
+     */
+    private boolean shows(RegistryIndex index, long id) {
+        try {
+            return index.has(id);
+        } catch (RegistryException e) {
+            if (e.kind() == RegistryException.Kind.DENIED && progress.highestId() > 0) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     /** The source has skipped ids, as after its own failover, or has deleted many. */
     private void copyAfterGap(RegistryIndex index, int announced) {
         int from = progress.announcedId();
         if (from > 0 && announced > from && announced - from <= ID_GAP_MAX) {
-            IntStream.rangeClosed(from + 1, announced).filter(index::has).forEach(this::copyId);
+            IntStream.rangeClosed(from + 1, announced)
+                    .filter(id -> shows(index, id))
+                    .forEach(this::copyId);
         } else {
             copyAll(warning -> {});
         }

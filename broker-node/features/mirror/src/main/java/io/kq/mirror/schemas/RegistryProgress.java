@@ -16,6 +16,10 @@ final class RegistryProgress {
     private static final int SUBJECTS_PER_SWEEP = 2;
 
     private final NavigableMap<String, ImportProblem> problems = new TreeMap<>();
+
+    /** The subjects whose problem may be temporary. */
+    private final Set<String> unread = new TreeSet<>();
+
     private String url = "";
     private int highestId;
 
@@ -30,10 +34,12 @@ final class RegistryProgress {
         return url.equals(registryUrl);
     }
 
-    synchronized void restart(String registryUrl, int highestRead) {
+    synchronized void restart(String registryUrl, int highestRead, List<ImportProblem> found) {
         url = registryUrl;
         highestId = highestRead;
         problems.clear();
+        unread.clear();
+        update(Set.of(), found);
     }
 
     synchronized int highestId() {
@@ -56,6 +62,15 @@ final class RegistryProgress {
     synchronized void update(Set<String> read, List<ImportProblem> found) {
         problems.keySet().removeAll(read);
         found.forEach(problem -> problems.putIfAbsent(problem.subject(), problem));
+        unread.removeAll(read);
+        // The others may have been rejected only because they reference an unread one.
+        if (found.stream().anyMatch(ImportProblem::temporary)) {
+            found.forEach(problem -> unread.add(problem.subject()));
+        }
+    }
+
+    synchronized boolean hasUnreadSubjects() {
+        return !unread.isEmpty();
     }
 
     synchronized boolean hasProblem(String subject) {
@@ -74,6 +89,7 @@ final class RegistryProgress {
     /** The next few of the source's subjects, and one of those with a problem. */
     synchronized Set<String> sweep(NavigableSet<String> subjects) {
         problems.keySet().retainAll(subjects);
+        unread.retainAll(subjects);
         Set<String> due = new TreeSet<>();
         for (int i = 0; i < SUBJECTS_PER_SWEEP && !subjects.isEmpty(); i++) {
             lastSwept = after(lastSwept, subjects);

@@ -11,14 +11,18 @@ import io.kq.mirror.sync.Target;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.mirror.MirrorLink;
 import io.kq.protocol.mirror.MirrorSelection.Part;
+import io.kq.runtime.Clock;
 import io.kq.schema.copy.ImportProblem;
 import io.kq.schema.copy.RegistryCopy;
 import io.kq.schema.copy.RegistryException;
 import io.kq.schema.copy.SourceRegistry;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
@@ -35,11 +39,27 @@ public final class SchemaSync {
 
     private final RequestPacer pacer = new RequestPacer();
     private final RegistryProgress progress = new RegistryProgress();
-    private final SchemaWatermarks watermarks = new SchemaWatermarks();
+    private final AtomicBoolean pollAwaited = new AtomicBoolean();
     private volatile Optional<String> failure = Optional.empty();
 
-    public SchemaWatermarks watermarks() {
-        return watermarks;
+    /** When the last complete poll began. */
+    private volatile OptionalLong polledNanos = OptionalLong.empty();
+
+    /**
+     * How long ago the last poll began that left out no schema, except those that can never be
+     * copied.
+     *
+     * @param awaited records wait, so the next poll should be complete even if that takes more
+     *     requests
+     */
+    public Optional<Duration> pollAge(Clock clock, boolean awaited) {
+        if (awaited) {
+            pollAwaited.set(true);
+        }
+        OptionalLong polled = polledNanos;
+        return polled.isPresent()
+                ? Optional.of(Duration.ofNanos(clock.nanoTime() - polled.getAsLong()))
+                : Optional.empty();
     }
 
     /** For a command that creates the mirror, and then calls {@link #all}. */
@@ -130,8 +150,10 @@ public final class SchemaSync {
     /** One step of the background. Returns whether it has succeeded. */
     boolean poll(Target target, RemoteCluster source, boolean sweeps) {
         try {
-            if (source.reload().find(RemoteCluster.REGISTRY_URL).isPresent()) {
-                watermarks.advanceBy(() -> follow(target, source, sweeps));
+            long startNanos = target.nanoTime();
+            if (source.reload().find(RemoteCluster.REGISTRY_URL).isEmpty()
+                    || follow(target, source, sweeps)) {
+                polledNanos = OptionalLong.of(startNanos);
             }
             failure = Optional.empty();
         } catch (SourceException | RegistryException | RejectedException e) {
@@ -140,16 +162,18 @@ public final class SchemaSync {
         return failure.isEmpty();
     }
 
-    /** Returns whether it has copied all new schemas. Only a sweep looks past gaps in the ids. */
+    /** Returns whether the poll was complete. */
     private boolean follow(Target target, RemoteCluster source, boolean sweeps) {
         RegistryPass pass = pass(target, source);
         if (progress.follows(pass.url())) {
-            pass.copyNewIds(sweeps ? RegistryPass.ID_GAP_MAX : 1);
+            boolean crossesGaps = pollAwaited.getAndSet(false) || sweeps;
+            boolean foundAll = pass.copyNewIds(crossesGaps ? RegistryPass.ID_GAP_MAX : 1);
             if (sweeps) {
                 pass.copySubjects(true);
-                return progress.problems().isEmpty();
             }
-        } else if (readLock.tryLock()) {
+            return foundAll && !progress.hasUnreadSubjects();
+        }
+        if (readLock.tryLock()) {
             try {
                 var unused = source.cluster().requireSourceOf(target.link());
                 whileActive(target, () -> new ImportMode(target).enter(false));

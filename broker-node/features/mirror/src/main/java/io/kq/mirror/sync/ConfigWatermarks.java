@@ -55,11 +55,6 @@ public final class ConfigWatermarks {
         return grown;
     }
 
-    /** The copies' ends at the start of this round. */
-    public Map<TopicIdPartition, Long> ends() {
-        return Map.copyOf(ends);
-    }
-
     /** Takes the topics that have got the source's configs in this round. */
     public void confirm(Set<String> current) {
         if (!target.isUpgraded()) {

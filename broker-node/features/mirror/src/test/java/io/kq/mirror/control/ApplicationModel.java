@@ -1,5 +1,6 @@
 package io.kq.mirror.control;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -37,6 +39,9 @@ final class ApplicationModel {
     /** By topic, the retention at the last failover, until an administrator sets another. */
     private final Map<String, Long> promisedMillis = new HashMap<>();
 
+    /** The records, such as {@code word#7}, that the standby may only have with their schemas. */
+    private final List<String> framedRecords = new ArrayList<>();
+
     String get(String key) {
         return facts.getOrDefault(key, ABSENT);
     }
@@ -62,6 +67,30 @@ final class ApplicationModel {
                         require(where, "schema " + id, schemas.apply(id), text);
                     }
                 });
+    }
+
+    void onRecordWritten(String record) {
+        if (record.contains("#")) {
+            framedRecords.add(record);
+        }
+    }
+
+    /** A failover may lose a record, but not the schema of one that it keeps. */
+    void checkDecodable(Predicate<String> isKept, IntFunction<String> schemas) {
+        for (String record : framedRecords) {
+            int id = Integer.parseInt(record.substring(record.indexOf('#') + 1));
+            if (isKept.test(record)) {
+                require(
+                        "after a failover",
+                        "the schema of " + record,
+                        schemas.apply(id),
+                        requireNonNull(issuedSchemas.get(id)));
+            }
+        }
+    }
+
+    void onApplicationsMoved() {
+        framedRecords.clear();
     }
 
     void onStandbyCurrent() {

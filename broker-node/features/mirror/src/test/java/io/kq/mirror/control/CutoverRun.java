@@ -60,10 +60,7 @@ final class CutoverRun {
             } else {
                 failOver();
             }
-            boolean awaitsSource =
-                    !planned
-                            && live.image().cluster().metadataVersion()
-                                    >= FeatureLevel.METADATA_0_5;
+            boolean awaitsSource = !planned && isUpgraded(live);
             Runnable retention =
                     awaitsSource
                             ? () -> model.checkRetention(new Facts(live)::deletesAfterMillis)
@@ -231,7 +228,10 @@ final class CutoverRun {
     /** A pipeline writes a record, and then commits an offset that names it. */
     private void work() {
         TopicPartition output = pick(live.partitions());
-        String word = "r" + next();
+        String word = "r" + next() + schemaMark(output.topic());
+        if (isUpgraded(standby)) {
+            model.onRecordWritten(word);
+        }
         live.log(output).add(word);
         model.put("records " + output, model.get("records " + output) + word);
         String group = pick(GROUPS);
@@ -241,6 +241,14 @@ final class CutoverRun {
         events.accept("commit " + group + " " + input + " " + offset + " " + word);
         live.groups().commit(group, input, offset, word, random.nextBoolean());
         model.put("offset " + group + " " + input, offset + " " + word);
+    }
+
+    private String schemaMark(String subject) {
+        return live.registry().state().latest(subject).map(latest -> "#" + latest.id()).orElse("");
+    }
+
+    private static boolean isUpgraded(SimulatedCluster cluster) {
+        return cluster.image().cluster().metadataVersion() >= FeatureLevel.METADATA_0_5;
     }
 
     private void sync() {
@@ -307,13 +315,7 @@ final class CutoverRun {
         events.accept("trial " + key);
         long offset = Long.parseLong(model.get(key).split(" ", -1)[0]) + 1;
         // Before the upgrade, a read-only copy cannot tell an echoed epoch from the mirror's.
-        standby.groups()
-                .commit(
-                        group,
-                        partition,
-                        offset,
-                        "trial",
-                        standby.image().cluster().metadataVersion() >= FeatureLevel.METADATA_0_5);
+        standby.groups().commit(group, partition, offset, "trial", isUpgraded(standby));
         mirror.sync();
         assertThat(new Facts(standby).offsets().get(key))
                 .as("a client's commit on the standby")
@@ -370,11 +372,13 @@ final class CutoverRun {
         live.asSource.failAfter(0);
         mirror.failOver();
         Facts facts = new Facts(standby);
+        model.checkDecodable(word -> has(standby, word), facts::schema);
         model.onFailover(facts.read(), facts::schema);
         moveApplications();
     }
 
     private void moveApplications() {
+        model.onApplicationsMoved();
         SimulatedCluster former = live;
         live = standby;
         standby = former;

@@ -1,6 +1,10 @@
 package io.kq.mirror.control;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.kq.metadata.image.TopicImage;
+import io.kq.mirror.fetch.CopiedSchemas;
+import io.kq.mirror.fetch.SchemaGate;
 import io.kq.mirror.schemas.SchemaLoop;
 import io.kq.mirror.sync.Leaders;
 import io.kq.mirror.sync.Target;
@@ -12,18 +16,29 @@ import io.kq.protocol.mirror.MirrorLink;
 import io.kq.protocol.mirror.MirrorPartition;
 import io.kq.protocol.mirror.MirrorTask;
 import io.kq.protocol.mirror.MirroredTopic;
+import io.kq.protocol.record.BatchBytes;
+import io.kq.schema.WireFormat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the real loops and commands of a mirror on one thread, and stands in for its fetchers. */
+/**
+ * Runs the real loops and commands of a mirror on one thread, and stands in for its fetchers. A
+ * record such as {@code word#7} has the schema id 7.
+ */
 final class SimulatedMirror implements Leaders {
     static final String NAME = "simulated";
 
@@ -33,6 +48,7 @@ final class SimulatedMirror implements Leaders {
     private final SimulatedCluster source;
     private final SimulatedCluster local;
     private final Target target;
+    private final Map<TopicPartition, SchemaGate> gates = new HashMap<>();
     private LinkStatus status = new LinkStatus();
     private @Nullable Loops loops;
 
@@ -108,11 +124,46 @@ final class SimulatedMirror implements Leaders {
     }
 
     void fetch(TopicPartition partition) {
-        if (state(partition) == MirrorPartition.State.COPYING) {
-            List<String> original = source.log(partition);
-            local.log(partition)
-                    .addAll(original.subList(local.log(partition).size(), original.size()));
+        if (state(partition) != MirrorPartition.State.COPYING) {
+            return;
         }
+        List<String> original = source.log(partition);
+        List<String> copy = local.log(partition);
+        SchemaGate gate = gates.computeIfAbsent(partition, first -> new SchemaGate(1 << 20));
+        CopiedSchemas schemas = copiedSchemas(gate.isBlocked());
+        if (gate.tryOpen(schemas)) {
+            List<BatchBytes> batches =
+                    IntStream.range(copy.size(), original.size())
+                            .mapToObj(offset -> batch(offset, original.get(offset)))
+                            .toList();
+            int count =
+                    gate.admit(batches, copy.size(), original.size(), schemas, target.nanoTime())
+                            .size();
+            copy.addAll(original.subList(copy.size(), copy.size() + count));
+        }
+    }
+
+    private CopiedSchemas copiedSchemas(boolean awaited) {
+        if (!target.isUpgraded() || !SchemaLoop.isNeeded(target.link())) {
+            return CopiedSchemas.NOT_REQUIRED;
+        }
+        return new CopiedSchemas(
+                true,
+                id -> local.registry().state().definition(id).isPresent(),
+                status.schemas().pollAge(local.clock(), awaited).stream()
+                        .mapToLong(age -> target.nanoTime() - age.toNanos())
+                        .findAny());
+    }
+
+    private static BatchBytes batch(long offset, String record) {
+        int mark = record.indexOf('#');
+        byte[] value = record.getBytes(UTF_8);
+        if (mark >= 0) {
+            value = WireFormat.frame(Integer.parseInt(record.substring(mark + 1)), value);
+        }
+        return BatchBytes.of(
+                MemoryRecords.withRecords(offset, Compression.NONE, new SimpleRecord(1, value))
+                        .buffer());
     }
 
     boolean hasDiverged(TopicPartition partition) {

@@ -13,12 +13,12 @@ import io.kq.protocol.acl.PatternType;
 import io.kq.protocol.acl.Principal;
 import io.kq.protocol.acl.ResourceType;
 import io.kq.protocol.mirror.MirrorCommand;
-import io.kq.protocol.mirror.MirrorPartition;
 import io.kq.protocol.mirror.MirrorSelection;
 import io.kq.protocol.schema.SubjectVersion;
 import io.kq.runtime.ManualClock;
 import io.kq.runtime.RandomSource;
 import io.kq.schema.copy.RegistryTransport;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,50 +66,92 @@ class StandbyRisksTest {
                 Optional.of(optedIn));
     }
 
-    private void assertFailoverSays(String detail) {
-        assertThat(mirror.failOver().partitions())
-                .extracting(MirrorPartition::detail)
-                .containsExactly(detail);
+    private void respond(String failingPaths, int status) {
+        east.asSource.registryProxy =
+                registry ->
+                        path ->
+                                path.startsWith(failingPaths)
+                                        ? new RegistryTransport.Response(
+                                                status, "", Optional.empty())
+                                        : registry.get(path);
     }
 
     @ParameterizedTest
     @CsvSource({"/", "/subjects/orders/versions/2"})
-    void aFailoverNamesTheRecordsThatArrivedWhileTheRegistryFailed(String failing) {
-        east.asSource.registryProxy =
-                registry ->
-                        path ->
-                                path.startsWith(failing)
-                                        ? new RegistryTransport.Response(500, "", Optional.empty())
-                                        : registry.get(path);
-        east.registry().add("orders", "second");
-        east.log(ORDERS).add("c");
+    void aRegistryOutageDelaysOnlyTheRecordsFromANewSchemaOn(String failing) {
+        respond(failing, 500);
+        int id = east.registry().add("orders", "second");
+        east.log(ORDERS).addAll(List.of("old#1", "new#" + id));
+        runBackground();
         runBackground();
 
         assertThat(mirror.status().findings()).hasSize(1);
-        assertFailoverSays("The records from offset 2 may lack their schemas.");
-        mirror.changeController();
-        assertFailoverSays("The records from offset 2 may lack their schemas.");
+        assertThat(west.log(ORDERS)).endsWith("old#1");
+
+        respond("none", 500);
+        runBackground();
+        assertThat(west.log(ORDERS)).isEqualTo(east.log(ORDERS));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"403", "422"})
+    void aSchemaThatCanNeverBeCopiedIsAFindingAndHoldsNoRecordBack(int status) {
+        respond("/subjects/orders/versions/2", status);
+        east.log(ORDERS).add("new#" + east.registry().add("orders", "second"));
+        runBackground();
+
+        assertThat(mirror.status().findings()).hasSize(1);
+        assertThat(west.log(ORDERS)).isEqualTo(east.log(ORDERS));
+    }
+
+    @Test
+    void anotherTenantsIdHoldsNeitherLaterSchemasNorRecordsBack() {
+        int foreign = east.registry().add("theirs", "foreign");
+        respond("/schemas/ids/" + foreign, 403);
+        int own = east.registry().add("orders", "second");
+        east.log(ORDERS).addAll(List.of("own#" + own, "timestamp#107000"));
+        runBackground();
+
+        assertThat(west.registry().state().definition(own)).isPresent();
+        assertThat(west.log(ORDERS)).isEqualTo(east.log(ORDERS));
     }
 
     @Test
     void aPollDoesNotCoverTheRecordsThatArriveDuringIt() {
-        mirror.sync();
         east.asSource.registryProxy =
                 registry ->
                         path -> {
-                            east.log(ORDERS).add("during");
-                            mirror.fetchAll();
-                            mirror.sync();
-                            return registry.get(path);
+                            RegistryTransport.Response stale = registry.get(path);
+                            if (east.log(ORDERS).size() == 2) {
+                                east.log(ORDERS).add("new#" + east.registry().add("orders", "new"));
+                                mirror.fetchAll();
+                            }
+                            clock.advance(Duration.ofMillis(1));
+                            return stale;
                         };
         mirror.pollSchemas();
+        mirror.fetchAll();
 
-        assertFailoverSays("The records from offset 2 may lack their schemas.");
+        assertThat(east.log(ORDERS)).hasSize(3);
+        assertThat(west.log(ORDERS)).hasSize(2);
     }
 
-    @Test
-    void aFailoverDoubtsNoRecordThatPrecededAPoll() {
-        assertFailoverSays("");
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void bytesThatLookLikeAnIdWaitForNoSweep(boolean modern) {
+        east.registry().modern = modern;
+        mirror.changeController();
+        mirror.pollSchemas();
+        east.log(ORDERS).add("timestamp#107000");
+        mirror.fetchAll();
+        assertThat(west.log(ORDERS)).hasSize(2);
+
+        mirror.fetchAll();
+        clock.advance(Duration.ofMillis(1));
+        mirror.pollSchemas();
+        mirror.fetchAll();
+
+        assertThat(west.log(ORDERS)).hasSize(3);
     }
 
     @ParameterizedTest

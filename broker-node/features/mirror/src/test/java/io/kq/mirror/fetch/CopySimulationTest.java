@@ -42,7 +42,7 @@ class CopySimulationTest {
                 if (fetched.isOutOfRange()) {
                     cursor.onOutOfRange(source.start());
                 } else {
-                    cursor.onFetched(fetched, nowMillis, nowMillis);
+                    cursor.onFetched(fetched, all -> all, nowMillis, nowMillis);
                 }
             }
         }

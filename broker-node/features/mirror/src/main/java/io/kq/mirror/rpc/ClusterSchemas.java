@@ -1,0 +1,47 @@
+package io.kq.mirror.rpc;
+
+import io.kq.broker.feature.FeatureHost;
+import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.schema.LazyRegistry;
+import io.kq.broker.request.schema.SchemaView;
+import io.kq.broker.rpc.UnaryCall;
+import io.kq.internal.v1.GetSchemaPollRequest;
+import io.kq.internal.v1.MirrorControllerServiceGrpc;
+import io.kq.mirror.fetch.SchemaWatch;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
+
+/** Asks this node's registry, and the active controller over its node port. */
+public record ClusterSchemas(FeatureHost host, LazyRegistry registry)
+        implements SchemaWatch.Cluster {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    @Override
+    public CompletableFuture<IntPredicate> schemaIds() {
+        RequestContext self = RequestContext.internal("mirror", host.clock()).withTimeout(TIMEOUT);
+        return CompletableFuture.completedFuture(registry)
+                .thenCompose(lazy -> lazy.get().query(self, SchemaView::export))
+                .thenApply(state -> id -> state.definition(id).isPresent());
+    }
+
+    @Override
+    public CompletableFuture<Optional<Duration>> pollAge(String mirror, boolean awaited) {
+        return UnaryCall.askNode(
+                        host.channels(),
+                        host.metadata().controller().nodeId(),
+                        MirrorControllerServiceGrpc.getGetSchemaPollMethod(),
+                        GetSchemaPollRequest.newBuilder()
+                                .setMirror(mirror)
+                                .setAwaited(awaited)
+                                .build(),
+                        TIMEOUT)
+                .thenApply(
+                        response ->
+                                response.hasAgeNanos()
+                                        ? Optional.of(Duration.ofNanos(response.getAgeNanos()))
+                                        : Optional.empty());
+    }
+}

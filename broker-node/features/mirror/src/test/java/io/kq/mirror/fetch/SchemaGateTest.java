@@ -1,0 +1,158 @@
+package io.kq.mirror.fetch;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.protocol.record.BatchBytes;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.EndTransactionMarker;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.serialization.LongSerializer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SchemaGateTest {
+    private static final long NOW = Long.MAX_VALUE - 5;
+    private static final byte[] TEXT = "plain text".getBytes(UTF_8);
+
+    private final SchemaGate gate = new SchemaGate(1_000);
+
+    private static byte[] framed(int id) {
+        return ByteBuffer.allocate(6).put((byte) 0).putInt(id).array();
+    }
+
+    private static byte[] number(long value) {
+        try (LongSerializer serializer = new LongSerializer()) {
+            return serializer.serialize("", value);
+        }
+    }
+
+    private static BatchBytes batch(long offset, String codec, SimpleRecord... records) {
+        return BatchBytes.of(
+                MemoryRecords.withRecords(offset, Compression.of(codec).build(), records).buffer());
+    }
+
+    private static BatchBytes batch(long offset, byte[] value) {
+        return batch(offset, "none", new SimpleRecord(1, value));
+    }
+
+    private static CopiedSchemas having(Integer... ids) {
+        return new CopiedSchemas(true, Set.of(ids)::contains, OptionalLong.empty());
+    }
+
+    private static CopiedSchemas polledAt(long nanos) {
+        return new CopiedSchemas(true, id -> false, OptionalLong.of(nanos));
+    }
+
+    private List<BatchBytes> admit(CopiedSchemas schemas, long sourceEnd, BatchBytes... batches) {
+        assertThat(gate.tryOpen(schemas)).isTrue();
+        return gate.admit(
+                List.of(batches), batches[0].header().baseOffset(), sourceEnd, schemas, NOW);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "gzip", "snappy", "lz4", "zstd"})
+    void aBatchWaitsForEachIdOfItsKeysAndValues(String codec) {
+        BatchBytes known = batch(0, framed(1));
+        BatchBytes mixed =
+                batch(
+                        1,
+                        codec,
+                        new SimpleRecord(1, framed(2), (byte[]) null),
+                        new SimpleRecord(1, TEXT, framed(3)));
+        BatchBytes later = batch(3, TEXT);
+
+        assertThat(admit(having(1), 4, known, mixed, later)).containsExactly(known);
+        assertThat(gate.tryOpen(having(1, 3))).isFalse();
+        assertThat(admit(having(1, 2), 4, mixed, later)).isEmpty();
+        assertThat(admit(having(2, 3), 4, mixed, later)).containsExactly(mixed, later);
+    }
+
+    @Test
+    void recordsWithoutAnIdNeverWait() {
+        BatchBytes marker =
+                BatchBytes.of(
+                        MemoryRecords.withEndTransactionMarker(
+                                        3,
+                                        1,
+                                        0,
+                                        7,
+                                        (short) 0,
+                                        new EndTransactionMarker(ControlRecordType.COMMIT, 70_000))
+                                .buffer());
+
+        assertThat(
+                        admit(
+                                having(),
+                                4,
+                                batch(0, TEXT),
+                                batch(1, number(42)),
+                                batch(2, new byte[4]),
+                                marker))
+                .hasSize(4);
+    }
+
+    @Test
+    void bytesThatLookLikeAnIdWaitForAPollThatBeganAfterThem() {
+        byte[] timestamp = number(1_800_000_000_000L);
+        assertThat(admit(having(), 2, batch(0, timestamp))).isEmpty();
+        assertThat(gate.tryOpen(polledAt(NOW - 1))).isFalse();
+
+        BatchBytes[] three = {batch(0, timestamp), batch(1, timestamp), batch(2, timestamp)};
+
+        assertThat(admit(polledAt(NOW + 10), 3, three)).containsExactly(three[0], three[1]);
+    }
+
+    @Test
+    void aPollClearsTheWholeBacklogThatPrecededIt() {
+        assertThat(admit(having(), 100, batch(0, TEXT))).hasSize(1);
+
+        assertThat(admit(polledAt(NOW + 1), 101, batch(99, framed(9)), batch(100, framed(9))))
+                .hasSize(1);
+    }
+
+    @Test
+    void offsetsThatTheSourceMayHaveReplacedAreReadAgain() {
+        admit(having(), 100, batch(0, TEXT));
+        assertThat(gate.tryOpen(polledAt(NOW + 1))).isTrue();
+
+        gate.reset();
+
+        assertThat(admit(polledAt(NOW + 1), 100, batch(1, framed(9)))).isEmpty();
+    }
+
+    @Test
+    void aBatchThatIsTooLargeToReadWaitsForAPoll() {
+        BatchBytes large = batch(0, "zstd", new SimpleRecord(1, new byte[2_000]));
+
+        assertThat(admit(having(), 1, large)).isEmpty();
+        assertThat(admit(polledAt(NOW + 1), 1, large)).containsExactly(large);
+    }
+
+    @Test
+    void batchesThatWillNotBeAppendedDoNotBlock() {
+        List<BatchBytes> copiedAndUncommitted = List.of(batch(0, framed(9)), batch(1, framed(9)));
+
+        assertThat(gate.admit(copiedAndUncommitted, 1, 1, having(), NOW)).hasSize(2);
+        assertThat(gate.isBlocked()).isFalse();
+    }
+
+    @Test
+    void aLongWaitIsExplainedAndEndsWhenSchemasAreSkipped() {
+        BatchBytes waiting = batch(5, framed(9));
+        admit(having(), 6, waiting);
+
+        assertThat(gate.obstacle(NOW + Duration.ofSeconds(2).toNanos())).isEmpty();
+        assertThat(gate.obstacle(NOW + Duration.ofSeconds(30).toNanos()).orElseThrow())
+                .contains("offset 5", "schema id 9", "--skip schemas");
+        assertThat(admit(CopiedSchemas.NOT_REQUIRED, 6, waiting)).containsExactly(waiting);
+    }
+}
