@@ -19,6 +19,7 @@ SCRIPTS = {
     "scheduler": ("slow", "python3 -m unittest discover --buffer --start-directory .ci"),
     "protos": ("slow", "protocol/buf-lint.sh"),
     "fault-run": ("slow", "system-tests/fault-run.sh --schedule=short --seed=1"),
+    "secured-faults": ("slow", "system-tests/fault-run.sh --schedule=secured --seed=1"),
     "kafka-clients": ("slow", "system-tests/clients/run.sh --quick"),
     "upgrade-from-0.4.0": ("slow", "system-tests/release/rolling-upgrade.sh 0.4.0"),
     "console": ("rotation", "system-tests/console/check.sh"),
@@ -28,7 +29,6 @@ SCRIPTS = {
     "upgrade-from-0.2.0": ("rotation", "system-tests/release/rolling-upgrade.sh 0.2.0"),
     "upgrade-from-0.3.0": ("rotation", "system-tests/release/rolling-upgrade.sh 0.3.0"),
     "planted-bug": ("all", "system-tests/faults/planted-bug.sh"),
-    "secured-faults": ("all", "system-tests/fault-run.sh --schedule=secured --seed=1"),
     "saturated-faults": ("all", "system-tests/fault-run.sh --schedule=saturated --seed=1"),
     "network-faults": ("all", "system-tests/fault-run.sh --schedule=network"),
     "disk-faults": ("all", "system-tests/fault-run.sh --schedule=disks"),
@@ -147,7 +147,7 @@ def missed_by_maven(root: Path, classes: list[TestClass]) -> list[str]:
         test.name
         for test in classes
         if "smoke" in test.tags or (test.name.endswith("Test") and not test.tags)
-        if TEST_METHOD.search(test.source) and not test.is_annotated("Enabled")
+        if TEST_METHOD.search(test.source)
         if not any((root / test.module).glob(f"target/*-reports/TEST-*.{test.name}[.$]*"))
     ]
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code lib/size-node.sh} on a host with 64 processors and 256 GiB. */
 @EnabledOnOs({OS.LINUX, OS.MAC})
-class NodeSizingTest {
+class NodeSizingIT {
     private static final String CHART_HEAP = "-XX:InitialRAMPercentage=15 -XX:MaxRAMPercentage=40";
 
     @TempDir private Path root;
