@@ -92,6 +92,8 @@
     <excluded.tags>slow,rotation</excluded.tags>
     <integration.tags>smoke</integration.tags>
     <fewer.seeds>true</fewer.seeds>
+    <!-- They pay only if tests start many nodes. ./kq makes them by itself, beside the first command. -->
+    <class.archives>false</class.archives>
   </properties>
 
   <dependencyManagement>
@@ -342,6 +344,7 @@
         <excluded.tags/>
         <integration.tags/>
         <fewer.seeds>false</fewer.seeds>
+        <class.archives>true</class.archives>
       </properties>
     </profile>
     <profile>

@@ -163,8 +163,7 @@
                 <move file="${dist.stage}" tofile="${project.build.directory}/${dist.name}"/>
                 <delete dir="${project.build.directory}/replaced"/>
                 <touch file="${project.build.directory}/${dist.name}.built"/>
-                <!-- ./kq makes the class archives by itself, beside the first command. -->
-                <condition property="archives"><and><os family="unix"/><isfalse value="${fast}"/></and></condition>
+                <condition property="archives"><and><os family="unix"/><istrue value="${class.archives}"/></and></condition>
                 <exec executable="${project.build.directory}/${dist.name}/lib/make-archives" osfamily="unix" output="${project.build.directory}/archives.log" failonerror="false" if:set="archives" xmlns:if="ant:if"/>
               </target>
             </configuration>

@@ -8,6 +8,6 @@ cd "$(dirname "$0")/.."
 for target in ${2:-BatchDecoding SegmentRecovery IndexRebuild}; do
     echo "== $target" >&2
     JAZZER_FUZZ=1 JAZZER_MAX_DURATION="${1:-5}m" mvn -q -B -ntp -Dfast -pl log-store -am -Dtest="${target}FuzzTest" \
-        -Dsurefire.failIfNoSpecifiedTests=false \
+        -Dsurefire.failIfNoSpecifiedTests=false -Djazzer.hooks=true \
         -Dtest.jvm.options="-Xmx256m -Djunit.jupiter.execution.timeout.default=10s -Djunit.jupiter.execution.timeout.mode=disabled" test
 done

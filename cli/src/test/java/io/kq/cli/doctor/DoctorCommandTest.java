@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,6 +94,7 @@ class DoctorCommandTest {
     /** The manual clock stands still, so each of the six waits takes the whole timeout. */
     @Test
     @Timeout(90)
+    @Tag("slow")
     void whateverHangsItEndsInTime() {
         CommandRun run =
                 CommandRun.against(new SilentClients(cluster)).run("doctor --request-timeout 3s");

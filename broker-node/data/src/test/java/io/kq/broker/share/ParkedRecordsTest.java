@@ -57,6 +57,7 @@ import java.util.function.LongPredicate;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many records that wait, on the real share partition and state store with the default heap. */
@@ -251,6 +252,7 @@ class ParkedRecordsTest implements StatePartition.Log, Previews {
     }
 
     @Test
+    @Tag("slow")
     void aMillionScatteredBackoffsBlockNothingAndCanBeEnded() {
         park(1_000_000, 40);
         failOver();
@@ -281,6 +283,7 @@ class ParkedRecordsTest implements StatePartition.Log, Previews {
     }
 
     @Test
+    @Tag("slow")
     void aMillionScheduledRecordsBlockNothingAndAreNotEarly() {
         long first = clock.epochMillis() + HOUR;
         deferral = new Deferral(0, -1, false);
@@ -333,6 +336,7 @@ class ParkedRecordsTest implements StatePartition.Log, Previews {
     }
 
     @Test
+    @Tag("slow")
     void aMillionRecordsBehindOneKeyBlockNoOther() {
         order(1_001_000, offset -> offset < 1_000_000 ? 0 : offset);
         assertThat(partition.status().endOffset()).as("without a member").isLessThan(30_000);
@@ -362,6 +366,7 @@ class ParkedRecordsTest implements StatePartition.Log, Previews {
     }
 
     @Test
+    @Tag("slow")
     void aMillionScheduledKeysBlockOnlyThemselves() {
         long first = clock.epochMillis() + HOUR;
         deliverAt = offset -> offset < 1_000_000 ? first + offset * 7_919 % 100_000 * 1_000 : 0;

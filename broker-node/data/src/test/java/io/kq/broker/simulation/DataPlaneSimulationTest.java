@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -114,6 +115,7 @@ class DataPlaneSimulationTest {
         "COMPACTION, LAGGING_REPLICA_IGNORED, resurrected key",
         "COMPACTION, FOLLOWERS_NOT_COMPACTED, not compacted"
     })
+    @Tag("slow")
     void findsPlantedBug(Workload workload, PlantedBug bug, Pattern violation) throws IOException {
         for (int seed = 0; seed < SEEDS_PER_BUG_MAX; seed++) {
             Optional<String> found =
@@ -130,6 +132,7 @@ class DataPlaneSimulationTest {
 
     /** Identity hashes and the order of immutable sets differ between JVMs. */
     @Test
+    @Tag("slow")
     void aSeedRepeatsItsTraceInAnotherJvm() throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         List<String> command =

@@ -7,10 +7,10 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import org.junit.jupiter.api.Test;
 
 /** The import rules that keep a rule from existing once for each protocol. */
-class RequestLayerArchitectureTest {
+class RequestLayerArchitectureIT {
 
     private static final JavaClasses BROKER =
-            ArchitectureTest.KQ.that(resideInAPackage("io.kq.broker.."));
+            ArchitectureIT.KQ.that(resideInAPackage("io.kq.broker.."));
 
     private static final String REQUEST = "io.kq.broker.request..";
     private static final String GRPC = "io.kq.broker..rpc..";

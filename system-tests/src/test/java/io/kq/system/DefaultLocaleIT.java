@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Nothing that kq stores, sends or prints depends on the default locale of its process. */
-class DefaultLocaleTest {
+class DefaultLocaleIT {
 
     /** Methods and constructors that use the default locale unless they are given one. */
     private static final Pattern SENSITIVE =
@@ -38,7 +38,7 @@ class DefaultLocaleTest {
                                         access instanceof JavaCodeUnitAccess<?> call
                                                 && usesDefaultLocale(call)))
                 .check(
-                        ArchitectureTest.KQ.that(
+                        ArchitectureIT.KQ.that(
                                 resideInAnyPackage(
                                         "io.kq.runtime..",
                                         "io.kq.protocol..",

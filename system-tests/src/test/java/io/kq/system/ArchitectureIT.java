@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The arrows of docs/ARCHITECTURE.md, held over the class files of all modules. */
-class ArchitectureTest {
+class ArchitectureIT {
 
     /** Shared with the other tests of the code, because the import takes seconds. */
     static final JavaClasses KQ =
@@ -78,6 +78,7 @@ class ArchitectureTest {
                 "io.kq.mirror..",
                 "io.kq.broker..",
                 "io.kq.client..",
+                "io.kq.schema",
                 "io.kq.schema.copy..",
                 "io.kq.log..",
                 "io.kq.metadata..",
