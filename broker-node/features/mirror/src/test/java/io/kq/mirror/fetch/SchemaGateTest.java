@@ -108,7 +108,7 @@ class SchemaGateTest {
 
         BatchBytes[] three = {batch(0, timestamp), batch(1, timestamp), batch(2, timestamp)};
 
-        assertThat(admit(polledAt(NOW + 10), 3, three)).containsExactly(three[0], three[1]);
+        assertThat(admit(polledAt(NOW + 1), 3, three)).containsExactly(three[0], three[1]);
     }
 
     @Test
