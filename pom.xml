@@ -85,8 +85,6 @@
     <junit.properties>${maven.multiModuleProjectDirectory}/.mvn/junit.properties</junit.properties>
     <!-- 1 in modules whose unit tests end before the optimizing compiler pays. -->
     <unit.test.jit.level>4</unit.test.jit.level>
-    <!-- Test JVMs per module: one for every four cores, because modules are built in parallel too. -->
-    <forkCount>0.25C</forkCount>
 
     <!-- What plain `mvn verify` leaves to .ci/run. The profile `slow` runs everything. -->
     <excluded.tags>slow,rotation</excluded.tags>
@@ -307,6 +305,30 @@
         <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-console</artifactId><scope>test</scope></dependency>
         <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
       </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.0</version>
+            <executions>
+              <execution>
+                <!-- Surefire can scale only by cores. Modules are built in parallel too, so each gets a test JVM for every four cores
+                     and 4 GiB. Maven's heap is a quarter of the memory, also in a container. -->
+                <id>fork-count</id>
+                <phase>initialize</phase>
+                <goals><goal>bsh-property</goal></goals>
+                <configuration>
+                  <source>
+                    byCores = Runtime.getRuntime().availableProcessors() / 4;
+                    byMemory = Runtime.getRuntime().maxMemory() / (1024 * 1024 * 1024);
+                    forkCount = project.getProperties().getProperty("forkCount", "" + Math.max(1L, Math.min((long) byCores, byMemory)));
+                  </source>
+                  <properties><property>forkCount</property></properties>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Maven downloads the libraries of a plugin that is skipped, but not of one without a phase. -->
