@@ -63,7 +63,6 @@ PROCESSES = {
     "OperatorIT": 5,
     "QuorumChangeIT": 6,
     "BrokerOnlyNodesIT": 7,
-    "DedicatedControllersIT": 7,
     "GroupChurnIT": 7,
     "GroupsIT": 7,
     # Their checks would take a lack of CPU for a stall.

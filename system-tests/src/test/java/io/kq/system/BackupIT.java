@@ -4,6 +4,7 @@ import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.system.harness.Cluster;
+import io.kq.system.harness.EmbeddedCli;
 import io.kq.system.harness.NodeProcess;
 import io.kq.system.harness.Ran;
 import io.kq.system.harness.Shell;
@@ -36,8 +37,7 @@ class BackupIT {
                     "kq configs --alter --client-defaults --add-config consumer_byte_rate=2MiB",
                     "kq configs --alter --entity-type brokers --entity-default"
                             + " --add-config log.retention=3d",
-                    "kq configs --alter --broker 0 --add-config logging.level=debug",
-                    "kq cluster backup running");
+                    "kq configs --alter --broker 0 --add-config logging.level=debug");
 
     private static final Pattern LEADER = Pattern.compile("(?m)^(\\d+) .* leader ");
 
@@ -49,6 +49,7 @@ class BackupIT {
         try (Cluster cluster = Cluster.start(directory.resolve("cluster"), 3)) {
             shell = Shell.in(directory).against(cluster).embeddingCommands();
             MADE.forEach(this::ok);
+            backUp(cluster, "running");
             List<String> before = facts("running");
             assertThat(before).hasSizeGreaterThan(12);
             NodeProcess dead = backUpWhileTheLeaderDies(cluster, before);
@@ -60,8 +61,7 @@ class BackupIT {
                 delete(node.dataDirectory());
                 ok("kq server restore running --execute --config " + node.configFile());
             }
-            cluster.nodes().forEach(NodeProcess::start);
-            cluster.nodes().forEach(NodeProcess::awaitReady);
+            cluster.startInJvmExcept();
             eventually(
                     "it is told that one voter is too few",
                     () -> shell.run("kq cluster health").out().contains("only metadata voter"));
@@ -70,7 +70,7 @@ class BackupIT {
                 eventually(vote, () -> shell.run(vote).exitCode() == 0);
             }
             eventually("all is well", () -> shell.run("kq cluster health").exitCode() == 0);
-            ok("kq cluster backup restored");
+            backUp(cluster, "restored");
             assertThat(facts("restored")).isEqualTo(before);
         }
     }
@@ -86,11 +86,12 @@ class BackupIT {
             ok("kq consume --topic orders --group early --from-beginning --until-end");
             ok("kq groups reset-offsets workers --share --topic orders --to-offset 90 --execute");
             assertThat(work("orders", 10)).hasSize(10);
-            ok("kq cluster backup running");
+            backUp(cluster, "running");
             NodeProcess node = cluster.node(0);
             node.close();
             delete(node.dataDirectory());
             restore(node, "running");
+            cluster.startInJvmExcept();
             eventually(
                     "written",
                     () -> shell.run("seq 1001 1060 | kq produce --topic orders").exitCode() == 0);
@@ -126,21 +127,27 @@ class BackupIT {
 
             // A backup from the disk has no positions, so the brokers' own state applies.
             restore(node, "stopped");
+            cluster.startDeadNodes();
             assertThat(work("jobs", 1)).containsExactly("3");
 
-            ok("kq cluster backup running");
+            backUp(cluster, "running");
             assertThat(work("jobs", 2)).containsExactly("4", "5");
             node.close();
             delete(node.dataDirectory().resolve("raft"));
             restore(node, "running");
+            cluster.startInJvmExcept();
             assertThat(work("jobs", 3)).containsExactly("4", "5", "6");
         }
     }
 
     private void restore(NodeProcess node, String backup) {
         ok("kq server restore " + backup + " --execute --config " + node.configFile());
-        node.start();
-        node.awaitReady();
+    }
+
+    /** With an absolute path, the command needs no process in the shell's directory. */
+    private void backUp(Cluster cluster, String file) {
+        EmbeddedCli.against(cluster)
+                .output("cluster", "backup", directory.resolve(file).toString());
     }
 
     /** Accepts so many records in the share group "workers". */

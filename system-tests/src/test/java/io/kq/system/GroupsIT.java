@@ -26,15 +26,20 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Consumer groups on three nodes, as people use them. All tests have one cluster, and each a topic
- * and a group of its own there.
+ * and a group of its own there. Those that kill nodes run first, and the last of them leaves the
+ * nodes in the test's JVM.
  */
 @Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GroupsIT {
 
     private static final Path EXAMPLES = Path.of("../examples").toAbsolutePath().normalize();
@@ -93,7 +98,8 @@ class GroupsIT {
                                 "Leader: 0\\tReplicas: 0\\tIsr: 0",
                                 "Leader: <n>\\tReplicas: <n>,<n>,<n>\\tIsr: <n>,<n>,<n>")
                         .replace("127.0.0.1:9092  (0) ", "127.0.0.1:<n>  (<n>) ");
-        try (Cluster fresh = Cluster.start(directory.resolve("fresh"), 3)) {
+        try (Cluster fresh = Cluster.prepare(directory.resolve("fresh"), 3)) {
+            fresh.startInJvmExcept(1, 2);
             Shell there = Shell.in(directory).against(fresh).embeddingCommands();
             new SessionPlayer(
                             "kafka-notes.txt on three nodes",
@@ -237,6 +243,7 @@ class GroupsIT {
 
     /** A new group has to ask each partition's leader where it begins. */
     @Test
+    @Order(1)
     void partitionWithoutALeaderHoldsUpNoOther() {
         shell.run("kq topics --create --topic $trucks --partitions 6 --replication-factor 1");
         produce(0);
@@ -254,6 +261,7 @@ class GroupsIT {
 
     /** Rule 16: with the coordinator dead, members read on, and commit soon. */
     @Test
+    @Order(2)
     void deathOfTheCoordinatorMovesNothing() {
         shell.run("kq topics --create --topic $trucks --partitions 6 --replication-factor 3");
         try (Window member =
@@ -282,6 +290,7 @@ class GroupsIT {
 
     /** Rules 16 and 18: nodes that come back know topics of long ago first. */
     @Test
+    @Order(3)
     void deathOfAllNodesMovesNothing() {
         shell.run("kq topics --create --topic cars --partitions 6 --replication-factor 3");
         shell.run("kq topics --create --topic $trucks --partitions 6 --replication-factor 3");
@@ -293,8 +302,7 @@ class GroupsIT {
             eventually("all are read", () -> lines(member) == 300);
             String before = member("$ours");
             cluster.nodes().forEach(NodeProcess::kill);
-            cluster.nodes().forEach(NodeProcess::start);
-            cluster.nodes().forEach(NodeProcess::awaitReady);
+            cluster.startInJvmExcept();
             produce(300);
             eventually("all are read", () -> lines(member) >= 600);
             assertThat(member("$ours")).isEqualTo(before);

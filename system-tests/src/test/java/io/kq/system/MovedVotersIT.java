@@ -75,12 +75,14 @@ class MovedVotersIT {
 
             // Voter 2 comes late, so the others run for a while with only its old address on disk.
             List<NodeProcess> first = List.of(cluster.node(0), cluster.node(1), cluster.node(3));
-            first.forEach(node -> node.start(moved.get(node.id()).settings(peers)));
+            cluster.node(0).start(moved.get(0).settings(peers));
+            cluster.node(1).start(moved.get(1).settings(peers));
+            cluster.node(3).startInJvm(moved.get(3).settings(peers));
             first.forEach(NodeProcess::awaitReady);
             cluster.node(0).kill();
-            cluster.node(0).start(moved.get(0).settings(peers));
+            cluster.node(0).startInJvm(moved.get(0).settings(peers));
             cluster.node(0).awaitReady();
-            cluster.node(2).start(moved.get(2).settings(peers));
+            cluster.node(2).startInJvm(moved.get(2).settings(peers));
             cluster.node(2).awaitReady();
             awaitHealthy(client, moved.subList(0, 3).stream().map(Addresses::raft).toList());
 
@@ -91,6 +93,9 @@ class MovedVotersIT {
             IdleGroups.assertKept(load);
             load.finishUntrimmed();
             assertThat(clusterId(client)).isEqualTo(clusterId);
+            // Before the quorum is gone, or it and the last voter would each wait out
+            // drain.timeout.
+            cluster.node(3).stop();
             load.checkHistory();
             for (ServerSocketChannel port : oldPorts) {
                 assertThat(port.accept()).as("connection to " + port.getLocalAddress()).isNull();
@@ -100,8 +105,9 @@ class MovedVotersIT {
 
     @Test
     void oneVoterMovesWhileTheOthersRunButACopyOfItIsRefused() throws Exception {
-        try (Cluster cluster = Cluster.start(directory.resolve("cluster"), 3);
+        try (Cluster cluster = Cluster.prepare(directory.resolve("cluster"), 3);
                 Cluster spare = Cluster.prepare(directory.resolve("spare"), 1)) {
+            cluster.startInJvmExcept(0, 1);
             ClientConfig client = ClientConfig.of(cluster.bootstrap());
             Addresses moved = Addresses.next();
             String peers =
@@ -129,7 +135,7 @@ class MovedVotersIT {
                 load.start();
                 IdleGroups.commit(load);
                 mover.stop();
-                mover.start(moved.settings(peers));
+                mover.startInJvm(moved.settings(peers));
                 mover.awaitReady();
                 awaitHealthy(
                         client,

@@ -94,7 +94,7 @@ class QuorumChangeIT {
             leader.kill();
             change.awaitEnd();
         }
-        leader.start();
+        leader.startInJvm();
         leader.awaitReady();
         assertThat(done(shell, "remove-voter 4").out()).contains("Voters: 0, 1, 2, 3.");
         awaitAllUp(shell, 4);

@@ -25,15 +25,20 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Three replicas of a partition on three nodes, some of which die. All tests have one cluster, and
- * each a topic of its own there.
+ * each a topic of its own there. Those that kill nodes run first, and the last of them leaves the
+ * nodes in the test's JVM.
  */
 @Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReplicationIT {
 
     private static final Pattern DESCRIBED =
@@ -146,6 +151,7 @@ class ReplicationIT {
     }
 
     @Test
+    @Order(1)
     void nothingAcknowledgedIsLostWithItsLeaderAndItComesBackInSync() {
         produce(1, 500);
         int dead = leader();
@@ -175,7 +181,7 @@ class ReplicationIT {
                 channel.truncate(channel.size() / 2);
             }
         }
-        follower.start();
+        follower.startInJvm();
         follower.awaitReady();
         awaitIsr(3);
         awaitEqualCopies();
@@ -183,6 +189,7 @@ class ReplicationIT {
     }
 
     @Test
+    @Order(2)
     void everyNodeCanDieOneAfterTheOther() {
         int written = 0;
         for (int id : List.of(0, 1, 2)) {
@@ -200,11 +207,11 @@ class ReplicationIT {
     }
 
     @Test
+    @Order(3)
     void allNodesKilledTogetherComeBackWithEverything() {
         produce(1, 500);
         cluster.nodes().forEach(NodeProcess::kill);
-        cluster.nodes().forEach(NodeProcess::start);
-        cluster.nodes().forEach(NodeProcess::awaitReady);
+        cluster.startInJvmExcept();
         awaitIsr(3);
         assertHolds(500);
         produce(501, 600);

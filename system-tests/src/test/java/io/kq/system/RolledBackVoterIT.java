@@ -38,7 +38,8 @@ class RolledBackVoterIT {
 
     @BeforeAll
     static void prepareVolumes() {
-        cluster = Cluster.start(directory.resolve("cluster"), 3);
+        cluster = Cluster.prepare(directory.resolve("cluster"), 3);
+        cluster.startInJvmExcept(0, 2);
 
         cluster.node(0).kill();
         save(0);
@@ -71,8 +72,8 @@ class RolledBackVoterIT {
         }
         int earlier = cluster.node(0).log().length();
 
-        cluster.node(0).start();
-        cluster.node(1).start();
+        cluster.node(0).startInJvm();
+        cluster.node(1).startInJvm();
         eventually(
                 "voter 0 waits",
                 BOUND,
@@ -96,7 +97,7 @@ class RolledBackVoterIT {
     @Test
     void afterAnOverrideTheCompleteVoterKeepsItsDataAndRefusesToStart() throws IOException {
         cluster.node(0).stop();
-        cluster.node(0).start(Map.of("metadata.allow.rollback", "true"));
+        cluster.node(0).startInJvm(Map.of("metadata.allow.rollback", "true"));
         cluster.node(0).awaitReady();
         cluster.node(1).awaitReady();
         assertThat(topics(0)).isEmpty();

@@ -43,7 +43,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A volume that went back in time never costs what the other replicas still have. */
+/**
+ * A volume that went back in time never costs what the other replicas still have. Only nodes that
+ * will be killed are processes, so a test starts as processes those that the next one kills.
+ */
 @Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class VolumeRollbackIT {
@@ -71,9 +74,12 @@ class VolumeRollbackIT {
     }
 
     @BeforeEach
-    void createTopics() {
-        cluster.startDeadNodes();
+    void openClient() {
         admin = KqAdmin.open(ClientConfig.of(cluster.bootstrap()));
+    }
+
+    private void setUpWithProcesses(Integer... ids) {
+        cluster.startInJvmExcept(ids);
         eventually("HEALTHY", () -> admin.health().join().healthy());
         created.forEach(topic -> admin.deleteTopic(topic).join());
         created.clear();
@@ -93,32 +99,37 @@ class VolumeRollbackIT {
     }
 
     @Test
+    @Order(6)
     void olderCopyOfTheLastInSyncReplicaIsNotElected() throws IOException {
+        setUpWithProcesses();
         rollBackNodeZeroAfterAllStopped();
 
-        start(0, 1, 2);
+        startInJvm(0, 1, 2);
 
         assertWhole(1000);
     }
 
     /** Before another test has node 0 log a rollback. */
     @Test
-    @Order(2)
+    @Order(5)
     void olderCopyDoesNotFormAQuorumWithAVoterThatIsBehind() throws IOException {
+        setUpWithProcesses();
         rollBackNodeZeroAfterAllStopped();
         assertThat(log(0)).doesNotContain("VOLUME_ROLLED_BACK");
 
-        cluster.node(0).start();
-        cluster.node(1).start();
+        cluster.node(0).startInJvm();
+        cluster.node(1).startInJvm();
         eventually("node 0 waits", () -> log(0).contains("VOLUME_ROLLED_BACK"));
-        start(2);
+        startInJvm(2);
         cluster.nodes().forEach(NodeProcess::awaitReady);
 
         assertWhole(1000);
     }
 
     @Test
+    @Order(2)
     void replicaThatLostUnsyncedPagesOnTheSameBootWaitsForTheOthers() throws IOException {
+        setUpWithProcesses(1, 2);
         cluster.node(0).stop();
         Map<Path, Long> synced = segmentSizes(1);
         assertThat(synced).hasSize(TOPICS.size());
@@ -135,9 +146,11 @@ class VolumeRollbackIT {
             }
         }
 
-        start(0, 1);
+        cluster.node(0).start();
+        startInJvm(1);
+        cluster.node(0).awaitReady();
         awaitAll(partition -> partition.leader() < 0);
-        start(2);
+        startInJvm(2);
 
         assertWhole(1100);
     }
@@ -146,6 +159,7 @@ class VolumeRollbackIT {
     @Test
     @Order(1)
     void replicaThatWasDownBeforeTheCrashIsNotWaitedFor() {
+        setUpWithProcesses(1, 2);
         cluster.node(0).stop();
         produce(101, 200);
         eventually("a checkpoint names node 0 as down", () -> knowsNodeZeroIsDown(1));
@@ -159,7 +173,9 @@ class VolumeRollbackIT {
     }
 
     @Test
+    @Order(3)
     void deletionIsAcknowledgedOnlyIfItSurvivesTheLeader() {
+        setUpWithProcesses(0);
         create("pair", List.of(0, 1), Map.of("min.insync.replicas", "2"));
         produce(List.of("pair"), 1, 100);
         TopicPartition pair = new TopicPartition("pair", 0);
@@ -181,7 +197,9 @@ class VolumeRollbackIT {
     }
 
     @Test
+    @Order(4)
     void newReplicaCatchesUpWithALogThatStartsInsideABatch() {
+        setUpWithProcesses(1);
         create("single", List.of(0), Map.of());
         produce(List.of("single"), 1, 1000);
         TopicPartition single = new TopicPartition("single", 0);
@@ -191,7 +209,7 @@ class VolumeRollbackIT {
 
         eventually("node 1 leads", () -> partition("single").leader() == 1);
         cluster.node(1).kill();
-        start(1);
+        startInJvm(1);
         eventually("the log start survives", () -> earliest(single) == 601);
         Shell shell = Shell.in(directory).against(cluster).embeddingCommands();
         assertThat(shell.run("kq consume --from-beginning --until-end -t single").out().lines())
@@ -209,7 +227,7 @@ class VolumeRollbackIT {
                 Files.copy(file, copy.resolve(data.relativize(file)));
             }
         }
-        start(0);
+        startInJvm(0);
         awaitAll(partition -> partition.isr().size() == 3);
         produce(101, 900);
         cluster.node(1).stop();
@@ -222,6 +240,11 @@ class VolumeRollbackIT {
 
     private void start(int... ids) {
         IntStream.of(ids).forEach(id -> cluster.node(id).start());
+        IntStream.of(ids).forEach(id -> cluster.node(id).awaitReady());
+    }
+
+    private void startInJvm(int... ids) {
+        IntStream.of(ids).forEach(id -> cluster.node(id).startInJvm());
         IntStream.of(ids).forEach(id -> cluster.node(id).awaitReady());
     }
 

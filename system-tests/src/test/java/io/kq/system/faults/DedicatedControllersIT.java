@@ -100,12 +100,13 @@ class DedicatedControllersIT {
 
     @Test
     void clientsContinueWithAnyTwoBrokersDeadAndLoseNothing() throws Exception {
-        start(controllers);
+        controllers.forEach(NodeProcess::startInJvm);
+        controllers.forEach(NodeProcess::awaitReady);
         awaitHealthy();
         assertThat(kq.run(List.of("topics", "--create", "--topic", "early"), "").err())
                 .contains("only 0 broker(s) are registered");
 
-        start(brokers);
+        cluster.startDeadNodes();
         awaitHealthy();
         kq.output(
                 "topics", "--create", "--topic", TRANSACTIONS, "--config", "min.insync.replicas=1");
@@ -128,9 +129,18 @@ class DedicatedControllersIT {
         assertNothingIsLost();
     }
 
-    private static void start(List<NodeProcess> nodes) {
-        nodes.forEach(NodeProcess::start);
-        nodes.forEach(NodeProcess::awaitReady);
+    /** Only a broker that a later round kills has to be a process. */
+    private void restart(List<NodeProcess> victims, NodeProcess survivor) {
+        List<NodeProcess> laterSurvivors =
+                brokers.subList(brokers.indexOf(survivor) + 1, brokers.size());
+        for (NodeProcess victim : victims) {
+            if (laterSurvivors.stream().anyMatch(later -> later.id() != victim.id())) {
+                victim.start();
+            } else {
+                victim.startInJvm();
+            }
+        }
+        victims.forEach(NodeProcess::awaitReady);
     }
 
     /** Clients are given only the brokers' addresses. */
@@ -187,7 +197,7 @@ class DedicatedControllersIT {
                     .containsAll(workloads.keySet());
         }
 
-        start(victims);
+        restart(victims, survivor);
         mark(Mark.HEALED, "all brokers run");
         awaitProgress();
     }

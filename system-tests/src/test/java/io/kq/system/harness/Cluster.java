@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Some node processes that know each other. The first one or three are voters. */
 public final class Cluster implements AutoCloseable {
@@ -30,6 +31,21 @@ public final class Cluster implements AutoCloseable {
      */
     public void startDeadNodes() {
         nodes.stream().filter(node -> !node.isAlive()).forEach(NodeProcess::start);
+        nodes.forEach(NodeProcess::awaitReady);
+    }
+
+    /**
+     * Starts the dead nodes {@linkplain NodeProcess#startInJvm in the test's JVM}, except those
+     * that the test needs as processes, and waits until all are ready. If an earlier test has left
+     * one of those running in the JVM, it is restarted.
+     */
+    public void startInJvmExcept(Integer... processIds) {
+        List<NodeProcess> processes = Stream.of(processIds).map(nodes::get).toList();
+        processes.stream().filter(NodeProcess::isInJvm).forEach(NodeProcess::stop);
+        processes.stream().filter(node -> !node.isAlive()).forEach(NodeProcess::start);
+        nodes.stream()
+                .filter(node -> !processes.contains(node) && !node.isAlive())
+                .forEach(NodeProcess::startInJvm);
         nodes.forEach(NodeProcess::awaitReady);
     }
 
@@ -120,7 +136,7 @@ public final class Cluster implements AutoCloseable {
     @Override
     public void close() {
         // Closing a node can fail the test, which must leave nothing running.
-        nodes.stream().filter(NodeProcess::isAlive).forEach(NodeProcess::kill);
+        nodes.forEach(NodeProcess::discard);
         proxies.forEach(TcpProxy::close);
         nodes.forEach(NodeProcess::close);
     }

@@ -2,6 +2,7 @@ package io.kq.system.harness;
 
 import static io.kq.runtime.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.runtime.NoBugs;
 import io.kq.runtime.ThreadDumps;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +20,10 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One node in a process of its own: the distribution's {@code kq server start}. */
+/**
+ * One node in a process of its own: the distribution's {@code kq server start}. A run that needs no
+ * process can use {@link #startInJvm} instead.
+ */
 public final class NodeProcess implements AutoCloseable {
 
     /** How a node ends that was asked to by SIGTERM, after it closed all it had in good order. */
@@ -37,6 +42,7 @@ public final class NodeProcess implements AutoCloseable {
     private final Map<String, String> settings;
     private Path home = Distribution.home();
     private @Nullable Process process;
+    private @Nullable InJvmRun inJvm;
     private int starts;
     private String jvmOptions = Distribution.NODE_OPTIONS;
 
@@ -105,6 +111,7 @@ public final class NodeProcess implements AutoCloseable {
     /** Starts the process; does not wait for it. {@code more} settings hold for this start only. */
     public void start(Map<String, String> more) {
         starts++;
+        inJvm = null;
         try {
             writeConfigFile();
             List<String> command = new ArrayList<>();
@@ -127,13 +134,45 @@ public final class NodeProcess implements AutoCloseable {
         }
     }
 
+    /**
+     * Starts it inside the test's JVM, which saves the class loading and compilation of a process;
+     * does not wait for it. Until the next start it can only be stopped cleanly: whatever needs a
+     * process, such as a signal, an exit code or its output, fails.
+     */
+    public void startInJvm() {
+        startInJvm(Map.of());
+    }
+
+    /** The same with {@code more} settings, for this start only. */
+    public void startInJvm(Map<String, String> more) {
+        try {
+            writeConfigFile();
+            Files.createDirectories(directory.resolve("logs"));
+            Files.writeString(logFile(), "", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        List<String> all = new ArrayList<>();
+        settings.forEach((key, value) -> all.add(key + "=" + value));
+        more.forEach((key, value) -> all.add(key + "=" + value));
+        process = null;
+        inJvm = new InJvmRun("node " + id, all, logFile());
+    }
+
+    /** Whether its last start was inside the test's JVM. */
+    boolean isInJvm() {
+        return inJvm != null;
+    }
+
     /** Waits until it says that it takes requests. */
     public NodeProcess awaitReady() {
         eventually(
                 "node " + id + " is ready",
                 START_BOUND,
                 () -> {
-                    if (!running().isAlive()) {
+                    if (inJvm != null) {
+                        assertThat(inJvm.isAlive()).as("node %d runs", id).isTrue();
+                    } else if (!running().isAlive()) {
                         throw new AssertionError(
                                 "node "
                                         + id
@@ -149,22 +188,24 @@ public final class NodeProcess implements AutoCloseable {
 
     /** Whether it has said, since its last start, that it takes requests. */
     public boolean isReady() {
-        return output().contains(" ready ");
+        return inJvm != null ? inJvm.isReady() : output().contains(" ready ");
     }
 
     /** What it printed on standard output since its last start. */
     public String output() {
+        requireProcess();
         return read(outputFile());
     }
 
     /** What it printed on standard error since its last start. */
     public String errors() {
+        requireProcess();
         return read(errorFile());
     }
 
     /** Its log file, which continues across starts. */
     public String log() {
-        return read(directory.resolve("logs/kq.log"));
+        return read(logFile());
     }
 
     /** SIGKILL: no chance to write anything more. */
@@ -213,6 +254,10 @@ public final class NodeProcess implements AutoCloseable {
      * Process#destroy}, which closes its input as well: that too ends a node, with 0.
      */
     public int stop() {
+        if (inJvm != null) {
+            inJvm.stop(STOP_BOUND);
+            return STOPPED;
+        }
         if (isAlive()) {
             signal("-TERM");
         }
@@ -241,7 +286,16 @@ public final class NodeProcess implements AutoCloseable {
     }
 
     public boolean isAlive() {
-        return process != null && process.isAlive();
+        return inJvm != null ? inJvm.isAlive() : process != null && process.isAlive();
+    }
+
+    /** Ends it at the end of a test, by the fastest means. {@link #close} makes the checks. */
+    void discard() {
+        if (inJvm != null) {
+            inJvm.stopWithoutDraining();
+        } else if (isAlive()) {
+            kill();
+        }
     }
 
     /** Kills it, and fails if it has ever logged a bug. */
@@ -250,11 +304,25 @@ public final class NodeProcess implements AutoCloseable {
         if (isAlive()) {
             kill();
         }
+        if (inJvm != null) {
+            inJvm.stop(STOP_BOUND);
+        }
         NoBugs.loggedIn(directory.resolve("logs"));
     }
 
     private Process running() {
+        requireProcess();
         return Objects.requireNonNull(process, "not started");
+    }
+
+    private void requireProcess() {
+        if (inJvm != null) {
+            throw new AssertionError("node " + id + " was started in the test's JVM: use start()");
+        }
+    }
+
+    private Path logFile() {
+        return directory.resolve("logs/kq.log");
     }
 
     private Path outputFile() {

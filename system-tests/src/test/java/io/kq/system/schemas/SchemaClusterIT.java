@@ -256,7 +256,7 @@ class SchemaClusterIT {
     @Test
     void theTopicGrowsWithTheClusterAndALostLogDoesNotFreeItsIds() throws IOException {
         try (Cluster cluster = Cluster.prepare(directory, 2)) {
-            cluster.node(0).start();
+            cluster.node(0).startInJvm();
             Kq kq = new Kq(cluster.node(0).awaitReady().address());
             kq.ok("schemas register --subject lost --type avro --file -", "'int'");
             cluster.startDeadNodes();
@@ -269,7 +269,7 @@ class SchemaClusterIT {
                             + RegistryRecord.TOPIC);
             cluster.node(1).close();
             Files.move(cluster.node(1).dataDirectory(), directory.resolve("lost-disk"));
-            cluster.startDeadNodes();
+            cluster.startInJvmExcept();
 
             assertThat(kq.ok("schemas register --subject new --type avro --file -", "'long'"))
                     .startsWith("Schema 1000001 ");
@@ -314,7 +314,7 @@ class SchemaClusterIT {
                                     "kq server restore backup --execute --config "
                                             + node.configFile());
             assertThat(restore.exitCode()).as(restore.err()).isZero();
-            cluster.startDeadNodes();
+            cluster.startInJvmExcept();
             assertThat(kq.ok("schemas get --id 1")).isEqualTo("'int'\n");
             assertThat(kq.ok("schemas register --subject new --type avro --file -", "'null'"))
                     .startsWith("Schema 1000002 ");
