@@ -59,6 +59,7 @@ PROCESSES = {
     "scheduler": 1,
     "KafkaPropertiesIT": 1,
     "ClusterIT": 5,
+    "DedicatedControllersIT": 5,
     "MovedVotersIT": 5,
     "OperatorIT": 5,
     "QuorumChangeIT": 6,
@@ -80,6 +81,7 @@ SEPARATE_PROJECTS = ("examples/spring-boot", "system-tests/artifacts", "system-t
 MANUAL_CLASSES = ("FreshSeeds", "TierHeapScenario", "WindowsSuite")
 
 TEST_METHOD = re.compile(r"^ +@(Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate|FuzzTest)\b", re.MULTILINE)
+FAILED_TEST = re.compile(r"^ +<(failure|error)[ />]", re.MULTILINE)
 
 
 @dataclass(frozen=True)
@@ -149,6 +151,12 @@ def missed_by_maven(root: Path, classes: list[TestClass]) -> list[str]:
         if TEST_METHOD.search(test.source)
         if not any((root / test.module).glob(f"target/*-reports/TEST-*.{test.name}[.$]*"))
     ]
+
+
+def failed_in_maven(root: Path, built_modules: list[str]) -> list[str]:
+    """The reports of `mvn verify` that have a failed test."""
+    reports = (report for module in built_modules for report in (root / module).glob("target/*-reports/TEST-*.xml"))
+    return sorted(report.stem for report in reports if FAILED_TEST.search(report.read_text(errors="replace")))
 
 
 def batches(classes: list[TestClass]) -> dict[str, list[TestClass]]:

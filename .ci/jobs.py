@@ -115,7 +115,7 @@ def print_plan(required: list[Job], rotating: list[Job], workers: int) -> None:
 
 
 def run(jobs: list[Job], options: argparse.Namespace) -> int:
-    deadline = time.monotonic() + schedule.ROTATION_DEADLINE_SECONDS - options.elapsed
+    began = time.monotonic() - options.elapsed
     required, rotating = select(jobs, options)
     workers = machine_workers()
     file = record_file()
@@ -131,13 +131,22 @@ def run(jobs: list[Job], options: argparse.Namespace) -> int:
         print(f"{'FAIL' if result.failed else 'ok  '} {result.seconds:4d} s  {result.name}{remark}", flush=True)
 
     run_jobs([job for job in required if job.name not in earlier], workers, ROOT, LOGS, on_result)
-    left_out = run_jobs(rotating, workers, ROOT, LOGS, on_result, deadline - time.monotonic())
+    left_out = []
+    for rotates, limit in (False, schedule.SHORT_DEADLINE_SECONDS), (True, schedule.ROTATION_DEADLINE_SECONDS):
+        due = [job for job in rotating if job.rotates == rotates]
+        left_out += run_jobs(due, workers, ROOT, LOGS, on_result, began + limit - time.monotonic())
     write_durations(jobs, results)
     if options.results:
         options.results.write_text(report(results, left_out))
     else:
         print(report(results, left_out), end="")
     return 1 if any(one.failed for one in results) else 0
+
+
+def record_maven(failed_reports: list[str]) -> None:
+    """So that an interrupted `--all` cannot continue past a failure of `mvn verify`. .ci/run counts its tests."""
+    if failed_reports and (file := record_file()):
+        record.append(file, Result("mvn-verify", 0, 0, len(failed_reports), 0, "\n".join(failed_reports)))
 
 
 def parse(arguments: list[str]) -> argparse.Namespace:
@@ -162,6 +171,7 @@ def main() -> int:
     classes = catalog.find_classes(ROOT)
     problems = catalog.unassigned(classes, catalog.modules(ROOT), catalog.script_words(ROOT))
     if options.check_reports:
+        record_maven(catalog.failed_in_maven(ROOT, catalog.modules(ROOT)))
         problems += [f"mvn verify has not run {name}" for name in catalog.missed_by_maven(ROOT, classes)]
     if problems:
         sys.exit("".join(f"error: {problem}\n" for problem in problems) + "  next: see docs/internals/testing.md")

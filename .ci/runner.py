@@ -15,6 +15,7 @@ from schedule import Job, ending_within, next_job
 
 TIMEOUT_SECONDS_MIN = 1200
 POLL_SECONDS = 0.1
+THREAD_DUMP_SECONDS = 3
 
 
 def junit_count(output: str, pattern: str) -> int:
@@ -50,13 +51,21 @@ class RunningJob:
             os.killpg(self.process.pid, signal.SIGKILL)
         return self.process.wait()
 
+    def dump_threads(self) -> None:
+        """On SIGQUIT each JVM prints its threads and continues."""
+        with contextlib.suppress(ProcessLookupError):
+            os.killpg(self.process.pid, signal.SIGQUIT)
+            time.sleep(THREAD_DUMP_SECONDS)
+
     def poll(self) -> Result | None:
         """The result, once the job has ended or timed out."""
         seconds = round(time.monotonic() - self.began)
         is_running = self.process.poll() is None
         if is_running and seconds < max(TIMEOUT_SECONDS_MIN, 3 * self.job.expected_seconds):
             return None
-        succeeded = self.stop() == 0
+        if is_running:
+            self.dump_threads()
+        succeeded = self.stop() == 0 and not is_running
         output = self.log.read_text(errors="replace") + (f"\nerror: stopped after {seconds} s" if is_running else "")
         passed = junit_count(output, "tests successful") + len(re.findall(r"^ok ", output, re.MULTILINE))
         skipped = junit_count(output, "tests skipped|tests aborted|containers skipped|containers aborted")

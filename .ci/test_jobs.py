@@ -9,6 +9,7 @@ from unittest.mock import patch
 import catalog
 import jobs
 import record
+import runner
 import schedule
 from schedule import Job
 
@@ -49,11 +50,35 @@ class RunTest(unittest.TestCase):
 
     def test_a_late_run_leaves_out_only_rotation_jobs(self) -> None:
         queue = [fake("slow"), fake("short", "rotation", 40), fake("long", "rotation", 41), fake("release", "all")]
-        self.assertEqual(self.run_jobs(queue), (0, ["slow", "long", "short"]))
-        self.assertEqual(self.run_jobs(queue, "--elapsed", "3600"), (0, ["slow"]))
+        self.assertEqual(self.run_jobs(queue), (0, ["slow", "short", "long"]))
+        self.assertEqual(self.run_jobs(queue, "--elapsed", "3600"), (0, ["slow", "short"]))
+        self.assertEqual(self.run_jobs(queue, "--elapsed", "4800"), (0, ["slow"]))
         for name in "short", "long":
             self.assertIn(f"left out for lack of time: {name}\n", (self.root / "results").read_text())
         self.assertEqual(self.run_jobs(queue, "--all", "--elapsed", "3600"), (0, ["release"]))
+
+    def test_a_failure_of_maven_fails_all(self) -> None:
+        reports = self.root / "module" / "target" / "surefire-reports"
+        reports.mkdir(parents=True)
+        (reports / "TEST-Good.xml").write_text('<testsuite>\n  <testcase name="a"/>\n</testsuite>')
+        jobs.record_maven(catalog.failed_in_maven(self.root, ["module"]))
+        self.assertEqual(self.run_jobs([fake("a")], "--all"), (0, ["a"]))
+        (reports / "TEST-Bad.xml").write_text('<testsuite>\n  <testcase name="a">\n    <failure/>\n  </testcase>\n</testsuite>')
+        jobs.record_maven(catalog.failed_in_maven(self.root, ["module"]))
+        self.assertEqual(self.run_jobs([fake("a")], "--all"), (1, []))
+        self.assertIn("FAIL mvn-verify\nTEST-Bad\n", (self.root / "results").read_text())
+
+    def test_a_job_that_times_out_is_asked_for_its_threads(self) -> None:
+        # Not a shell, which cannot trap a signal that its parent ignores.
+        program = "import signal, sys; signal.signal(3, lambda *_: sys.exit('threads')); open('ready', 'w'); signal.pause()"
+        hanging = Job("hanging", "slow", ("python3", "-c", program), 0, 1)
+        running = runner.RunningJob(hanging, self.root, self.root)
+        self.addCleanup(running.stop)
+        while not (self.root / "ready").exists():
+            self.assertIsNone(running.poll())
+        running.began -= runner.TIMEOUT_SECONDS_MIN
+        self.assertIsNotNone(running.poll())
+        self.assertIn("threads", running.log.read_text())
 
     def test_all_continues_after_an_interruption(self) -> None:
         with patch("runner.excerpt", side_effect=KeyboardInterrupt), self.assertRaises(KeyboardInterrupt):
