@@ -56,20 +56,25 @@ record ClusterSpec(
 
     static ClusterSpec of(Class<?> testClass, String method, ClusterConfig config) {
         Controller controller = controller(testClass, method);
-        Map<String, String> defaults = defaults(testClass.getSimpleName() + "#" + method);
+        boolean controlledShutdown =
+                !"false".equals(config.serverProperties().get("controlled.shutdown.enable"));
+        Map<String, String> defaults =
+                defaults(testClass.getSimpleName() + "#" + method, controlledShutdown);
         return new ClusterSpec(
                 IntStream.range(0, config.numBrokers())
                         .mapToObj(id -> translate(defaults, config, id, controller))
                         .toList(),
                 config.brokerSecurityProtocol() == SecurityProtocol.SASL_PLAINTEXT,
-                !"false".equals(config.serverProperties().get("controlled.shutdown.enable")),
+                controlledShutdown,
                 controller,
                 translate(defaults, config, FIRST_CONTROLLER_ID, controller));
     }
 
     /** Where the harness deviates from kq's defaults. The test's output names each deviation. */
-    private static Map<String, String> defaults(String test) {
+    private static Map<String, String> defaults(String test, boolean controlledShutdown) {
         Map<String, String> defaults = new TreeMap<>(DEFAULTS);
+        defaults.put("coordination.shards", "1");
+        defaults.put("drain.timeout", controlledShutdown ? "1s" : "0");
         if (WITHOUT_FAIR_DELIVERY.reason(test).isPresent()) {
             defaults.put("group.share.fair.delivery.enable", "false");
         }

@@ -167,9 +167,7 @@ final class Nodes implements AutoCloseable {
                         "metadata.peers="
                                 + voterIds().stream()
                                         .map(voter -> voter + "@127.0.0.1:" + (port(voter) + 2))
-                                        .collect(joining(",")),
-                        "coordination.shards=1",
-                        "drain.timeout=" + (spec.controlledShutdown() ? "1s" : "0")));
+                                        .collect(joining(","))));
         return settings;
     }
 
