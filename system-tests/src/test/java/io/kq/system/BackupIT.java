@@ -61,7 +61,8 @@ class BackupIT {
                 delete(node.dataDirectory());
                 ok("kq server restore running --execute --config " + node.configFile());
             }
-            cluster.startInJvmExcept();
+            // The restored log level of node 0 would apply to its whole JVM.
+            cluster.startInJvmExcept(0);
             eventually(
                     "it is told that one voter is too few",
                     () -> shell.run("kq cluster health").out().contains("only metadata voter"));

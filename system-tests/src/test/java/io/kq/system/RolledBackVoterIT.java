@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,7 +73,8 @@ class RolledBackVoterIT {
         }
         int earlier = cluster.node(0).log().length();
 
-        cluster.node(0).startInJvm();
+        // A process, because a test sends it SIGTERM while it waits.
+        cluster.node(0).start();
         cluster.node(1).startInJvm();
         eventually(
                 "voter 0 waits",
@@ -82,6 +84,11 @@ class RolledBackVoterIT {
 
     @AfterEach
     void stop() {
+        cluster.close();
+    }
+
+    @AfterAll
+    static void stopAfterFailedPreparation() {
         cluster.close();
     }
 

@@ -1,5 +1,7 @@
 package io.kq.system.harness;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
+
 import io.kq.runtime.FreePorts;
 import io.kq.runtime.TcpProxy;
 import java.nio.file.Path;
@@ -138,6 +140,6 @@ public final class Cluster implements AutoCloseable {
         // Closing a node can fail the test, which must leave nothing running.
         nodes.forEach(NodeProcess::discard);
         proxies.forEach(TcpProxy::close);
-        nodes.forEach(NodeProcess::close);
+        assertAll(nodes.stream().map(node -> node::close));
     }
 }

@@ -52,8 +52,11 @@ final class InJvmRun {
     /** The shutdown that SIGTERM causes in a process. Fails after a bug, a fault or a leak. */
     void stop(Duration bound) {
         stopped = true;
-        await("stops", node.stop(true), bound);
-        watch.stopped();
+        try {
+            await("stops", node.stop(true), bound);
+        } finally {
+            watch.stopped();
+        }
         requireNoFault();
     }
 

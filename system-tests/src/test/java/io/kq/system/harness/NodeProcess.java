@@ -76,7 +76,6 @@ public final class NodeProcess implements AutoCloseable {
         home = distribution;
     }
 
-    /** Where its data is. */
     /** Takes effect at the next start. */
     public void addJvmOption(String option) {
         jvmOptions += " " + option;
@@ -110,6 +109,9 @@ public final class NodeProcess implements AutoCloseable {
 
     /** Starts the process; does not wait for it. {@code more} settings hold for this start only. */
     public void start(Map<String, String> more) {
+        if (inJvm != null) {
+            assertThat(inJvm.isAlive()).as("node %d still runs in the JVM", id).isFalse();
+        }
         starts++;
         inJvm = null;
         try {
@@ -145,6 +147,7 @@ public final class NodeProcess implements AutoCloseable {
 
     /** The same with {@code more} settings, for this start only. */
     public void startInJvm(Map<String, String> more) {
+        assertThat(isAlive()).as("node %d still runs", id).isFalse();
         try {
             writeConfigFile();
             Files.createDirectories(directory.resolve("logs"));
