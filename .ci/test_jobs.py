@@ -70,7 +70,13 @@ class RunTest(unittest.TestCase):
 
     def test_a_job_that_times_out_is_asked_for_its_threads(self) -> None:
         # Not a shell, which cannot trap a signal that its parent ignores.
-        program = "import signal, sys; signal.signal(3, lambda *_: sys.exit('threads')); open('ready', 'w'); signal.pause()"
+        program = """
+import signal, sys, time
+signal.signal(signal.SIGQUIT, lambda *_: sys.exit("threads"))
+open("ready", "w").close()
+while True:
+    time.sleep(0.05)
+"""
         hanging = Job("hanging", "slow", ("python3", "-c", program), 0, 1)
         running = runner.RunningJob(hanging, self.root, self.root)
         self.addCleanup(running.stop)
