@@ -255,6 +255,7 @@
           <excludedGroups>${excluded.tags}</excludedGroups>
           <systemPropertiesFile>${junit.properties}</systemPropertiesFile>
           <systemPropertyVariables>
+            <kq.quick>${fewer.seeds}</kq.quick>
             <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
           </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
@@ -408,7 +409,7 @@
       <!-- A test that -Dit.test names runs whatever its tags are, and may be a long suite. -->
       <id>named-tests</id>
       <activation><property><name>it.test</name></property></activation>
-      <properties><excluded.tags/><integration.tags/><test.timeout>7d</test.timeout></properties>
+      <properties><excluded.tags/><integration.tags/><fewer.seeds>false</fewer.seeds><test.timeout>7d</test.timeout></properties>
     </profile>
     <profile>
       <!-- The same for -Dtest, which also runs all seeds. -->

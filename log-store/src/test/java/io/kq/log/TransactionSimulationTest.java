@@ -1,5 +1,6 @@
 package io.kq.log;
 
+import io.kq.runtime.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.LongStream;
@@ -15,7 +16,7 @@ class TransactionSimulationTest {
     private static final int STEPS = 400;
 
     static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("kq.transactions.seeds", 4));
+        return LongStream.range(0, Long.getLong("kq.transactions.seeds", Seeds.count(4)));
     }
 
     @ParameterizedTest

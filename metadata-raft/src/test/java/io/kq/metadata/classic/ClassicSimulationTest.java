@@ -3,6 +3,7 @@ package io.kq.metadata.classic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.metadata.classic.FaultyProtocol.Bug;
+import io.kq.runtime.Seeds;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
  */
 class ClassicSimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("kq.classic.seeds", 200);
+    private static final int SEEDS = Integer.getInteger("kq.classic.seeds", Seeds.count(200));
 
     /** The search for a planted bug stops at the first seed that shows it. */
     private static final int SEARCH_SEEDS_MAX = 2_000;

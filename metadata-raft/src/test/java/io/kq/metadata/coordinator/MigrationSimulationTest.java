@@ -12,6 +12,7 @@ import io.kq.metadata.group.TopicIndex.Topic;
 import io.kq.metadata.shard.ShardImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.runtime.RandomSource;
+import io.kq.runtime.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
  */
 class MigrationSimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("kq.classic.seeds", 200);
+    private static final int SEEDS = Integer.getInteger("kq.classic.seeds", Seeds.count(200));
     private static final int PARTITIONS = 6;
 
     @Test

@@ -13,6 +13,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.runtime.RandomSource;
+import io.kq.runtime.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,7 @@ class PollingSimulationTest {
 
     @Test
     void noPartitionHasTwoConsumersAndTheGroupConverges() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed = 1; seed <= Seeds.count(SEEDS); seed++) {
             assertThat(new Run(seed, false).violation()).as("seed " + seed).isEmpty();
         }
     }

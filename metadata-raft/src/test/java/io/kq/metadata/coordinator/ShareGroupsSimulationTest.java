@@ -11,6 +11,7 @@ import io.kq.metadata.sharegroup.ShareGroupCoordinator;
 import io.kq.metadata.sharegroup.ShareHeartbeatReply;
 import io.kq.metadata.sharegroup.ShareReset;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.runtime.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Members, topics, resets, lost responses and failovers in random order. */
 class ShareGroupsSimulationTest {
-    private static final int SEEDS = Integer.getInteger("kq.seeds", 150);
+    private static final int SEEDS = Integer.getInteger("kq.seeds", Seeds.count(150));
     private static final int STEPS = 120;
     private static final List<String> NAMES = List.of("a", "b", "c");
 

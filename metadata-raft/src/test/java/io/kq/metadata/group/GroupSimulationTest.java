@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.metadata.group.CommitRule.Verdict;
 import io.kq.metadata.group.SimulatedGroup.Rules;
+import io.kq.runtime.Seeds;
 import java.util.HashMap;
 import java.util.HashSet;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,11 @@ class GroupSimulationTest {
     }
 
     private static String firstViolation(Rules rules) {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        return firstViolation(rules, SEEDS);
+    }
+
+    private static String firstViolation(Rules rules, int seeds) {
+        for (long seed = 1; seed <= seeds; seed++) {
             String found = violation(seed, rules);
             if (!found.isEmpty()) {
                 return found;
@@ -35,7 +40,7 @@ class GroupSimulationTest {
 
     @Test
     void holdsItsInvariantsThroughAnySchedule() {
-        assertThat(firstViolation(Rules.STRICT)).isEmpty();
+        assertThat(firstViolation(Rules.STRICT, Seeds.count(SEEDS))).isEmpty();
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.runtime.ManualClock;
+import io.kq.runtime.Seeds;
 import io.kq.system.harness.Cluster;
 import io.kq.system.harness.EmbeddedCli;
 import io.kq.system.harness.FileTrees;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * A node opens data that a release wrote, and every command prints at least what it printed with
  * the release. {@code system-tests/release/write-data.sh} writes the archives and describes them.
+ * Plain {@code mvn verify} opens only the newest release's; CI opens all.
  */
 @Tag("smoke")
 class ReleasedDataIT {
@@ -50,7 +52,8 @@ class ReleasedDataIT {
     private EmbeddedCli kq;
 
     static Stream<String> releases() {
-        return Stream.of("8bd07945", "69bc52e2", "183cc229", "fd154c69");
+        List<String> releases = List.of("8bd07945", "69bc52e2", "183cc229", "fd154c69");
+        return releases.stream().skip(Seeds.isQuick() ? releases.size() - 1 : 0);
     }
 
     static Stream<Arguments> states() {

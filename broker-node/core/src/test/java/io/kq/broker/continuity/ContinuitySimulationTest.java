@@ -3,6 +3,7 @@ package io.kq.broker.continuity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.broker.continuity.SimulatedVoter.Volume;
+import io.kq.runtime.Seeds;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +36,7 @@ class ContinuitySimulationTest {
 
     private static LongStream seeds() {
         Long only = Long.getLong("kq.seed");
-        return only == null ? LongStream.range(0, SEEDS) : LongStream.of(only);
+        return only == null ? LongStream.range(0, Seeds.count(SEEDS)) : LongStream.of(only);
     }
 
     private static SimulatedVoters runWithRollbacks(long seed, boolean unguarded) {
