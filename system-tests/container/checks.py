@@ -13,6 +13,7 @@ from pathlib import Path
 
 from engine import Container, Engine, eventually, run
 from kafka_images import KAFKA_CHECKS
+from mirrors import MIRROR_CHECKS
 from sources import Spec, compose, docker_run, dockerfile, documented
 
 WARNING = "this development node is not secured"
@@ -207,7 +208,7 @@ CHECKS = (
 def main(archive: str, directory: str) -> int:
     engine = Engine(Path(archive), Path(directory))
     status = 0
-    for check in (*CHECKS, *KAFKA_CHECKS):
+    for check in (*CHECKS, *MIRROR_CHECKS, *KAFKA_CHECKS):
         name = check.__name__.replace("_", " ")
         if not re.search(os.environ.get("ONLY", ""), name):
             continue
