@@ -10,11 +10,11 @@ from sources import Spec
 SOURCES = "/etc/kq/mirrors"
 PLUGINS = "/opt/kq/plugins"
 
-PLUGIN = "public class VendorLogin extends org.apache.kafka.common.security.plain.PlainLoginModule {}"
+PLUGIN = "package vendor; public class VendorLogin extends org.apache.kafka.common.security.plain.PlainLoginModule {}"
 SOURCE_FILE = """bootstrap.servers=old:9092
 security.protocol=SASL_PLAINTEXT
 sasl.mechanism=PLAIN
-sasl.jaas.config=VendorLogin required username=admin password=secret;
+sasl.jaas.config=vendor.VendorLogin required username=admin password=secret;
 """
 KCAT_LOGIN = ("-Xsecurity.protocol=SASL_PLAINTEXT", "-Xsasl.mechanism=PLAIN", "-Xsasl.username=admin", "-Xsasl.password=secret")
 
@@ -30,8 +30,9 @@ def start_node(engine: Engine, name: str, settings: dict[str, str], volumes: dic
 def build_plugin(engine: Engine, jar: Path) -> None:
     source = engine.directory / "VendorLogin.java"
     source.write_text(PLUGIN)
-    run("javac", "--release", "17", "-cp", next((engine.files / "opt/kq/lib").glob("kafka-clients-*.jar")), source)
-    run("jar", "--create", "--file", jar, "-C", engine.directory, "VendorLogin.class")
+    kafka = next((engine.files / "opt/kq/lib").glob("kafka-clients-*.jar"))
+    run("javac", "--release", "17", "-cp", kafka, "-d", engine.directory, source)
+    run("jar", "--create", "--file", jar, "-C", engine.directory, "vendor")
 
 
 def succeeds(node: Container, *command: str) -> bool:
@@ -45,7 +46,7 @@ def succeeds(node: Container, *command: str) -> bool:
 def mirror_logs_in_with_a_mounted_plugin(engine: Engine) -> None:
     old = start_node(engine, "old", {"AUTH_PASSWORD_ENABLED": "true", "AUTH_BOOTSTRAP_USERS": "admin=secret"}, {})
     eventually("the first user", lambda: succeeds(old, "kcat", "-L", "-b", "old:9092", *KCAT_LOGIN))
-    (engine.volume("old-data", "/var/lib/kq") / "login").write_text(SOURCE_FILE.replace("VendorLogin required", PLAIN_MODULE))
+    (engine.volume("old-data", "/var/lib/kq") / "login").write_text(SOURCE_FILE.replace("vendor.VendorLogin required", PLAIN_MODULE))
     old.exec("kq", "topics", "--create", "--topic", "orders", "--command-config", "/var/lib/kq/login")
     old.beside("kcat", "-P", "-b", "old:9092", "-t", "orders", *KCAT_LOGIN, text="first\n")
 
