@@ -57,8 +57,12 @@ record RegistryPass(
      */
     boolean copyNewIds(int gapMax) {
         RegistryIndex index = new RegistryIndex(source);
+        // Without a known id, only the subjects show where the ids start.
+        if (progress.highestId() == 0 && !index.subjects(true).isEmpty()) {
+            copySubjects(false);
+        }
         int known = progress.highestId();
-        Optional<Integer> highest = known == 0 ? Optional.empty() : index.highestId(known);
+        Optional<Integer> highest = known == 0 ? Optional.empty() : highestId(index, known);
         boolean isNews = highest.isPresent() && highest.get() != progress.announcedId();
         long last = highest.orElse(Integer.MAX_VALUE);
         int gap = isNews ? ID_GAP_MAX : gapMax;
@@ -74,15 +78,29 @@ record RegistryPass(
         return highest.isPresent() || gapMax >= ID_GAP_MAX;
     }
 
+    /** Empty also if the known id is denied while the login works. */
+    private static Optional<Integer> highestId(RegistryIndex index, int known) {
+        try {
+            return index.highestId(known);
+        } catch (RegistryException e) {
+            if (e.kind() != RegistryException.Kind.DENIED) {
+                throw e;
+            }
+            // Throws if the login has failed.
+            var unused = index.subjects(false);
+            return Optional.empty();
+        }
+    }
+
     /**
      * A registry that tenants share denies the ids of the others. That differs from a failed login
-     * only because the highest known id has just been read.
+     * only because another request has just succeeded.
      */
-    private boolean shows(RegistryIndex index, long id) {
+    private static boolean shows(RegistryIndex index, long id) {
         try {
             return index.has(id);
         } catch (RegistryException e) {
-            if (e.kind() == RegistryException.Kind.DENIED && progress.highestId() > 0) {
+            if (e.kind() == RegistryException.Kind.DENIED) {
                 return false;
             }
             throw e;

@@ -15,6 +15,9 @@ final class RegistryProgress {
     /** A registry has no change feed, so only a sweep finds deleted versions and new configs. */
     private static final int SUBJECTS_PER_SWEEP = 2;
 
+    /** A sweep delays the polls, and the source gets about 40 requests per second. */
+    private static final int RETRIES_PER_SWEEP_MAX = 64;
+
     private final NavigableMap<String, ImportProblem> problems = new TreeMap<>();
 
     /** The subjects whose problem may be temporary. */
@@ -28,6 +31,8 @@ final class RegistryProgress {
 
     private String lastSwept = "";
     private String lastRetried = "";
+    private int retriesPerSweep = 1;
+    private int unreadAtLastSweep;
 
     /** Whether the registry at this URL has been read whole. */
     synchronized boolean follows(String registryUrl) {
@@ -86,7 +91,10 @@ final class RegistryProgress {
         return List.copyOf(problems.values());
     }
 
-    /** The next few of the source's subjects, and one of those with a problem. */
+    /**
+     * The next few of the source's subjects, and of those with a problem: one, or more and more
+     * while the retries succeed.
+     */
     synchronized Set<String> sweep(NavigableSet<String> subjects) {
         problems.keySet().retainAll(subjects);
         unread.retainAll(subjects);
@@ -95,7 +103,10 @@ final class RegistryProgress {
             lastSwept = after(lastSwept, subjects);
             due.add(lastSwept);
         }
-        if (!problems.isEmpty()) {
+        boolean recovers = unread.size() < unreadAtLastSweep;
+        retriesPerSweep = recovers ? Math.min(2 * retriesPerSweep, RETRIES_PER_SWEEP_MAX) : 1;
+        unreadAtLastSweep = unread.size();
+        for (int i = 0; i < retriesPerSweep && !problems.isEmpty(); i++) {
             lastRetried = after(lastRetried, problems.navigableKeySet());
             due.add(lastRetried);
         }
