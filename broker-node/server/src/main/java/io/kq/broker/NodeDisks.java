@@ -143,6 +143,12 @@ final class NodeDisks implements DiskWatch.Host {
         logging.execute(() -> log(report));
     }
 
+    @Override
+    public void disconnectClients() {
+        clients.cut();
+        clients.restore();
+    }
+
     private static void log(DiskReport report) {
         switch (report.condition()) {
             case STALLED ->

@@ -26,6 +26,9 @@ public final class DiskWatch {
     /** Also the timeout of an exchange. While a write is overdue, there is one in each tick. */
     private static final Duration EXCHANGE_INTERVAL = Duration.ofSeconds(1);
 
+    /** From the verdict on a slow disk until other nodes lead, even if this was the controller. */
+    private static final Duration HANDOVER = Duration.ofSeconds(4);
+
     /** The rest of the node. No method may block or log. */
     public interface Host {
         MetadataImage image();
@@ -39,6 +42,9 @@ public final class DiskWatch {
 
         /** Called in each tick. */
         void onReport(DiskReport report);
+
+        /** Ends the clients' connections, and accepts new ones. */
+        void disconnectClients();
     }
 
     private record Directory(SyncHistory history, StallDetector stall, SlowDetector slow) {}
@@ -107,6 +113,9 @@ public final class DiskWatch {
         judge(rules, witnesses, now);
         DiskReport report = report(rules);
         host.onReport(report);
+        if (report.condition() == Condition.SLOW && reported == Condition.HEALTHY) {
+            loop.schedule(HANDOVER, this::releaseClients);
+        }
         boolean urgent = report.condition() != reported || report.blocked();
         boolean relevant =
                 report.condition() != Condition.HEALTHY
@@ -116,6 +125,16 @@ public final class DiskWatch {
             exchangedNanos = now;
             reported = report.condition();
             witnesses.all().filter(id -> id != nodeId).forEach(id -> exchange(id, report, now));
+        }
+    }
+
+    /**
+     * A slow node learns of its demotion through that disk, which can take tens of seconds. Until
+     * then it would hold the requests for partitions that it no longer leads.
+     */
+    private void releaseClients() {
+        if (reported == Condition.SLOW) {
+            host.disconnectClients();
         }
     }
 

@@ -85,6 +85,21 @@ class DiskWatchSimulationTest {
     }
 
     @Test
+    void slowNodeDisconnectsItsClientsOnceWithinThirtySeconds() {
+        simulate(
+                world -> {
+                    Node victim = world.anyNode();
+                    double from = world.between(0, 60);
+                    victim.disk = world.slow(from, 120, world.between(0.1, 1.4));
+                    double verdict = world.runUntil(180).get(0).at();
+                    assertThat(victim.disconnections).hasSize(1);
+                    assertThat(victim.disconnections.get(0)).isBetween(verdict + 2, from + 30);
+                    assertThat(world.nodes)
+                            .allMatch(node -> node == victim || node.disconnections.isEmpty());
+                });
+    }
+
+    @Test
     void slowDiskWithLongOutliersIsDemotedAndNotFenced() {
         simulate(
                 world -> {

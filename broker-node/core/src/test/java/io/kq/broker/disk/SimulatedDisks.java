@@ -102,6 +102,7 @@ final class SimulatedDisks {
 
     final class Node implements DiskWatch.Host {
         final int id;
+        final List<Double> disconnections = new ArrayList<>();
         boolean reportsBlocked;
 
         /** How long a write takes that begins at a time. */
@@ -175,6 +176,11 @@ final class SimulatedDisks {
                         () -> other.watch.latency().ifPresent(response::complete));
             }
             return response;
+        }
+
+        @Override
+        public void disconnectClients() {
+            disconnections.add(now());
         }
 
         @Override
