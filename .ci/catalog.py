@@ -46,7 +46,7 @@ SCRIPTS = {
     "s3-server": ("all", "broker-node/features/remote-s3/with-seaweedfs.sh .ci/junit S3ServerTest"),
     "kubernetes": ("all", ".ci/in-copy deploy/k8s/test.sh"),
     "kafka-conformance": ("all", ".ci/in-copy mvn -B -ntp -Pkafka-conformance -pl :kq-kafka-conformance -am verify"),
-    "java-25": ("all", ".ci/in-copy --java-25 mvn -B -ntp verify"),
+    "java-25": ("all", ".ci/in-copy --java-25 mvn -B -ntp -Dfewer.seeds=false verify"),
 }
 
 # These leave a class archive for the other jobs of their modules. Each is short and loads many classes.

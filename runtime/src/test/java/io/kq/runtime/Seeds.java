@@ -1,8 +1,6 @@
 package io.kq.runtime;
 
-/**
- * How many seeds a simulation runs: all in the slow profile, a fifth in plain {@code mvn verify}.
- */
+/** How many seeds a simulation runs: a fifth in plain {@code mvn verify}, and otherwise all. */
 public final class Seeds {
 
     private static final int QUICK_DIVISOR = 5;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
  */
 class PollingSimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("kq.seeds", 600);
+    private static final int SEEDS = 600;
     private static final int STEPS = 400;
     private static final int CLIENTS = 4;
     private static final int PARTITIONS_MAX = 9;
@@ -49,7 +49,8 @@ class PollingSimulationTest {
 
     @Test
     void noPartitionHasTwoConsumersAndTheGroupConverges() {
-        for (long seed = 1; seed <= Seeds.count(SEEDS); seed++) {
+        int count = Integer.getInteger("kq.seeds", Seeds.count(SEEDS));
+        for (long seed = 1; seed <= count; seed++) {
             assertThat(new Run(seed, false).violation()).as("seed " + seed).isEmpty();
         }
     }
