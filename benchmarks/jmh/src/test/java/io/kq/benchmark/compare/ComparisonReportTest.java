@@ -56,7 +56,7 @@ class ComparisonReportTest {
         assertThat(Tables.full(List.of(RATE), results, "Kafka"))
                 .contains(
                         "| Rate (1/s) | 30.0 (10.0 to 50.0) | 900 (100 to 30.0 k) | 30.0x | kq"
-                                + " | 1.00 (1.00 to 1.00) |");
+                                + " | 1.00 |");
     }
 
     @Test
@@ -76,7 +76,7 @@ class ComparisonReportTest {
         store(DELAY, List.of(samples(DELAY, KQ, 5), samples(DELAY, REFERENCE, 0)));
 
         assertThat(Tables.full(List.of(RATE, DELAY), results, "Kafka").lines())
-                .filteredOn(line -> line.contains("| 5.00 (5.00 to 5.00) | - | - |"))
+                .filteredOn(line -> line.contains("| 5.00 | - | - |"))
                 .hasSize(2);
     }
 

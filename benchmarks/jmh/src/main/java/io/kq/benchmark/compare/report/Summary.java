@@ -23,7 +23,8 @@ public record Summary(double median, double min, double max) {
     }
 
     public String withRange() {
-        return format(median) + " (" + format(min) + " to " + format(max) + ")";
+        String range = min < max ? " (" + format(min) + " to " + format(max) + ")" : "";
+        return format(median) + range;
     }
 
     /** With about three significant digits. */
