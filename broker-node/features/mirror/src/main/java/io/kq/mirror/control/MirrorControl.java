@@ -25,6 +25,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -94,9 +95,9 @@ public final class MirrorControl {
     }
 
     /** See {@link io.kq.mirror.schemas.SchemaSync#pollAge}. */
-    public Optional<Duration> schemaPollAge(String mirror, boolean awaited) {
+    public Optional<Duration> schemaPollAge(String mirror, OptionalInt awaitedId) {
         return Optional.ofNullable(statuses.get(mirror))
-                .flatMap(status -> status.schemas().pollAge(host.clock(), awaited));
+                .flatMap(status -> status.schemas().pollAge(host.clock(), awaitedId));
     }
 
     public List<Finding> findings() {

@@ -86,7 +86,10 @@ public final class LinkFetcher implements Worker.Loop {
             }
         }
         if (!fetchers.isEmpty()) {
-            schemas.refresh(led.keySet().stream().anyMatch(PartitionCopy::awaitsSchemas));
+            schemas.refresh(
+                    led.keySet().stream()
+                            .flatMapToInt(copy -> copy.awaitedSchemaId().stream())
+                            .max());
         }
         return TICK;
     }

@@ -14,6 +14,7 @@ import io.kq.protocol.mirror.MirroredTopic;
 import io.kq.runtime.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -124,8 +125,8 @@ final class PartitionCopy {
         return log.awaitsFollowers();
     }
 
-    synchronized boolean awaitsSchemas() {
-        return copies() && gate.isBlocked();
+    synchronized OptionalInt awaitedSchemaId() {
+        return copies() ? gate.awaitedId() : OptionalInt.empty();
     }
 
     /** Empty if it should not be fetched now. */

@@ -124,8 +124,9 @@ public final class SchemaGate {
         return id > 0 && !known.test(id) ? OptionalInt.of(id) : OptionalInt.empty();
     }
 
-    public boolean isBlocked() {
-        return blocked != null;
+    /** Empty unless a batch waits; {@link WireFormat#NO_ID} if that cannot be read. */
+    public OptionalInt awaitedId() {
+        return blocked == null ? OptionalInt.empty() : OptionalInt.of(blocked.id());
     }
 
     /** For the operator, once a wait has become long. */

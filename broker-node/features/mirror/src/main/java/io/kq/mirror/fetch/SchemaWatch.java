@@ -4,6 +4,7 @@ import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
@@ -20,9 +21,9 @@ public final class SchemaWatch {
         /**
          * How long ago the controller began its last complete poll of the source's registry.
          *
-         * @param awaited records wait for the next one
+         * @param awaitedId one for which records wait
          */
-        CompletableFuture<Optional<Duration>> pollAge(String mirror, boolean awaited);
+        CompletableFuture<Optional<Duration>> pollAge(String mirror, OptionalInt awaitedId);
     }
 
     private final Cluster cluster;
@@ -49,9 +50,9 @@ public final class SchemaWatch {
         return required ? new CopiedSchemas(true, ids, completeNanos) : CopiedSchemas.NOT_REQUIRED;
     }
 
-    /** Asks again, unless a request is under way. {@code awaited}: a partition is blocked. */
-    void refresh(boolean awaited) {
-        if (required && awaited && idsRequest.isDone()) {
+    /** Asks again, unless a request is under way. */
+    void refresh(OptionalInt awaitedId) {
+        if (required && awaitedId.isPresent() && idsRequest.isDone()) {
             idsRequest =
                     cluster.schemaIds()
                             .thenAccept(known -> ids = known)
@@ -61,7 +62,7 @@ public final class SchemaWatch {
             // The age is measured later than this, so a slow response only understates the time.
             long askedNanos = clock.nanoTime();
             ageRequest =
-                    cluster.pollAge(mirror, awaited)
+                    cluster.pollAge(mirror, awaitedId)
                             .thenAccept(age -> age.ifPresent(known -> onAge(askedNanos, known)))
                             .exceptionally(Bugs.orSkip("Failed to ask for the schemas' age"));
         }

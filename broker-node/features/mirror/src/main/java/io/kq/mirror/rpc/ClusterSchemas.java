@@ -10,6 +10,7 @@ import io.kq.internal.v1.MirrorControllerServiceGrpc;
 import io.kq.mirror.fetch.SchemaWatch;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
 
@@ -28,15 +29,14 @@ public record ClusterSchemas(FeatureHost host, LazyRegistry registry)
     }
 
     @Override
-    public CompletableFuture<Optional<Duration>> pollAge(String mirror, boolean awaited) {
+    public CompletableFuture<Optional<Duration>> pollAge(String mirror, OptionalInt awaitedId) {
+        GetSchemaPollRequest.Builder request = GetSchemaPollRequest.newBuilder().setMirror(mirror);
+        awaitedId.ifPresent(request::setAwaitedId);
         return UnaryCall.askNode(
                         host.channels(),
                         host.metadata().controller().nodeId(),
                         MirrorControllerServiceGrpc.getGetSchemaPollMethod(),
-                        GetSchemaPollRequest.newBuilder()
-                                .setMirror(mirror)
-                                .setAwaited(awaited)
-                                .build(),
+                        request.build(),
                         TIMEOUT)
                 .thenApply(
                         response ->

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -53,12 +54,15 @@ record RegistryPass(
      * Takes one or two requests if there are none.
      *
      * @param gapMax how many unused ids are tried unless the source announces a new one
-     * @return whether it has reached the highest id, or found a gap of {@link #ID_GAP_MAX}
+     * @return whether it is known to have reached the highest id
      */
     boolean copyNewIds(int gapMax) {
         RegistryIndex index = new RegistryIndex(source);
         // Without a known id, only the subjects show where the ids start.
-        if (progress.highestId() == 0 && !index.subjects(true).isEmpty()) {
+        if (progress.highestId() == 0) {
+            if (index.subjects(true).isEmpty()) {
+                return true;
+            }
             copySubjects(false);
         }
         int known = progress.highestId();
@@ -75,7 +79,21 @@ record RegistryPass(
             copyAfterGap(index, highest.get());
         }
         highest.ifPresent(progress::lookedUpTo);
-        return highest.isPresent() || gapMax >= ID_GAP_MAX;
+        return highest.isPresent();
+    }
+
+    /** Copies those of these ids that follow a larger gap. Returns the ones still missing here. */
+    Set<Integer> lookFor(Set<Integer> ids) {
+        for (int id : ids) {
+            if (id > progress.highestId() && shows(new RegistryIndex(source), id)) {
+                copyAll(warning -> {});
+                progress.advance(id);
+            }
+        }
+        RegistryState state = local.state();
+        return ids.stream()
+                .filter(id -> state.definition(id).isEmpty())
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Empty also if the known id is denied while the login works. */

@@ -18,11 +18,12 @@ import io.kq.schema.copy.RegistryException;
 import io.kq.schema.copy.SourceRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
@@ -39,27 +40,20 @@ public final class SchemaSync {
 
     private final RequestPacer pacer = new RequestPacer();
     private final RegistryProgress progress = new RegistryProgress();
-    private final AtomicBoolean pollAwaited = new AtomicBoolean();
+    private final Set<Integer> awaitedIds = ConcurrentHashMap.newKeySet();
     private volatile Optional<String> failure = Optional.empty();
-
-    /** When the last complete poll began. */
-    private volatile OptionalLong polledNanos = OptionalLong.empty();
+    private volatile Optional<CompletePoll> lastPoll = Optional.empty();
 
     /**
      * How long ago the last poll began that left out no schema, except those that can never be
      * copied.
      *
-     * @param awaited records wait, so the next poll should be complete even if that takes more
-     *     requests
+     * @param awaitedId one for which records wait, and for which the next poll therefore looks
      */
-    public Optional<Duration> pollAge(Clock clock, boolean awaited) {
-        if (awaited) {
-            pollAwaited.set(true);
-        }
-        OptionalLong polled = polledNanos;
-        return polled.isPresent()
-                ? Optional.of(Duration.ofNanos(clock.nanoTime() - polled.getAsLong()))
-                : Optional.empty();
+    public Optional<Duration> pollAge(Clock clock, OptionalInt awaitedId) {
+        awaitedId.ifPresent(awaitedIds::add);
+        return lastPoll.filter(poll -> poll.releases(awaitedId))
+                .map(poll -> Duration.ofNanos(clock.nanoTime() - poll.startNanos()));
     }
 
     /** For a command that creates the mirror, and then calls {@link #all}. */
@@ -151,9 +145,10 @@ public final class SchemaSync {
     boolean poll(Target target, RemoteCluster source, boolean sweeps) {
         try {
             long startNanos = target.nanoTime();
-            if (source.reload().find(RemoteCluster.REGISTRY_URL).isEmpty()
-                    || follow(target, source, sweeps)) {
-                polledNanos = OptionalLong.of(startNanos);
+            if (source.reload().find(RemoteCluster.REGISTRY_URL).isEmpty()) {
+                lastPoll = Optional.of(new CompletePoll(startNanos, true, Set.of()));
+            } else {
+                follow(target, source, sweeps, startNanos);
             }
             failure = Optional.empty();
         } catch (SourceException | RegistryException | RejectedException e) {
@@ -162,18 +157,21 @@ public final class SchemaSync {
         return failure.isEmpty();
     }
 
-    /** Returns whether the poll was complete. */
-    private boolean follow(Target target, RemoteCluster source, boolean sweeps) {
+    private void follow(Target target, RemoteCluster source, boolean sweeps, long startNanos) {
         RegistryPass pass = pass(target, source);
         if (progress.follows(pass.url())) {
-            boolean crossesGaps = pollAwaited.getAndSet(false) || sweeps;
-            boolean foundAll = pass.copyNewIds(crossesGaps ? RegistryPass.ID_GAP_MAX : 1);
+            Set<Integer> awaited = new HashSet<>(awaitedIds);
+            awaitedIds.removeAll(awaited);
+            boolean crossesGaps = sweeps || !awaited.isEmpty();
+            boolean reachedHighest = pass.copyNewIds(crossesGaps ? RegistryPass.ID_GAP_MAX : 1);
+            Set<Integer> missing = reachedHighest ? Set.of() : pass.lookFor(awaited);
             if (sweeps) {
                 pass.copySubjects(true);
             }
-            return foundAll && !progress.hasUnreadSubjects();
-        }
-        if (readLock.tryLock()) {
+            if ((reachedHighest || !missing.isEmpty()) && !progress.hasUnreadSubjects()) {
+                lastPoll = Optional.of(new CompletePoll(startNanos, reachedHighest, missing));
+            }
+        } else if (readLock.tryLock()) {
             try {
                 var unused = source.cluster().requireSourceOf(target.link());
                 whileActive(target, () -> new ImportMode(target).enter(false));
@@ -182,7 +180,6 @@ public final class SchemaSync {
                 readLock.unlock();
             }
         }
-        return false;
     }
 
     /** One step of the background after a failover. Returns whether nothing is left to do. */

@@ -62,7 +62,7 @@ class RegistryPollsTest {
     private void assertThatARecordArrivesWithItsNewSchema() {
         int id = east.registry().add("orders", "new");
         east.log(ORDERS).add("new#" + id);
-        poll(2, Duration.ofMillis(1));
+        poll(3, Duration.ofMillis(1));
 
         assertThat(west.log(ORDERS)).containsExactly("new#" + id);
         assertThat(west.registry().state().definition(id)).isPresent();
@@ -73,6 +73,16 @@ class RegistryPollsTest {
     void theFirstSchemaMayHaveAnyId(int usedIds) {
         useUpIds(usedIds);
         createMirror();
+
+        assertThatARecordArrivesWithItsNewSchema();
+    }
+
+    @Test
+    void aRegistryThatTellsNoHighestIdMaySkipMany() {
+        east.registry().modern = false;
+        east.registry().add("orders", "old");
+        createMirror();
+        useUpIds(30);
 
         assertThatARecordArrivesWithItsNewSchema();
     }

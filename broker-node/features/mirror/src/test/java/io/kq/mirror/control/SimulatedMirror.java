@@ -26,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -130,7 +131,7 @@ final class SimulatedMirror implements Leaders {
         List<String> original = source.log(partition);
         List<String> copy = local.log(partition);
         SchemaGate gate = gates.computeIfAbsent(partition, first -> new SchemaGate(1 << 20));
-        CopiedSchemas schemas = copiedSchemas(gate.isBlocked());
+        CopiedSchemas schemas = copiedSchemas(gate.awaitedId());
         if (gate.tryOpen(schemas)) {
             List<BatchBytes> batches =
                     IntStream.range(copy.size(), original.size())
@@ -143,14 +144,14 @@ final class SimulatedMirror implements Leaders {
         }
     }
 
-    private CopiedSchemas copiedSchemas(boolean awaited) {
+    private CopiedSchemas copiedSchemas(OptionalInt awaitedId) {
         if (!target.isUpgraded() || !SchemaLoop.isNeeded(target.link())) {
             return CopiedSchemas.NOT_REQUIRED;
         }
         return new CopiedSchemas(
                 true,
                 id -> local.registry().state().definition(id).isPresent(),
-                status.schemas().pollAge(local.clock(), awaited).stream()
+                status.schemas().pollAge(local.clock(), awaitedId).stream()
                         .mapToLong(age -> target.nanoTime() - age.toNanos())
                         .findAny());
     }

@@ -142,7 +142,7 @@ class SchemaGateTest {
         List<BatchBytes> copiedAndUncommitted = List.of(batch(0, framed(9)), batch(1, framed(9)));
 
         assertThat(gate.admit(copiedAndUncommitted, 1, 1, having(), NOW)).hasSize(2);
-        assertThat(gate.isBlocked()).isFalse();
+        assertThat(gate.awaitedId()).isEmpty();
     }
 
     @Test
