@@ -87,9 +87,7 @@ public final class LinkFetcher implements Worker.Loop {
         }
         if (!fetchers.isEmpty()) {
             schemas.refresh(
-                    led.keySet().stream()
-                            .flatMapToInt(copy -> copy.awaitedSchemaId().stream())
-                            .max());
+                    led.keySet().stream().flatMapToInt(copy -> copy.awaitedSchemaId().stream()));
         }
         return TICK;
     }

@@ -8,6 +8,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /** Keeps this node's {@link CopiedSchemas} of one mirror current. Never blocks. */
 public final class SchemaWatch {
@@ -50,8 +51,9 @@ public final class SchemaWatch {
         return required ? new CopiedSchemas(true, ids, completeNanos) : CopiedSchemas.NOT_REQUIRED;
     }
 
-    /** Asks again, unless a request is under way. */
-    void refresh(OptionalInt awaitedId) {
+    /** Asks again, unless a request is under way. Partitions are blocked at {@code blockedIds}. */
+    void refresh(IntStream blockedIds) {
+        OptionalInt awaitedId = blockedIds.filter(ids.negate()).max();
         if (required && awaitedId.isPresent() && idsRequest.isDone()) {
             idsRequest =
                     cluster.schemaIds()
