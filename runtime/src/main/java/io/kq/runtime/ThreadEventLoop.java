@@ -9,6 +9,13 @@ import java.util.concurrent.TimeUnit;
 /** An event loop on one daemon thread. */
 final class ThreadEventLoop implements EventLoop {
 
+    /** Lets a test find the loops that a node has left running. */
+    static final class LoopThread extends Thread {
+        LoopThread(Runnable task, String name) {
+            super(task, name);
+        }
+    }
+
     private final String name;
     private final String where;
     private final FaultHandler faults;
@@ -24,7 +31,7 @@ final class ThreadEventLoop implements EventLoop {
                 new ScheduledThreadPoolExecutor(
                         1,
                         task -> {
-                            Thread made = new Thread(task, name);
+                            Thread made = new LoopThread(task, name);
                             made.setDaemon(true);
                             thread = made;
                             return made;

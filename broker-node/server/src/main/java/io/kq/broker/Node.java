@@ -146,7 +146,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
     /** Nothing else runs on it: a task that delays heartbeats gets this broker fenced. */
     private static EventLoop heartbeatLoop(FaultHandler faults, StopSequence stop) {
         EventLoop loop = EventLoop.start("kq-heartbeat", faults);
-        stop.add(Stage.REST, "heartbeat loop", loop);
+        stop.add(Stage.LOOPS, "heartbeat loop", loop);
         return loop;
     }
 

@@ -60,7 +60,7 @@ final class NodeBalancer {
 
         // Its thread starts with its first task, so only on a node that becomes the controller.
         EventLoop loop = EventLoop.start("kq-balancer", node.environment().faults());
-        stop.add(Stage.REST, "balancer loop", loop);
+        stop.add(Stage.LOOPS, "balancer loop", loop);
         Balancer balancer = new Balancer(ports(node, loop));
         stop.add(
                 Stage.LEAVE,

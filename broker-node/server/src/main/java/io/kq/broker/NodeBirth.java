@@ -100,7 +100,7 @@ record NodeBirth(
 
         EventLoops sockets = startSockets(config, stop);
         EventLoop control = EventLoop.start("kq-node", environment.faults());
-        stop.add(Stage.REST, "control loop", control);
+        stop.add(Stage.LOOPS, "control loop", control);
 
         HostPort raftListener = FreePort.choose(config.listeners().metadata());
         if (mayVote(config, onDisk)) {

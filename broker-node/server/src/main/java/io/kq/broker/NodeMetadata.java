@@ -77,7 +77,7 @@ record NodeMetadata(
             StopSequence stop) {
         NodeContinuity continuity = NodeContinuity.await(config, born, environment, stop);
         EventLoop loop = EventLoop.start("kq-quorum", environment.faults());
-        stop.add(Stage.REST, "quorum loop", loop);
+        stop.add(Stage.LOOPS, "quorum loop", loop);
         MetadataRelay relay = new MetadataRelay(environment.faults());
         Neighbours neighbours =
                 new Neighbours(
@@ -146,7 +146,7 @@ record NodeMetadata(
             StopSequence stop) {
         peerChannels.complete(channels);
         EventLoop feedLoop = EventLoop.start("kq-follow", environment.faults());
-        stop.add(Stage.REST, "metadata feed loop", feedLoop);
+        stop.add(Stage.LOOPS, "metadata feed loop", feedLoop);
         FeedConnector connector = new GrpcFeedConnector(config.nodeId(), channels);
         return member.run(() -> new Feed(connector, environment, feedLoop));
     }

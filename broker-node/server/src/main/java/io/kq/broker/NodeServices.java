@@ -273,7 +273,7 @@ record NodeServices(
 
     private MetadataWatch metadataWatch(QuorumView quorum) {
         EventLoop loop = EventLoop.start("kq-watch", node.environment().faults());
-        stop.add(Stage.REST, "watch loop", loop);
+        stop.add(Stage.LOOPS, "watch loop", loop);
         MetadataWatch watch =
                 new MetadataWatch(
                         node.metadata(), quorum, lifecycle::isOutOfTouch, loop, node.clock());

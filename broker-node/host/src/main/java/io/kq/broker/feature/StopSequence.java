@@ -30,9 +30,14 @@ public final class StopSequence {
         SERVICES,
         /** Partitions write nothing more. */
         PARTITIONS,
+        /**
+         * The remaining event loops. They end before anything that their timers use, because a task
+         * that throws halts the process.
+         */
+        LOOPS,
         /** The log is on the disk, and marked as closed in good order. */
         STORE,
-        /** Channels, event loops, locks. */
+        /** Channels, sockets, executors, locks. */
         REST
     }
 
