@@ -137,7 +137,7 @@ final class ElectionTimeouts {
 
     private boolean isInContact(DivisionInfo info, int voterCount) {
         long limitMillis = config.electionTimeoutMin().toMillis();
-        var role = info.getRoleInfoProto();
+        var role = RoleInfos.of(info);
         if (role.hasFollowerInfo()) {
             return role.getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs() < limitMillis;
         }

@@ -196,7 +196,7 @@ final class LeaderWatch implements AutoCloseable {
 
     private static Observation observe(RaftServer.Division group) {
         DivisionInfo info = group.getInfo();
-        FollowerInfoProto follower = info.getRoleInfoProto().getFollowerInfo();
+        FollowerInfoProto follower = RoleInfos.of(info).getFollowerInfo();
         return new Observation(
                 info.getCurrentTerm(),
                 info.getLeaderId() != null,

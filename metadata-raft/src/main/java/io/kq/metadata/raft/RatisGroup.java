@@ -239,8 +239,7 @@ public final class RatisGroup {
      * the heartbeats of an idle group.
      */
     private Duration silence(DivisionInfo info, RaftPeerId peer) {
-        for (ServerRpcProto follower :
-                info.getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {
+        for (ServerRpcProto follower : RoleInfos.of(info).getLeaderInfo().getFollowerInfoList()) {
             if (follower.getId().getId().equals(peer.toByteString())) {
                 long millis = follower.getLastRpcElapsedTimeMs();
                 long timeoutMillis =
@@ -279,7 +278,7 @@ public final class RatisGroup {
     }
 
     private static Duration leaderless(DivisionInfo info) {
-        RoleInfoProto role = info.getRoleInfoProto();
+        RoleInfoProto role = RoleInfos.of(info);
         return Duration.ofMillis(
                 role.hasCandidateInfo()
                         ? role.getCandidateInfo().getLastLeaderElapsedTimeMs()
