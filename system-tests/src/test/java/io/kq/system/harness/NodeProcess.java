@@ -266,10 +266,12 @@ public final class NodeProcess implements AutoCloseable {
         }
         int exitCode = awaitEnd();
         if (exitCode == FAULT) {
+            // From the cause on, because CI shows only the first lines of a failure.
             String log = log();
+            int cause = log.lastIndexOf("Halting: unrecoverable error");
+            int from = cause >= 0 ? cause : Math.max(0, log.length() - LOG_TAIL);
             throw new AssertionError(
-                    "node %d halted: %s"
-                            .formatted(id, log.substring(Math.max(0, log.length() - LOG_TAIL))));
+                    "node %d halted; see %s: %s".formatted(id, logFile(), log.substring(from)));
         }
         return exitCode;
     }
