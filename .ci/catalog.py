@@ -52,6 +52,19 @@ SCRIPTS = {
 # These leave a class archive for the other jobs of their modules. Each is short and loads many classes.
 ARCHIVING = ("KafkaPropertiesIT", "KafkaGroupFailoverIT", "RatisQuorumIT")
 
+# Long cluster suites that follow the other slow jobs. Like the short rotation jobs, they are left out near CI's time limit.
+DEFERRED = (
+    "DedicatedControllersIT",
+    "InspectIT",
+    "JobOrderAndTimeIT",
+    "MovedVotersIT",
+    "ReplaceAllDisksIT",
+    "ReplicaReadsIT",
+    "RolledBackVoterIT",
+    "SchemaClusterIT",
+    "VolumeRollbackIT",
+)
+
 # The JVMs of a job. Unless listed, a script or a class of system-tests counts as a test and three nodes, any other as one.
 PROCESSES = {
     "linters": 1,

@@ -92,9 +92,10 @@ def select(jobs: list[Job], options: argparse.Namespace) -> tuple[list[Job], lis
         if unknown := set(options.only) - {job.name for job in jobs}:
             sys.exit(f"error: there is no job '{min(unknown)}'\n  next: .ci/jobs.py --all --list")
         return [job for job in jobs if job.name in options.only], []
-    required = [job for job in jobs if job.tag == "slow"]
+    required = [job for job in jobs if job.tag == "slow" and job.name not in catalog.DEFERRED]
+    deferred = [job for job in jobs if job.name in catalog.DEFERRED]
     short = [job for job in jobs if job.tag == "rotation" and not job.rotates]
-    return required, short + due_rotation([job for job in jobs if job.rotates], options.share)
+    return required, deferred + short + due_rotation([job for job in jobs if job.rotates], options.share)
 
 
 def report(results: list[Result], left_out: list[Job]) -> str:

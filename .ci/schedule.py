@@ -7,7 +7,7 @@ SHARE_SECONDS = 360
 # A rotation job of up to this duration is due every time.
 SHORT_SECONDS = 40
 ROTATION_DEADLINE_SECONDS = 3600
-# Short jobs are left out only when the run is about to exceed its limit of 90 minutes.
+# Short and deferred jobs are left out only when the run is about to exceed its limit of 90 minutes.
 SHORT_DEADLINE_SECONDS = 4800
 
 # A test and its three nodes.

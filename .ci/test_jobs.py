@@ -57,6 +57,13 @@ class RunTest(unittest.TestCase):
             self.assertIn(f"left out for lack of time: {name}\n", (self.root / "results").read_text())
         self.assertEqual(self.run_jobs(queue, "--all", "--elapsed", "3600"), (0, ["release"]))
 
+    def test_a_deferred_job_runs_last_unless_the_limit_is_near(self) -> None:
+        deferred = catalog.DEFERRED[0]
+        queue = [fake(deferred, seconds=200), fake("slow")]
+        self.assertEqual(self.run_jobs(queue, "--elapsed", "4500"), (0, ["slow", deferred]))
+        self.assertEqual(self.run_jobs(queue, "--elapsed", "4700"), (0, ["slow"]))
+        self.assertIn(f"left out for lack of time: {deferred}\n", (self.root / "results").read_text())
+
     def test_a_failure_of_maven_fails_all(self) -> None:
         reports = self.root / "module" / "target" / "surefire-reports"
         reports.mkdir(parents=True)
