@@ -20,6 +20,9 @@ public final class WriteBehind {
     /** After a sync the disk is left to others for so many times as long. */
     private static final int RESTS_PER_SYNC = 3;
 
+    /** The rest shrinks as pieces grow, to none at this size: the syncs are falling behind. */
+    static final long PIECE_BYTES_WITHOUT_REST = 2 << 20;
+
     private static final Duration REST_WHEN_OUTRUN = Duration.ofSeconds(1);
 
     private final EventLoop background;
@@ -81,12 +84,18 @@ public final class WriteBehind {
             return;
         }
         long begunNanos = clock.nanoTime();
+        long pieceBytes = first.bytes;
         if (first.isPiece()) {
             first.sync.run();
         }
         first.inLine.set(false);
-        long restNanos = RESTS_PER_SYNC * (clock.nanoTime() - begunNanos);
-        background.schedule(Duration.ofNanos(restNanos), this::next);
+        background.schedule(rest(clock.nanoTime() - begunNanos, pieceBytes), this::next);
+    }
+
+    private static Duration rest(long syncNanos, long pieceBytes) {
+        long range = PIECE_BYTES_WITHOUT_REST - PIECE_BYTES_MIN;
+        long headroom = Math.max(0, Math.min(range, PIECE_BYTES_WITHOUT_REST - pieceBytes));
+        return Duration.ofNanos(Math.round((double) RESTS_PER_SYNC * syncNanos * headroom / range));
     }
 
     private synchronized void next() {

@@ -57,6 +57,17 @@ class WriteBehindTest {
     }
 
     @Test
+    void theRestShrinksWhenTheSyncsFallBehind() {
+        log("large").set(WriteBehind.PIECE_BYTES_WITHOUT_REST);
+        log("medium").set((PIECE + WriteBehind.PIECE_BYTES_WITHOUT_REST) / 2);
+        log("small").set(PIECE);
+
+        assertThat(syncedAfter(0)).containsExactly("large", "medium");
+        assertThat(syncedAfter(14)).hasSize(2);
+        assertThat(syncedAfter(1)).hasSize(3);
+    }
+
+    @Test
     void aLogThatOutranItIsLeftAloneUntilSomebodyElseHasSyncedIt() {
         WriteBehind.Backlog log = log("a");
         log.set(PIECE);
