@@ -92,8 +92,7 @@ final class DirectoryLogStore implements LogStore {
         this.spare = new SpareSpace(layout.root(), parts.files());
         spare.keep(book.sizeBytes());
         Housekeeping housekeeping =
-                new Housekeeping(
-                        parts.loops(), parts.clock(), parts.config(), this::writeCheckpoint);
+                new Housekeeping(parts.loops(), parts.config(), this::writeCheckpoint);
         IndexStore index = IndexStore.open(layout.index(), parts.config().indexMemoryBytes());
         this.ids = new IndexIds(layout, index, present);
         this.services = StoreServices.of(layout, parts, housekeeping, index);

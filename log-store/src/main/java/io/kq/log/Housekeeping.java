@@ -1,7 +1,5 @@
 package io.kq.log;
 
-import io.kq.log.disk.SyncRounds;
-import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.FaultHandler;
 import java.time.Duration;
@@ -9,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
@@ -47,21 +46,33 @@ final class Housekeeping {
     private static final Duration INDEX_DELAY = Duration.ofSeconds(1);
 
     private final Loops loops;
-    private final SyncRounds rounds;
+    private final Duration syncInterval;
+    private final long unsyncedBytesMax;
     private final AtomicInteger openedLogs = new AtomicInteger();
 
     /** Logs with batches that are not in the index yet. Guarded by this. */
     private final Set<ReplicaLog> toIndex = new LinkedHashSet<>();
 
-    Housekeeping(Loops loops, Clock clock, LogStoreConfig config, Runnable afterSyncs) {
+    /** Logs with bytes that are not on the disk yet. Guarded by this. */
+    private final Set<ReplicaLog> toSync = new LinkedHashSet<>();
+
+    /** Run after each round of syncs. */
+    private final Runnable afterSyncs;
+
+    /** What the directory had taken in when it was last looked at. */
+    private volatile long takenBytes;
+
+    /** The same when the last round of syncs began. */
+    private volatile long takenBytesAtRound;
+
+    /** A round comes before its time. */
+    private final AtomicBoolean roundIsEarly = new AtomicBoolean();
+
+    Housekeeping(Loops loops, LogStoreConfig config, Runnable afterSyncs) {
         this.loops = loops;
-        this.rounds =
-                new SyncRounds(
-                        loops.background(),
-                        clock,
-                        config.syncInterval(),
-                        config.unsyncedBytesMaxOfAll(),
-                        afterSyncs);
+        this.syncInterval = config.syncInterval();
+        this.unsyncedBytesMax = config.unsyncedBytesMaxOfAll();
+        this.afterSyncs = afterSyncs;
     }
 
     /** The log's index wants to be drained, soon. */
@@ -76,12 +87,24 @@ final class Housekeeping {
 
     /** The log has bytes to sync at the next round. */
     void syncSoon(ReplicaLog log) {
-        rounds.add(log::syncInBackground);
+        synchronized (this) {
+            if (!toSync.add(log) || toSync.size() > 1) {
+                return;
+            }
+        }
+        loops.background().schedule(syncInterval, this::syncAll);
     }
 
-    /** {@link SyncRounds#taken} */
+    /**
+     * The directory has taken in so many bytes by now. If they are many since the last round of
+     * syncs, the next one comes at once: a start after a crash would have to read them all.
+     */
     void taken(long bytes) {
-        rounds.taken(bytes);
+        takenBytes = bytes;
+        if (bytes - takenBytesAtRound > unsyncedBytesMax
+                && roundIsEarly.compareAndSet(false, true)) {
+            loops.background().submit(this::syncAll);
+        }
     }
 
     /** Where a log that is being opened is to sync for those who wait. */
@@ -101,12 +124,19 @@ final class Housekeeping {
     }
 
     private void indexAll() {
-        takeToIndex().forEach(ReplicaLog::drainIndex);
+        taken(toIndex).forEach(ReplicaLog::drainIndex);
     }
 
-    private synchronized List<ReplicaLog> takeToIndex() {
-        List<ReplicaLog> logs = new ArrayList<>(toIndex);
-        toIndex.clear();
+    private void syncAll() {
+        takenBytesAtRound = takenBytes;
+        roundIsEarly.set(false);
+        taken(toSync).forEach(ReplicaLog::syncInBackground);
+        afterSyncs.run();
+    }
+
+    private synchronized List<ReplicaLog> taken(Set<ReplicaLog> from) {
+        List<ReplicaLog> logs = new ArrayList<>(from);
+        from.clear();
         return logs;
     }
 
