@@ -28,12 +28,13 @@ public final class DiskKeys {
 
     public static final ConfigKey<Boolean> STALL_FENCING =
             ConfigKey.of(
-                    "disk.stall.fencing.enable",
-                    ConfigType.flag(),
-                    "false",
-                    "Whether a node with a stalled disk gives up its partitions and Raft groups,"
-                            + " turns unready and disconnects its clients, if the other nodes can"
-                            + " carry on. It is `true` in clusters created by 0.5.0 or later.");
+                            "disk.stall.fencing.enable",
+                            ConfigType.flag(),
+                            "false",
+                            "Whether a node with a stalled disk gives up its partitions and Raft"
+                                + " groups, turns unready and disconnects its clients, if the other"
+                                + " nodes can carry on.")
+                    .withDefaultNote("true; false in a cluster created before 0.5.0");
 
     public static final ConfigKey<Duration> STALL_TIMEOUT =
             ConfigKey.of(
@@ -45,13 +46,13 @@ public final class DiskKeys {
 
     public static final ConfigKey<Boolean> SLOW_DEMOTION =
             ConfigKey.of(
-                    "disk.slow.demotion.enable",
-                    ConfigType.flag(),
-                    "false",
-                    "Whether a node whose disk is much slower than its peers' loses its"
-                            + " leaderships, and leaves the ISRs that keep `min.insync.replicas`"
-                            + " and two replicas without it. It is `true` in clusters created by"
-                            + " 0.5.0 or later.");
+                            "disk.slow.demotion.enable",
+                            ConfigType.flag(),
+                            "false",
+                            "Whether a node whose disk is much slower than its peers' loses its"
+                                    + " leaderships, and leaves the ISRs that keep"
+                                    + " `min.insync.replicas` and two replicas without it.")
+                    .withDefaultNote("true; false in a cluster created before 0.5.0");
 
     private DiskKeys() {}
 }
