@@ -60,6 +60,22 @@ class NodeHealthTest {
     }
 
     @Test
+    void isUnreadyWhileADirectoryIsStalled() {
+        blocker = Optional.empty();
+        health.onState(BrokerState.ACTIVE);
+        fireTimers();
+        runScans();
+
+        health.onStall(Optional.of("/data"));
+        assertThat(health.notReady()).contains("directory /data has stalled");
+        assertThat(serving).containsEntry(HealthNames.LOG, false);
+
+        health.onStall(Optional.empty());
+        assertThat(health.notReady()).isEmpty();
+        assertThat(serving).containsEntry(HealthNames.LOG, true);
+    }
+
+    @Test
     void pollsUntilTheStartupCheckPasses() {
         health.onState(BrokerState.ACTIVE);
         fireTimers();

@@ -84,6 +84,9 @@ class ReleasedDataIT {
         startAndAwaitHealthy();
         released.assertOutputs(kq, command -> true);
         assertBrokerOverrideAndNewWrites();
+        assertThat(kq.output("configs", "--describe", "--broker=0", "--all"))
+                .as("an upgraded cluster opts in")
+                .contains("disk.stall.fencing.enable=false", "disk.slow.demotion.enable=false");
         assertThat(node.stop()).isEqualTo(NodeProcess.STOPPED);
         kq.output("inspect", node.dataDirectory().toString(), "--verify");
     }
