@@ -454,7 +454,7 @@ public final class NodeKeys {
                     "standard error",
                     "The directory for the node's log files: `kq.log`, and `audit.log` for denied"
                         + " requests and changes made by clients. Each is rolled at 50 MiB, and ten"
-                        + " files are kept.");
+                        + " older files are kept.");
 
     private NodeKeys() {}
 }
