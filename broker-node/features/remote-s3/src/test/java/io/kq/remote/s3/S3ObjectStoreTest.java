@@ -13,11 +13,9 @@ import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.ObjectStoreContract;
 import io.kq.log.remote.ObjectStoreException.Kind;
 import io.kq.log.remote.StoredObject;
+import io.kq.runtime.FreePorts;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -150,13 +148,10 @@ class S3ObjectStoreTest implements ObjectStoreContract {
 
     @Test
     void namesAnEndpointThatRefusesConnections() throws IOException {
-        try (Socket notListening = new Socket()) {
-            notListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-            URI endpoint = URI.create("http://127.0.0.1:" + notListening.getLocalPort());
-            try (ObjectStore absent = Buckets.open(endpoint, URL, KEYS, Buckets.TIMEOUT)) {
-                assertFails(Kind.UNREACHABLE, () -> absent.get("a"))
-                        .hasMessageStartingWith("cannot connect to " + endpoint);
-            }
+        URI endpoint = URI.create("http://127.0.0.1:" + FreePorts.next());
+        try (ObjectStore absent = Buckets.open(endpoint, URL, KEYS, Buckets.TIMEOUT)) {
+            assertFails(Kind.UNREACHABLE, () -> absent.get("a"))
+                    .hasMessageStartingWith("cannot connect to " + endpoint);
         }
     }
 
