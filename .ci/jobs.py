@@ -144,10 +144,10 @@ def run(jobs: list[Job], options: argparse.Namespace) -> int:
     return 1 if any(one.failed for one in results) else 0
 
 
-def record_maven(failed_reports: list[str]) -> None:
+def record_maven(failures: list[str]) -> None:
     """So that an interrupted `--all` cannot continue past a failure of `mvn verify`. .ci/run counts its tests."""
-    if failed_reports and (file := record_file()):
-        record.append(file, Result("mvn-verify", 0, 0, len(failed_reports), 0, "\n".join(failed_reports)))
+    if failures and (file := record_file()):
+        record.append(file, Result("mvn-verify", 0, 0, len(failures), 0, "\n".join(failures)))
 
 
 def parse(arguments: list[str]) -> argparse.Namespace:
@@ -172,8 +172,9 @@ def main() -> int:
     classes = catalog.find_classes(ROOT)
     problems = catalog.unassigned(classes, catalog.modules(ROOT), catalog.script_words(ROOT))
     if options.check_reports:
-        record_maven(catalog.failed_in_maven(ROOT, catalog.modules(ROOT)))
-        problems += [f"mvn verify has not run {name}" for name in catalog.missed_by_maven(ROOT, classes)]
+        missed = [f"mvn verify has not run {name}" for name in catalog.missed_by_maven(ROOT, classes)]
+        record_maven(catalog.failed_in_maven(ROOT, catalog.modules(ROOT)) + missed)
+        problems += missed
     if problems:
         sys.exit("".join(f"error: {problem}\n" for problem in problems) + "  next: see docs/internals/testing.md")
     if options.check_reports:
