@@ -30,6 +30,7 @@ SCRIPTS = {
     "upgrade-from-0.3.0": ("rotation", "system-tests/release/rolling-upgrade.sh 0.3.0"),
     "planted-bug": ("all", "system-tests/faults/planted-bug.sh"),
     "saturated-faults": ("all", "system-tests/fault-run.sh --schedule=saturated --seed=1"),
+    "upgraded-faults": ("all", "system-tests/release/faults-after-upgrade.sh 0.3.0 --seed=1"),
     "network-faults": ("all", "system-tests/fault-run.sh --schedule=network"),
     "disk-faults": ("all", "system-tests/fault-run.sh --schedule=disks"),
     "sick-disk-faults": ("all", "system-tests/fault-run.sh --schedule=sick-disks --seed=1"),
@@ -86,7 +87,7 @@ PROCESSES = {
     "restore-drill": WHOLE_MACHINE,
 }
 # The fault run judges recovery times, and a build uses all cores.
-WHOLE_MACHINE_PROGRAMS = ("system-tests/fault-run.sh", ".ci/in-copy")
+WHOLE_MACHINE_PROGRAMS = ("system-tests/fault-run.sh", "system-tests/release/faults-after-upgrade.sh", ".ci/in-copy")
 
 # Outside the default build. docs/internals/testing.md has their commands.
 SEPARATE_PROJECTS = ("examples/spring-boot", "system-tests/artifacts", "system-tests/kafka-conformance")

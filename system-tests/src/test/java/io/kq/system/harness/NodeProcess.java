@@ -81,6 +81,10 @@ public final class NodeProcess implements AutoCloseable {
         jvmOptions += " " + option;
     }
 
+    public String jvmOptions() {
+        return jvmOptions;
+    }
+
     public Path dataDirectory() {
         return directory.resolve("data");
     }

@@ -30,7 +30,7 @@ final class Deviations {
         Files.readAllLines(node.configFile()).stream()
                 .filter(setting -> !IDENTITY.matcher(setting).matches())
                 .forEach(setting -> add("nodes", setting));
-        add("JVM", ScheduleRun.JVM_OPTIONS);
+        add("JVM", node.jvmOptions());
     }
 
     /** Adds the configs that are set for a topic or group, as the cluster reports them. */
@@ -59,6 +59,9 @@ final class Deviations {
         }
         if (schedule.has(Feature.SATURATION)) {
             add("rules", "L1 and L2 are not judged");
+        }
+        if (schedule.has(Feature.UPGRADED)) {
+            add("cluster", "has the defaults of the release that created it");
         }
         if (Host.favoursStarts()) {
             add("host", "FAVOUR_STARTS raises the priority of a starting node");

@@ -50,6 +50,8 @@ enum Feature {
     S3,
     /** After the checks all disks are destroyed, and the cluster is restored from the bucket. */
     TOTAL_LOSS,
+    /** The run's distribution only creates the cluster, which is then upgraded to this build. */
+    UPGRADED,
     /** Each node has a wall clock of its own. Needs libfaketime. */
     FAKE_CLOCKS,
     /** Nodes reach each other's node ports through proxies. */

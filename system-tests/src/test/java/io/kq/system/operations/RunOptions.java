@@ -62,6 +62,11 @@ record RunOptions(Schedule schedule, Optional<Path> distribution) {
                     "network and disk faults need root, unshare, nft, ss and mkfs.ext4, and cannot"
                             + " run with s3");
         }
+        if (schedule.has(Feature.UPGRADED) && given.apply("--distribution").isEmpty()) {
+            throw new IllegalArgumentException(
+                    "upgraded needs a release as --distribution, which"
+                            + " system-tests/release/faults-after-upgrade.sh builds");
+        }
         return new RunOptions(schedule, given.apply("--distribution").map(Path::of));
     }
 

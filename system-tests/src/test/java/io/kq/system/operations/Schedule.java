@@ -215,6 +215,15 @@ record Schedule(
                         Set.of(Feature.SATURATION),
                         kafka,
                         select(Operations.ALL, "kill-controller,pause")));
+        named.put(
+                "upgraded",
+                new Schedule(
+                        seed,
+                        Set.of(Feature.UPGRADED, Feature.TRANSACTIONS),
+                        kafka,
+                        select(
+                                Operations.ALL,
+                                "kill-group-coordinator,pause-group-coordinator,kill-controller")));
         return named;
     }
 

@@ -83,6 +83,7 @@ class ScheduleTest {
                 "--sed=1 | is not one of [--schedule,",
                 "short | is not --OPTION=VALUE",
                 "--schedule=network | need root",
+                "--schedule=upgraded | needs a release as --distribution",
                 "--schedule=one-node | need root",
                 "--operations=one-node-kill,kill | cannot run with others",
                 "--operations=one-node-kill --features=tls | cannot run with tls",

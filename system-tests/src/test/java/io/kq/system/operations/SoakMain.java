@@ -73,6 +73,7 @@ public final class SoakMain {
             node.set("transactional.id.expiration.ms", "60000");
         }
         testbed.start();
+        printDeviations();
         // Each client id then has a quota of its own, which must be forgotten too.
         testbed.kq(
                 "configs --alter --client-defaults --add-config"
@@ -102,6 +103,14 @@ public final class SoakMain {
             return 3;
         }
         return exitCode;
+    }
+
+    private void printDeviations() throws IOException {
+        Deviations deviations = new Deviations();
+        for (NodeProcess node : testbed.cluster().nodes()) {
+            deviations.addNode(node);
+        }
+        deviations.print();
     }
 
     /** Keeps to one round per interval on average, so that a faster machine has the same load. */

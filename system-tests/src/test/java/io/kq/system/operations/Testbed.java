@@ -10,6 +10,7 @@ import io.kq.system.driver.ClientProfile;
 import io.kq.system.faults.transaction.Scenario;
 import io.kq.system.harness.Cluster;
 import io.kq.system.harness.ClusterUnderLoad;
+import io.kq.system.harness.Concurrently;
 import io.kq.system.harness.Distribution;
 import io.kq.system.harness.NodeProcess;
 import io.kq.system.harness.Shell;
@@ -123,13 +124,15 @@ final class Testbed implements AutoCloseable {
     /** Returns when the nodes are ready, and have their ACLs and quotas. */
     void start() throws IOException {
         for (NodeProcess node : cluster.nodes()) {
-            equip(node, directory);
+            equip(node, directory, distribution);
             if (has(Feature.LOOP_DISKS)) {
                 new LoopDisk(node, directory).create();
             }
         }
-        cluster.startDeadNodes();
-        eventually("the cluster is healthy", TIMEOUT, () -> !kq("cluster health").isEmpty());
+        startNodes();
+        if (has(Feature.UPGRADED)) {
+            upgrade();
+        }
         if (has(Feature.ACLS)) {
             // Another distribution may be a release without groups of users.
             boolean byGroup = distribution.equals(Distribution.home());
@@ -149,7 +152,22 @@ final class Testbed implements AutoCloseable {
         }
     }
 
-    private void equip(NodeProcess node, Path home) throws IOException {
+    private void startNodes() {
+        cluster.startDeadNodes();
+        eventually("the cluster is healthy", TIMEOUT, () -> !kq("cluster health").isEmpty());
+    }
+
+    /** All nodes at once: RollingUpgradeScenario tests the upgrade itself. */
+    private void upgrade() throws IOException {
+        Concurrently.forEach(cluster.nodes(), NodeProcess::stop);
+        for (NodeProcess node : cluster.nodes()) {
+            equip(node, directory.resolve("upgraded"), Distribution.home());
+        }
+        startNodes();
+        System.out.print(kq("cluster upgrade --no-input"));
+    }
+
+    private void equip(NodeProcess node, Path home, Path build) throws IOException {
         node.set("admin.listener", "127.0.0.1:" + FreePorts.next());
         String prefix =
                 Host.startPrefix()
@@ -157,13 +175,13 @@ final class Testbed implements AutoCloseable {
                         + (has(Feature.FAKE_CLOCKS)
                                 ? new FakeClock(node, this).commandPrefix()
                                 : "");
-        node.useDistribution(wrapped(home.resolve("launcher-" + node.id()), prefix));
+        node.useDistribution(wrapped(home.resolve("launcher-" + node.id()), build, prefix));
     }
 
     /** A stand-in for the distribution, which starts the node through another command. */
-    private Path wrapped(Path home, String commandPrefix) throws IOException {
+    private static Path wrapped(Path home, Path build, String commandPrefix) throws IOException {
         Path script = Files.createDirectories(home.resolve("bin")).resolve("kq");
-        Files.createSymbolicLink(home.resolve("distribution"), distribution.toAbsolutePath());
+        Files.createSymbolicLink(home.resolve("distribution"), build.toAbsolutePath());
         Files.writeString(
                 script,
                 "#!/bin/sh\nexec " + commandPrefix + "\"${0%/*}/../distribution/bin/kq\" \"$@\"\n");
@@ -178,7 +196,7 @@ final class Testbed implements AutoCloseable {
         node.set(
                 "metadata.peers",
                 Objects.requireNonNull(cluster.node(0).setting("metadata.peers")));
-        equip(node, home);
+        equip(node, home, has(Feature.UPGRADED) ? Distribution.home() : distribution);
         if (certificates.isPresent()) {
             certificates.get().equip(node);
         }

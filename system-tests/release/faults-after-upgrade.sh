@@ -1,0 +1,11 @@
+#!/usr/bin/env bash
+# The fault run on a cluster that a release has created, and that so keeps the release's defaults and health findings.
+# For the environment see common.sh and ../fault-run.sh.
+#
+#   system-tests/release/faults-after-upgrade.sh VERSION [OPTION...]      the options are those of fault-run.sh
+set -euo pipefail
+# shellcheck source=system-tests/release/common.sh
+. "$(dirname "${BASH_SOURCE[0]}")/common.sh"
+choose_release "${1-}"
+home=$(release_home)
+exec "$root/system-tests/fault-run.sh" --schedule=upgraded "--distribution=$home" "${@:2}"
