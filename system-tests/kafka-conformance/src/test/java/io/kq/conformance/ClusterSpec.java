@@ -73,6 +73,7 @@ record ClusterSpec(
     /** Where the harness deviates from kq's defaults. The test's output names each deviation. */
     private static Map<String, String> defaults(String test, boolean controlledShutdown) {
         Map<String, String> defaults = new TreeMap<>(DEFAULTS);
+        defaults.put("broker.heartbeat.interval", "100ms");
         defaults.put("coordination.shards", "1");
         defaults.put("drain.timeout", controlledShutdown ? "1s" : "0");
         if (WITHOUT_FAIR_DELIVERY.reason(test).isPresent()) {
