@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The fault run on a cluster that a release has created, and that so keeps the release's defaults and health findings.
+# The fault run on a cluster that was created by a release and then upgraded, so it keeps that release's defaults.
 # For the environment see common.sh and ../fault-run.sh.
 #
 #   system-tests/release/faults-after-upgrade.sh VERSION [OPTION...]      the options are those of fault-run.sh
