@@ -25,7 +25,7 @@ final class SustainedSuites {
     /**
      * So slow that nine brokers reach it long before they exhaust the processors that they share.
      */
-    private static final Volume.Limits SLOW_VOLUME = new Volume.Limits(3_000, 8);
+    private static final Volume.Limits SLOW_VOLUME = new Volume.Limits(3_000, 3);
 
     /** In records per second. Steps of two would be too coarse for a ratio of rates. */
     private static final List<Integer> RATES =
