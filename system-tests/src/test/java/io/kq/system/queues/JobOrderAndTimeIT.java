@@ -209,6 +209,46 @@ class JobOrderAndTimeIT {
         return crashed.get();
     }
 
+    /** Kafka's consumer closes its session at a broker only once its fetch there has ended. */
+    @Test
+    void aWorkerThatIsClosingAfterACrashDoesNotGetTheLastTrialOfAnotherJob() {
+        Queue queue = queue("closing", 2, Map.of("share.delivery.count.limit", "2"));
+        queue.produce(1);
+        // Two losses put the good job on trial. The third leaves it one strike.
+        for (int loss = 0; loss < 3; loss++) {
+            try (var restarted = kafkaWorker(queue)) {
+                awaitJob(restarted);
+            }
+        }
+        try (var holder = queue.consumer()) {
+            Delivery good = take(holder, 1).get(0);
+            byte[] poison = "poison".getBytes(UTF_8);
+            var crashing = kafkaWorker(queue, Map.of("fetch.max.wait.ms", "5000"));
+            send(queue, Stream.of(new ProducerRecord("closing", 1, poison, poison, List.of(), -1)));
+            assertThat(awaitJob(crashing).value()).isEqualTo("poison");
+
+            var closed = CompletableFuture.runAsync(crashing::close);
+            eventually("the loss of the poison", () -> queue.total(Partition::inFlight) == 1);
+            good.release();
+            holder.commit();
+            closed.join();
+        }
+        try (var worker = queue.consumer()) {
+            eventually(
+                    "an empty queue",
+                    () -> {
+                        worker.poll(1, POLL).forEach(Delivery::accept);
+                        return queue.total(Partition::backlog) == 0;
+                    });
+        }
+        assertThat(queue.total(Partition::deadLetters)).isZero();
+    }
+
+    private static ConsumerRecord<String, String> awaitJob(
+            KafkaShareConsumer<String, String> worker) {
+        return worker.poll(Duration.ofMinutes(1)).iterator().next();
+    }
+
     @Test
     void noJobWaitsForAWorkerThatIsBusyWithALongOne() {
         Queue queue = queue("busy", 4, Map.of(LOCK, "43200000"));
@@ -278,8 +318,7 @@ class JobOrderAndTimeIT {
         try (var grpc = KqShareConsumer.open(queue.client(), config);
                 var other = KqShareConsumer.open(queue.client(), config)) {
             Delivery first = take(grpc, 1).get(0);
-            ConsumerRecord<String, String> second =
-                    kafka.poll(Duration.ofMinutes(1)).iterator().next();
+            ConsumerRecord<String, String> second = awaitJob(kafka);
 
             cluster.node(admin.describeTopic(queue.name()).join().partitions().get(0).leader())
                     .kill();

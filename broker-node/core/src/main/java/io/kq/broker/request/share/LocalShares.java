@@ -251,10 +251,8 @@ final class LocalShares implements ShareNode, AutoCloseable {
     @Override
     public CompletableFuture<Boolean> reserve(
             String groupId, String memberId, String principal, int brokerId) {
-        // The member's first fetch from this node may be on its way.
-        ShareSession session =
-                sessions.findOrOpen(new ShareSessions.Key(groupId, memberId), principal);
-        return completedFuture(session.reservation().reserveFor(brokerId));
+        ShareSessions.Key member = new ShareSessions.Key(groupId, memberId);
+        return completedFuture(sessions.reserveFor(member, principal, brokerId));
     }
 
     @Override

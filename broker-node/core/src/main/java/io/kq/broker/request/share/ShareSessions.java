@@ -35,6 +35,7 @@ final class ShareSessions {
     private final ShareHost host;
     private final LocalShares local;
     private final StoreBudget count;
+    private final ClosingMembers closing = new ClosingMembers();
 
     /** Guarded by this. */
     private final Map<Key, ShareSession> sessions = new HashMap<>();
@@ -55,6 +56,7 @@ final class ShareSessions {
         synchronized (this) {
             old = find(key, principal);
             session = put(key, principal);
+            closing.remove(key);
         }
         old.ifPresent(ShareSession::end);
         return session;
@@ -90,7 +92,22 @@ final class ShareSessions {
         return !owner.isEmpty() && !principal.isEmpty() && !owner.equals(principal);
     }
 
+    /** For a request of the member itself. */
     synchronized ShareSession findOrOpen(Key key, String principal) {
+        ShareSession session = findOrPut(key, principal);
+        closing.remove(key);
+        return session;
+    }
+
+    /** {@link MemberReservation#reserveFor}, but never for a member that may be closing. */
+    boolean reserveFor(Key key, String principal, int brokerId) {
+        // The member's first fetch from this node may be on its way.
+        boolean idle = findOrPut(key, principal).reservation().reserveFor(brokerId);
+        // Checked last, because the member may be idle only since its session has closed.
+        return idle && !closing.contains(key, host.clock().nanoTime());
+    }
+
+    private synchronized ShareSession findOrPut(Key key, String principal) {
         return find(key, principal).orElseGet(() -> put(key, principal));
     }
 
@@ -152,9 +169,13 @@ final class ShareSessions {
     }
 
     private boolean remove(ShareSession session) {
+        boolean holdsRecords = session.workload().holdsRecords();
         synchronized (this) {
             if (!sessions.remove(session.key(), session)) {
                 return false;
+            }
+            if (holdsRecords) {
+                closing.add(session.key(), host.clock().nanoTime());
             }
             count.add(-1);
         }
