@@ -55,8 +55,7 @@ public final class SyncProbe implements AutoCloseable {
         history.begin(clock.nanoTime());
         try {
             // In place: a new block or size would wait for the file system's journal, and with it
-            // for
-            // other files' data.
+            // for other files' data.
             Files.write(
                     file,
                     new byte[BLOCK_BYTES],
