@@ -212,7 +212,11 @@ class JobOrderAndTimeIT {
     /** Kafka's consumer closes its session at a broker only once its fetch there has ended. */
     @Test
     void aWorkerThatIsClosingAfterACrashDoesNotGetTheLastTrialOfAnotherJob() {
-        Queue queue = queue("closing", 2, Map.of("share.delivery.count.limit", "2"));
+        Queue queue =
+                queue("closing", 2, Map.of("share.delivery.count.limit", "2", LOCK, "600000"));
+        assertThat(admin.describeTopic(queue.name()).join().partitions())
+                .map(partition -> partition.leader())
+                .doesNotHaveDuplicates();
         queue.produce(1);
         // Two losses put the good job on trial. The third leaves it one strike.
         for (int loss = 0; loss < 3; loss++) {
@@ -237,7 +241,7 @@ class JobOrderAndTimeIT {
             eventually(
                     "an empty queue",
                     () -> {
-                        worker.poll(1, POLL).forEach(Delivery::accept);
+                        worker.poll(1, Duration.ofSeconds(2)).forEach(Delivery::accept);
                         return queue.total(Partition::backlog) == 0;
                     });
         }
