@@ -449,24 +449,29 @@ public final class QuorumMember {
 
     /** The word that this node is no voter is durable by now. */
     private void leaveQuorum() {
+        // First, because the Raft log receives no more metadata, and the rest can take seconds.
+        switchToFeed();
         MetadataQuorum old = voter != null ? voter : joining;
         if (old != null && waitsForShards(old)) {
             return;
         }
         voter = null;
         joining = null;
-        if (detach != null) {
-            detach.run();
-            detach = null;
-        }
         if (old != null) {
             old.abandon();
         }
         forgetRaft();
+        log.info("Removed from the metadata quorum, continuing as a broker only");
+    }
+
+    private void switchToFeed() {
+        if (detach != null) {
+            detach.run();
+            detach = null;
+        }
         if (following == null) {
             var unused = follow();
         }
-        log.info("Removed from the metadata quorum, continuing as a broker only");
     }
 
     /**
