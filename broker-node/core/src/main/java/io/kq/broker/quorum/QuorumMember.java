@@ -78,10 +78,10 @@ public final class QuorumMember {
     private @Nullable MetadataQuorum joining;
 
     private @Nullable Runnable detach;
-    private Supplier<Following> followings =
-            () -> {
-                throw new IllegalStateException("not following yet");
-            };
+
+    /** Null until {@link #run}. The controller may remove this voter before that. */
+    private @Nullable Supplier<Following> followings;
+
     private @Nullable Following following;
     private long leaderSeenNanos;
     private long askedNanos;
@@ -173,7 +173,7 @@ public final class QuorumMember {
                     this.followings = followings;
                     leaderSeenNanos = clock.nanoTime();
                     if (voter == null) {
-                        var unused = follow().thenRun(() -> caughtUp.complete(null));
+                        var unused = follow(followings).thenRun(() -> caughtUp.complete(null));
                         resumeJoining();
                     } else {
                         caughtUp.complete(null);
@@ -208,7 +208,7 @@ public final class QuorumMember {
      * @param term of the controller
      * @return the voter that it is, or can be: its Raft log is there and knows nobody. Fails with
      *     {@link RejectedException}: NOT_CONTROLLER (of an older term), CLUSTER_MISMATCH,
-     *     VOTER_NOT_ELIGIBLE
+     *     VOTER_NOT_ELIGIBLE, QUORUM_CHANGE_IN_PROGRESS
      */
     public CompletableFuture<Voter> prepare(String clusterId, long term) {
         CompletableFuture<Voter> result = new CompletableFuture<>();
@@ -216,6 +216,7 @@ public final class QuorumMember {
                 () -> {
                     try {
                         requireController(clusterId, term);
+                        requireNotLeaving();
                         if (voter == null && joining == null) {
                             beginJoining();
                         }
@@ -276,6 +277,15 @@ public final class QuorumMember {
         }
     }
 
+    /** A leaving voter's log is about to be deleted, so the quorum must not add it again. */
+    private void requireNotLeaving() {
+        if (leavesSinceNanos != null) {
+            throw new RejectedException(
+                    ErrorCode.QUORUM_CHANGE_IN_PROGRESS,
+                    "node " + identity.now().nodeId() + " is still leaving the quorum");
+        }
+    }
+
     private long ownTerm() {
         MetadataQuorum raft = voter != null ? voter : joining;
         return raft == null ? 0 : raft.status().term();
@@ -297,8 +307,8 @@ public final class QuorumMember {
         leaderSeenNanos = clock.nanoTime();
     }
 
-    private CompletableFuture<Void> follow() {
-        Following begun = followings.get();
+    private CompletableFuture<Void> follow(Supplier<Following> feeds) {
+        Following begun = feeds.get();
         following = begun;
         return begun.caughtUp();
     }
@@ -469,8 +479,8 @@ public final class QuorumMember {
             detach.run();
             detach = null;
         }
-        if (following == null) {
-            var unused = follow();
+        if (following == null && followings != null) {
+            var unused = follow(followings);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.kq.broker.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.broker.birth.DirectoryIdentity;
 import io.kq.broker.birth.DirectoryIdentity.Voter;
@@ -13,6 +14,8 @@ import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.MetadataRelay;
 import io.kq.metadata.MetadataSource.Controller;
 import io.kq.metadata.MetadataSource.ControllerSubscriber;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
 import io.kq.runtime.ManualClock;
 import io.kq.runtime.ManualEventLoop;
 import io.kq.runtime.RandomSource;
@@ -33,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Node 0 is removed from the voters 0 and 1. It remains a broker, which needs current metadata. */
 class QuorumMemberTest {
@@ -67,7 +72,9 @@ class QuorumMemberTest {
         member =
                 new QuorumMember(
                         new QuorumMember.Place(
-                                identity, directory.resolve("raft"), Optional.empty()),
+                                identity,
+                                directory.resolve("raft"),
+                                Optional.of(voter(0).raftAddress())),
                         relay,
                         as -> proxy(MetadataQuorum.class, this::callRaft),
                         neighbours,
@@ -75,8 +82,6 @@ class QuorumMemberTest {
                         clock,
                         RandomSource.seeded(1));
         member.begin();
-        var unused = member.run(Feed::new);
-        loop.runDue();
         raftSubscribers.forEach(subscriber -> subscriber.onController(CONTROLLER));
     }
 
@@ -88,6 +93,8 @@ class QuorumMemberTest {
 
     @Test
     void followsAFeedBeforeItsRaftServerCloses() {
+        run();
+
         assertThat(remove()).isCompletedWithValue(true);
 
         assertThat(events).containsExactly("feed opened", "raft closed");
@@ -95,6 +102,7 @@ class QuorumMemberTest {
 
     @Test
     void followsAFeedWhileTheShardsStillNeedItsVote() {
+        run();
         neededByShards = true;
 
         assertThat(remove()).isCompletedWithValue(false);
@@ -110,6 +118,7 @@ class QuorumMemberTest {
 
     @Test
     void keepsTheControllerWhenItsRemovedRaftServerLosesTheLeader() {
+        run();
         neededByShards = true;
         assertThat(remove()).isCompletedWithValue(false);
 
@@ -117,6 +126,38 @@ class QuorumMemberTest {
         raftSubscribers.forEach(subscriber -> subscriber.onController(none));
 
         assertThat(relay.controller()).isEqualTo(CONTROLLER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void followsOneFeedIfItIsRemovedWhileItStarts(boolean needed) {
+        neededByShards = needed;
+        assertThat(remove()).isCompletedWithValue(!needed);
+
+        run();
+
+        assertThat(events).containsOnlyOnce("feed opened");
+    }
+
+    @Test
+    void doesNotOfferTheRaftLogThatItIsAboutToDelete() {
+        run();
+        neededByShards = true;
+        assertThat(remove()).isCompletedWithValue(false);
+
+        var prepared = member.prepare(CLUSTER, CONTROLLER.term());
+        loop.runDue();
+
+        assertThatThrownBy(() -> prepared.getNow(null))
+                .cause()
+                .isInstanceOfSatisfying(
+                        RejectedException.class,
+                        e -> assertThat(e.code()).isEqualTo(ErrorCode.QUORUM_CHANGE_IN_PROGRESS));
+    }
+
+    private void run() {
+        var unused = member.run(Feed::new);
+        loop.runDue();
     }
 
     private CompletableFuture<Boolean> remove() {
