@@ -4,6 +4,7 @@ import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.broker.backup.StoredBackups;
+import io.kq.broker.backup.StoredPoints;
 import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.format.TierKeys;
 import io.kq.protocol.backup.ClusterBackup;
@@ -159,7 +160,11 @@ public final class Drill {
     }
 
     private long newestPointMillis() throws IOException {
-        return store.listAll(tiersOnly ? "backups/" : "points/").stream()
+        if (!tiersOnly) {
+            List<StoredPoints.Name> newestFirst = new StoredPoints(store).list();
+            return newestFirst.isEmpty() ? 0 : newestFirst.get(0).takenAtMillis();
+        }
+        return store.listAll(StoredBackups.PREFIX).stream()
                 .mapToLong(object -> StoredBackups.takenAtMillis(object.key()))
                 .max()
                 .orElse(0);
