@@ -257,8 +257,10 @@ class ClusterIT {
         eventually("the leader misses it", () -> !remove(present, absent.id()).getChanged());
         absent.start();
         absent.awaitReady();
-        assertThat(absent.dataDirectory().resolve("raft")).doesNotExist();
         create(absent, "through-it", UUID.randomUUID());
+        eventually(
+                "its Raft log is deleted",
+                () -> Files.notExists(absent.dataDirectory().resolve("raft")));
         assertThat(votersOf(add(present, absent.id()).getQuorum())).containsExactly(0, 1, 2);
     }
 }
