@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.kq</groupId>
   <artifactId>kq-parent</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
   <name>kq</name>
   <description>A distributed, replicated, partitioned log with one process to run.</description>

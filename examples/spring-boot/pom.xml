@@ -8,7 +8,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <kq.version>0.5.0</kq.version>
+    <kq.version>0.6.0</kq.version>
   </properties>
   <dependencyManagement>
     <dependencies>

@@ -46,7 +46,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: kq
-          image: kq:0.5.0
+          image: kq:0.6.0
           envFrom:
             - configMapRef:
                 name: kq-settings

@@ -55,7 +55,7 @@ spec:
               app.kubernetes.io/name: kq-controller
       containers:
         - name: kq
-          image: kq:0.5.0
+          image: kq:0.6.0
           resources:
             # Every node holds all metadata, so the smallest heap sets the cluster's max.partitions.
             requests:

@@ -16,7 +16,7 @@ public final class FeatureLevel {
     public static final String DEFAULTS = "defaults.version";
 
     /** The level a new cluster is born with, and the highest that this version knows. */
-    public static final int METADATA_LATEST = 9;
+    public static final int METADATA_LATEST = 10;
 
     /** The first one: of a cluster that says nothing of it, and of nodes that do not. */
     public static final int METADATA_FIRST = 1;
@@ -44,6 +44,9 @@ public final class FeatureLevel {
 
     /** Adds the records and fields that are new in version 0.5.0. */
     public static final int METADATA_0_5 = 9;
+
+    /** Adds the records and fields that are new in version 0.6.0. */
+    public static final int METADATA_0_6 = 10;
 
     private FeatureLevel() {}
 
